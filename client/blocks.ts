@@ -3,7 +3,7 @@
  * verify that a peer has sent the newest block. It can verify a block's content: a quorum's certificate
  * covers the header, and the header contains the Merkle root of the transactions.
  */
-import { equalBytes, ok, type Refusal, type Result, refuse } from '../core/base/index.ts'
+import { equalBytes, ok, type CodedError, type Result, refuse } from '../core/base/index.ts'
 import { decodeBlock, encodeHeader, transactionsRoot } from '../core/ledger/index.ts'
 import {
   type BlocksRequest,
@@ -13,9 +13,9 @@ import {
   type PeerName,
 } from '../network/index.ts'
 import type { LightBlock, SignedHead } from './light/block.ts'
-import { ANSWER_BYTES_MAX } from './limits.ts'
-import type { Question } from './peers.ts'
-import { credible, type Reader } from './reads.ts'
+import { RESPONSE_BYTES_MAX } from './limits.ts'
+import type { PeerQuery } from './peers.ts'
+import { credibleResponses, type ChainReader } from './reads.ts'
 import type { FinalisedBlock } from './types.ts'
 
 /** A block with its signed header. */
@@ -24,7 +24,7 @@ export interface VerifiedBlock extends FinalisedBlock {
 }
 
 /** Which peers to ask last, and how long to wait for each peer. */
-type PeerChoice = Pick<Question<unknown>, 'askedLast' | 'onAsk' | 'timeoutMs'>
+type PeerChoice = Pick<PeerQuery<unknown>, 'askedLast' | 'onAsk' | 'timeoutMs'>
 
 /**
  * Reads certified blocks in order, beginning at height `from`. Asks one peer, which sends as many blocks as
@@ -32,11 +32,11 @@ type PeerChoice = Pick<Question<unknown>, 'askedLast' | 'onAsk' | 'timeoutMs'>
  * `choice` to avoid a stalled peer.
  */
 export function readBlocks(
-  reader: Reader,
+  reader: ChainReader,
   from: number,
   choice?: PeerChoice,
 ): Promise<readonly FinalisedBlock[]> {
-  return askBlocks(reader, { from, count: MAX_BLOCKS_PER_REQUEST }, 0, choice)
+  return queryBlocks(reader, { from, count: MAX_BLOCKS_PER_REQUEST }, 0, choice)
 }
 
 /**
@@ -44,40 +44,40 @@ export function readBlocks(
  * of them is skipped.
  */
 export async function* readOldBlocks(
-  reader: Reader,
+  reader: ChainReader,
   { from, count }: BlocksRequest,
 ): AsyncGenerator<VerifiedBlock> {
   for (let next = from; next < from + count; ) {
-    const blocks = await askBlocks(reader, { from: next, count: from + count - next }, 1)
+    const blocks = await queryBlocks(reader, { from: next, count: from + count - next }, 1)
     yield* blocks
     next += blocks.length
   }
 }
 
 /** Reads one block. The caller must know that it exists. */
-export async function readBlock(reader: Reader, height: number): Promise<VerifiedBlock> {
-  return (await askBlocks(reader, { from: height, count: 1 }, 1))[0]!
+export async function readBlock(reader: ChainReader, height: number): Promise<VerifiedBlock> {
+  return (await queryBlocks(reader, { from: height, count: 1 }, 1))[0]!
 }
 
 /** Reads the header and the validators of a block. The caller must know that it exists. */
-export async function readHeader(reader: Reader, height: number): Promise<LightBlock> {
-  return credible(reader, await reader.peers.ask(reader.light.headerQuestion(height), 1))[0]!
+export async function readHeader(reader: ChainReader, height: number): Promise<LightBlock> {
+  return credibleResponses(reader, await reader.peers.query(reader.light.headerQuery(height), 1))[0]!
 }
 
-async function askBlocks(
-  reader: Reader,
+async function queryBlocks(
+  reader: ChainReader,
   request: BlocksRequest,
-  least: number,
+  min: number,
   choice: PeerChoice = {},
 ): Promise<readonly VerifiedBlock[]> {
-  const question: Question<readonly VerifiedBlock[]> = {
+  const query: PeerQuery<readonly VerifiedBlock[]> = {
     ...choice,
     protocol: 'blocks',
     request: encodeBlocksRequest(request),
     chunksMax: request.count,
-    bytesMax: ANSWER_BYTES_MAX,
+    bytesMax: RESPONSE_BYTES_MAX,
     check: async (chunks, peer) => {
-      if (chunks.length < least) throw new Error(`does not have the block of height ${request.from}`)
+      if (chunks.length < min) throw new Error(`does not have the block of height ${request.from}`)
       const blocks: VerifiedBlock[] = []
       for (const [i, chunk] of chunks.entries()) {
         const block = await verifyBlock(chunk, request.from + i, reader, peer)
@@ -87,15 +87,15 @@ async function askBlocks(
       return ok(blocks)
     },
   }
-  return credible(reader, await reader.peers.ask(question, 1))[0]!
+  return credibleResponses(reader, await reader.peers.query(query, 1))[0]!
 }
 
 async function verifyBlock(
   chunk: Uint8Array,
   height: number,
-  reader: Reader,
+  reader: ChainReader,
   peer: PeerName,
-): Promise<Result<VerifiedBlock, Refusal>> {
+): Promise<Result<VerifiedBlock, CodedError>> {
   const sent = decodeCertifiedBlock(chunk)
   if (!sent.ok) return sent
   const block = decodeBlock(sent.value.block)

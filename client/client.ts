@@ -1,5 +1,5 @@
 /** The client object of `node/` and the apps. Each function in `methods.ts` becomes a method. */
-import type { LightClient } from './light/client.ts'
+import type { HeaderClient } from './light/client.ts'
 import * as methods from './methods.ts'
 import type { VotingReader } from './voting/cast.ts'
 import { prepareBallot } from './voting/prepare.ts'
@@ -15,13 +15,13 @@ type Method<F> = F extends (reader: VotingReader, ...rest: infer A) => infer T ?
  */
 export type Client = { readonly [K in keyof typeof methods]: Method<(typeof methods)[K]> } & {
   /** The light client, which verifies the block header that comes with every certified answer. */
-  readonly light: LightClient
+  readonly light: HeaderClient
   /** Encrypts a ballot, which the caller can then cast or challenge. */
   readonly prepare: Method<typeof prepareBallot>
 }
 
 /** Wraps a connection's reader in a `Client`. */
-export function clientOf(reader: VotingReader): Client {
+export function wrapReader(reader: VotingReader): Client {
   const bound = Object.entries(METHODS).map(([name, ask]) => [
     name,
     (...rest: readonly unknown[]) => (ask as (...all: readonly unknown[]) => unknown)(reader, ...rest),

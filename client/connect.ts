@@ -1,15 +1,15 @@
 /** Sets up a client. Commands, trustees, other programs and web pages all use {@link connect} for this. */
 
 import { randomBytes } from '@noble/hashes/utils.js'
-import { createEitherTransport, createLibp2pTransport, type Fetch, type Transport } from '../network/index.ts'
+import { createHybridTransport, createLibp2pTransport, type Fetch, type Transport } from '../network/index.ts'
 import type { Database } from '../storage/index.ts'
 import { orThrow } from './error.ts'
-import { LightClient } from './light/client.ts'
+import { HeaderClient } from './light/client.ts'
 import { openLightStore } from './light/store.ts'
 import type { ClientDependencies, ClientOptions } from './options.ts'
-import { createPeers } from './peers.ts'
+import { createPeerSet } from './peers.ts'
 import type { VotingReader } from './voting/cast.ts'
-import { databaseShelf, keptBallots, memoryShelf } from './voting/kept.ts'
+import { databaseBallotStore, pendingBallots, memoryBallotStore } from './voting/kept.ts'
 
 /**
  * The dependencies of {@link connect}. It takes factories for the transport and the database, because it
@@ -28,7 +28,7 @@ export interface ConnectDependencies extends Omit<ClientDependencies, 'transport
 }
 
 /** An open connection to a network. */
-export interface Connection {
+export interface ClientConnection {
   /** Pass this as the first argument to every function that queries the network. */
   readonly reader: VotingReader
   readonly transport: Transport
@@ -43,7 +43,7 @@ export interface Connection {
 export async function connect(
   options: ClientOptions,
   { createTransport, openDatabase, send, ...dependencies }: ConnectDependencies,
-): Promise<Connection> {
+): Promise<ClientConnection> {
   const { trust } = options
   let database: Database | undefined
   let transport: Transport | undefined
@@ -58,7 +58,7 @@ export async function connect(
     database = await openDatabase?.()
     const stores = database && {
       store: orThrow(await openStore(database, options, dependencies.onWarning)),
-      shelf: databaseShelf(database),
+      shelf: databaseBallotStore(database),
     }
     transport = await createTransport(trust.networkId, send)
     await transport.start()
@@ -84,14 +84,14 @@ async function openStore(
 /** Creates a reader on a transport. The caller starts and stops the transport. */
 export function createReader(options: ClientOptions, dependencies: ClientDependencies): VotingReader {
   const { trust, canDial, rotates } = options
-  const { transport, shelf = memoryShelf(), onWarning, now, setTimer } = dependencies
+  const { transport, shelf = memoryBallotStore(), onWarning, now, setTimer } = dependencies
   const more = async (): Promise<readonly string[]> => {
     const addresses = await import('./questions/addresses.ts')
       .then(({ fetchAddresses }) => fetchAddresses(reader))
       .catch(() => [])
     return addresses.filter((address) => canDial?.(address))
   }
-  const peers = createPeers(options.peers, transport, onWarning, {
+  const peers = createPeerSet(options.peers, transport, onWarning, {
     rotates,
     more: canDial && more,
     now,
@@ -100,8 +100,8 @@ export function createReader(options: ClientOptions, dependencies: ClientDepende
   const reader: VotingReader = {
     trust,
     peers,
-    light: new LightClient(options, dependencies, peers),
-    kept: keptBallots(shelf, trust.networkId),
+    light: new HeaderClient(options, dependencies, peers),
+    kept: pendingBallots(shelf, trust.networkId),
     random: dependencies.random ?? randomBytes,
     now: dependencies.now ?? (() => performance.now()),
     timeOfDay: dependencies.wallClock ?? dependencies.timeOfDay ?? (() => 0),
@@ -115,7 +115,7 @@ export function createReader(options: ClientOptions, dependencies: ClientDepende
 
 /** Creates the transport of a client in Node.js, which reaches peers over HTTP and libp2p. */
 export async function createClientTransport(networkId: Uint8Array, send?: Fetch): Promise<Transport> {
-  return createEitherTransport(
+  return createHybridTransport(
     networkId,
     () => createLibp2pTransport({ networkId, listen: [], bootstrap: [], gossip: false }),
     send,

@@ -1,5 +1,5 @@
 /** Defines `PsephosError`, the client's only error class, and its error codes. */
-import { ok, type Refusal, type Result, refuse } from '../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../core/base/index.ts'
 
 /** Machine-readable cause of a {@link PsephosError}; `message` has the explanation for people. */
 export type PsephosErrorCode =
@@ -130,7 +130,7 @@ export type ClientErrorCode =
   | 'records-incomplete'
 
 /** Why a request to the network failed. `detail` explains it to people and names the peers at fault. */
-export type ClientError = Refusal<ClientErrorCode>
+export type ClientError = CodedError<ClientErrorCode>
 
 /** Turns a refusal into an error to throw. */
 export function errorOf({ code, detail }: ClientError): PsephosError {
@@ -143,18 +143,18 @@ export function orThrow<T>(result: Result<T, ClientError>): T {
   return result.value
 }
 
-/** Awaits `answer`. If it rejects with a {@link PsephosError}, returns that error as a value. */
-export async function asResult<T>(answer: Promise<T>): Promise<Result<T, ClientError>> {
+/** Awaits `response`. If it rejects with a {@link PsephosError}, returns that error as a value. */
+export async function asResult<T>(response: Promise<T>): Promise<Result<T, ClientError>> {
   try {
-    return ok(await answer)
+    return ok(await response)
   } catch (error) {
     if (error instanceof PsephosError) return refuse(error.code, error.message)
     throw error
   }
 }
 
-/** Awaits `answer`. Returns undefined if the network certifies that it has no such election. */
-export async function unlessUnknown<T>(answer: Promise<T>): Promise<T | undefined> {
-  const read = await asResult(answer)
+/** Awaits `response`. Returns undefined if the network certifies that it has no such election. */
+export async function unlessUnknown<T>(response: Promise<T>): Promise<T | undefined> {
+  const read = await asResult(response)
   return !read.ok && read.error.code === 'unknown-election' ? undefined : orThrow(read)
 }

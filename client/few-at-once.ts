@@ -5,12 +5,12 @@
  */
 
 /**
- * Calls `work` as soon as fewer than `most` calls with the same key are running. Waiting calls start in order
+ * Calls `work` as soon as fewer than `max` calls with the same key are running. Waiting calls start in order
  * of arrival. Rejects with the signal's reason if the signal aborts before the call starts.
  */
-export type FewAtOnce = <T>(
+export type Semaphore = <T>(
   key: string,
-  most: number,
+  max: number,
   work: () => Promise<T>,
   signal?: AbortSignal,
 ) => Promise<T>
@@ -21,13 +21,13 @@ interface Line {
   readonly waiting: Set<() => void>
 }
 
-export function fewAtOnce(): FewAtOnce {
+export function createSemaphore(): Semaphore {
   const lines = new Map<string, Line>()
-  return async (key, most, work, signal) => {
+  return async (key, max, work, signal) => {
     const line = lines.get(key) ?? { underWay: 0, waiting: new Set() }
     lines.set(key, line)
-    if (line.underWay < most) line.underWay++
-    else await turnIn(line, signal)
+    if (line.underWay < max) line.underWay++
+    else await acquire(line, signal)
     try {
       return await work()
     } finally {
@@ -38,7 +38,7 @@ export function fewAtOnce(): FewAtOnce {
   }
 }
 
-function turnIn({ waiting }: Line, signal: AbortSignal | undefined): Promise<void> {
+function acquire({ waiting }: Line, signal: AbortSignal | undefined): Promise<void> {
   return new Promise((resolve, reject) => {
     const leave = (): void => {
       waiting.delete(begin)

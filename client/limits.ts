@@ -23,7 +23,7 @@ export const LINGER_MS = 60_000
  * How long any answer may take: a fixed time, plus the time to transfer its bytes over a slow mobile
  * connection.
  */
-export const ANSWER_PATIENCE_MS = 90_000
+export const RESPONSE_TIMEOUT_MS = 90_000
 export const SLOWEST_BYTES_PER_MS = 1
 /**
  * The client stays this many requests below a peer's limit on parallel requests. It needs this margin because
@@ -63,14 +63,14 @@ export const WHOLE_LIST_MAX: number = 3 * 4096
  * Minimum number of elections in each piece of the election list, except the last piece. A peer can always
  * send this many, so a list of `WHOLE_LIST_MAX` elections needs at most 48 pieces.
  */
-export const ELECTIONS_PIECE_MIN = 256
+export const ELECTIONS_PAGE_MIN = 256
 /** Maximum number of a poll's electorates that are read in parallel. Each read asks two peers. */
 export const ELECTORATES_AT_ONCE = 4
 /**
  * Maximum bytes of an answer with one election record and its proofs. It has room for the largest draft, a
  * tally and all decryptions.
  */
-export const ANSWER_BYTES_MAX: number = 64 * 1024 * 1024
+export const RESPONSE_BYTES_MAX: number = 64 * 1024 * 1024
 /**
  * Maximum bytes of an archive in memory, so that the archive fits in one buffer. This is enough for about
  * 400,000 ballots for a question with five answers.
@@ -92,7 +92,7 @@ export const EVENT_DATA_BYTES_MAX = 4096
  * How long the client keeps asking peers that are too busy to send an archive. Another client may need this
  * long to download a large archive from them.
  */
-export const ARCHIVE_PATIENCE_MS = 3_600_000
+export const ARCHIVE_BUSY_TIMEOUT_MS = 3_600_000
 /** How long to wait before asking a busy peer for an archive again. */
 export const BUSY_WAIT_MS = 5000
 /**
@@ -122,7 +122,7 @@ export const CHALLENGE_LIST_MAX = 512
  * Maximum number of heads that a client remembers, so that it can detect a fork by comparing heads from
  * different reads. A head with 100 signatures takes about 20 kB.
  */
-export const HEADS_REMEMBERED = 256
+export const CACHED_HEADS_MAX = 256
 /**
  * How long to pause, initially, between checks for whether a ballot is final. The network makes a few blocks
  * in this time.
@@ -188,11 +188,11 @@ export const IN_LINE_MAX_MS = 600_000
 /** How long a voter's read is repeated while peers are busy. */
 export const READ_IN_LINE_MS = 180_000
 /** How long a look-up of a voter is used for preparing a ballot. It covers reading a long ballot paper. */
-export const LOOK_UP_KEPT_MS = 900_000
+export const LOOK_UP_CACHE_MS = 900_000
 /** How long before the closing a voter is looked up again, so that no ballot is signed too late. */
 export const CLOSING_NEAR_MS = 10_000
 /** Maximum number of elections for which a client keeps a look-up: more than the papers of one voter. */
-export const LOOK_UPS_KEPT = 32
+export const CACHED_LOOK_UPS_MAX = 32
 /** How long a voter waits by default for return codes. It outlasts the restart of a trustee's node. */
 export const DIGITS_TIMEOUT_MS = 60_000
 /** How long to pause, initially, before asking for envelopes again. A slow telephone has its answers by then. */
@@ -203,7 +203,7 @@ export const MEMBERS_TIMEOUT_MS = 5000
  * Maximum number of pending ballots that are read from the device's store at once. It is enough for a whole
  * village that votes on one device while the network is down.
  */
-export const KEPT_BALLOTS_MAX = 1024
+export const PENDING_BALLOTS_MAX = 1024
 /** Number of ballots that a recount verifies in one batch. */
 export const RECOUNT_BATCH = 256
 /**
@@ -220,7 +220,7 @@ export const REPLACED_TRIES = 5
  * How long it may take to download an archive for a recount: a fixed time, plus the time that a slow
  * connection would need for the bytes received so far.
  */
-export const RECOUNT_PATIENCE_MS = 120_000
+export const RECOUNT_TIMEOUT_MS = 120_000
 export const RECOUNT_BYTES_PER_MS = 64
 /**
  * Minimum speed of a peer that sends an archive for export. If two peers are slower, the client assumes that
@@ -259,7 +259,7 @@ export const EXCHANGES_MAX = 256
  */
 export const DESK_TIMEOUT_MS = 20_000
 /** Maximum bytes of an enrolment server's answer, which contains only some addresses and signatures. */
-export const DESK_ANSWER_BYTES_MAX: number = 64 * 1024
+export const DESK_RESPONSE_BYTES_MAX: number = 64 * 1024
 
 // ---- records --------------------------------------------------------------------------------------------------------------
 /**
@@ -294,7 +294,7 @@ export const LIGHT_REQUESTS_MAX = 64
  */
 export const LIGHT_BLOCKS_MAX = 1024
 /** Maximum bytes of one answer with light blocks. A light block of 256 validators has 33 kB. */
-export const LIGHT_ANSWER_BYTES_MAX: number = 4 * 1024 * 1024
+export const LIGHT_RESPONSE_BYTES_MAX: number = 4 * 1024 * 1024
 /**
  * How long one peer may take to send the light blocks that lead to one head. Without this limit, a lying peer
  * could hold up the client for hours by sending slowly.
@@ -347,7 +347,7 @@ export const SAFE_VALIDATORS = 3
 /** How long a peer's head serves to detect a fork. After this time, a look-up asks two peers again. */
 export const WITNESS_MS = 3_600_000
 /** Maximum number of pieces of decrypted votes that a client keeps: 16 MB. */
-export const VOTES_PIECES_KEPT = 64
+export const CACHED_VOTES_PIECES_MAX = 64
 
 /** Maximum number of elections, and of pieces of votes, in a declaration: a large poll with its copies. */
 export const DECLARATION_PARTS_MAX = 4096

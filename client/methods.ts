@@ -9,17 +9,17 @@ export { readBlock as block, readBlocks as blocks, readHeader as header } from '
 export { handIn, prepareExchange, prepareLogIn } from './enrolment/log-ins.ts'
 export {
   readCounting as counting,
-  readPlace as ballot,
-  readStanding as standing,
+  readBallotPosition as ballot,
+  readBallotStatus as standing,
   readStatus as status,
   readVoter as voter,
 } from './questions/ballots.ts'
 export { readGrowth as extends, readTurnout as turnout } from './questions/boards.ts'
 export {
-  askCheckpoints as checkpoints,
-  askNewerCheckpoint as newerCheckpoint,
+  fetchCheckpoints as checkpoints,
+  fetchNewerCheckpoint as newerCheckpoint,
 } from './questions/checkpoint.ts'
-export { askCustody as custody } from './questions/custody.ts'
+export { fetchCustody as custody } from './questions/custody.ts'
 export {
   listCurrentElections as currentElections,
   listElections as elections,
@@ -40,12 +40,12 @@ export {
 export { readPoll as poll, readResult as result } from './questions/results.ts'
 export { waitFor } from './questions/wait.ts'
 export { readTransaction as transaction } from './reads.ts'
-export { askWithExchanges as election, askWithoutVotes as electionWithoutVotes } from './records/awaited.ts'
+export { fetchWithExchanges as election, fetchWithoutVotes as electionWithoutVotes } from './records/awaited.ts'
 export { readMotionsLike as motionsLike } from './records/motions.ts'
 export { readRecords as records } from './records/read.ts'
 export { readStruckOff as struckOff } from './records/struck-off.ts'
 export { fetchReceipt as receipt, resumeBallot as resume } from './voting/cast.ts'
 export { findPapers as papers } from './voting/papers.ts'
 export { castVote as vote } from './voting/prepare.ts'
-export { askReturnMembers as returnMembers, fetchReturnCodes as returnCodes } from './voting/return-codes.ts'
+export { fetchReturnMembers as returnMembers, fetchReturnCodes as returnCodes } from './voting/return-codes.ts'
 export { submit } from './voting/submit.ts'

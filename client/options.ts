@@ -2,14 +2,14 @@
 import type { Random } from '../core/crypto/index.ts'
 import type { Transport } from '../network/index.ts'
 import type { LightStore } from './light/store.ts'
-import type { Overlap } from './light/verify.ts'
-import type { SetTimer } from './race.ts'
-import type { Trust } from './types.ts'
-import type { BallotShelf } from './voting/kept.ts'
+import type { TrustLevel } from './light/verify.ts'
+import type { StartTimer } from './race.ts'
+import type { TrustRoot } from './types.ts'
+import type { BallotStore } from './voting/kept.ts'
 
 /** How a client finds the network, and what it trusts. */
 export interface ClientOptions {
-  readonly trust: Trust
+  readonly trust: TrustRoot
   /** Web addresses or multiaddrs of peers. The client asks them in this order. */
   readonly peers: readonly string[]
   /** The name of the peer that has served the client's code. See `LightClient.reliesOn`. */
@@ -33,7 +33,7 @@ export interface ClientOptions {
    * How many validators of a trusted set must have signed a later header, if the validator set has changed in
    * the meantime. Default: `quorum`.
    */
-  readonly overlap?: Overlap | undefined
+  readonly overlap?: TrustLevel | undefined
 }
 
 /** The dependencies of a client. All but the transport have a default. */
@@ -46,7 +46,7 @@ export interface ClientDependencies {
   readonly now?: (() => number) | undefined
   readonly sleep?: ((ms: number) => Promise<void>) | undefined
   /** Sets the timers that end the wait for a slow peer. Default: `setTimeout`. */
-  readonly setTimer?: SetTimer | undefined
+  readonly setTimer?: StartTimer | undefined
   /**
    * Returns the current time in milliseconds since 1970. With a trusting period, the client refuses block
    * headers that are ahead of this clock. Without one, `sync` only warns of them.
@@ -60,7 +60,7 @@ export interface ClientDependencies {
   /** Stores trusted block headers. Default: a store in memory that starts from the genesis. */
   readonly store?: LightStore | undefined
   /** Stores signed ballots until they are final. Default: in memory. */
-  readonly shelf?: BallotShelf | undefined
+  readonly shelf?: BallotStore | undefined
   /** Receives a warning message about each peer that lied, or that did not answer while others did. */
   readonly onWarning?: ((warning: string) => void) | undefined
   /** Called each time that a voter's read pauses because the peers are busy. */

@@ -8,7 +8,7 @@ import { isWebAddress } from '../network/index.ts'
 import { openSharedDatabase } from '../storage/browser.ts'
 import type * as api from './api.ts'
 import { SECRETS_WAIT_MS } from './limits.ts'
-import { openLightClient, openVoter, type Platform } from './voter.ts'
+import { openLightClient, openVoter, type ClientPlatform } from './voter.ts'
 
 export * from './public.ts'
 
@@ -18,7 +18,7 @@ export * from './public.ts'
  */
 const WEB_SOCKET = /^\/.+\/wss?(?:\/|$)/
 
-const BROWSER: Platform = {
+const BROWSER: ClientPlatform = {
   createTransport: createPageTransport,
   // No Web Locks here, because a lock would stop a second tab from opening the store. Sharing is safe: each
   // write is one transaction, and each entry is checked when it is read.

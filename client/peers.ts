@@ -6,26 +6,26 @@
  * does not answer goes to the back of the queue for the next question. If the peer also kept the client
  * waiting, it stays at the back for `LATE_FOR_MS`.
  */
-import type { Refusal, Result } from '../core/base/index.ts'
+import type { CodedError, Result } from '../core/base/index.ts'
 import { NetworkError, type PeerName, PROTOCOL_LIMITS, type Transport } from '../network/index.ts'
 import type { ClientError } from './error.ts'
-import { fewAtOnce } from './few-at-once.ts'
+import { createSemaphore } from './few-at-once.ts'
 import { ADDRESSES_MAX, ENDING_REQUESTS, GRACE_MS, LATE_FOR_MS, SHORT_GRACE_MS } from './limits.ts'
-import { race, type SetTimer, systemTimer } from './race.ts'
+import { sendHedged, type StartTimer, systemTimer } from './race.ts'
 import {
-  askLong,
-  collect,
-  either,
-  LATE,
-  type LongQuestion,
-  type Question,
-  type ShortQuestion,
+  streamResponse,
+  collectResponse,
+  anySignal,
+  TOO_SLOW,
+  type StreamingQuery,
+  type PeerQuery,
+  type BufferedQuery,
 } from './request.ts'
 
-export type { LongQuestion, Question }
+export type { StreamingQuery, PeerQuery }
 
 /** A peer, and why its answer was not accepted. */
-export interface Fault {
+export interface PeerFailure {
   readonly peer: string
   readonly detail: string
   /** Set if the peer said that it has too much to do. */
@@ -35,7 +35,7 @@ export interface Fault {
 }
 
 /** An answer that passed its check. */
-export interface Answer<T> {
+export interface PeerResponse<T> {
   readonly peer: PeerName
   readonly value: T
 }
@@ -44,10 +44,10 @@ export interface Answer<T> {
  * The outcome of asking peers: the answers that passed their check, the peers that lied, and the peers that
  * did not answer.
  */
-export interface Answers<T> {
-  readonly answers: readonly Answer<T>[]
-  readonly lies: readonly Fault[]
-  readonly silent: readonly Fault[]
+export interface PeerResponses<T> {
+  readonly answers: readonly PeerResponse<T>[]
+  readonly lies: readonly PeerFailure[]
+  readonly silent: readonly PeerFailure[]
   /**
    * Set if the network uses a protocol version that this release does not know. In that case, none of the
    * answers count.
@@ -56,16 +56,16 @@ export interface Answers<T> {
 }
 
 /** The peers that a client talks to. */
-export interface Peers {
+export interface PeerSet {
   /**
    * Asks up to `enough` peers in parallel. Ends when `enough` answers have passed their check, or when no
    * remaining peer answers in time.
    */
-  ask<T>(question: Question<T> | LongQuestion<T>, enough: number): Promise<Answers<T>>
+  query<T>(query: PeerQuery<T> | StreamingQuery<T>, enough: number): Promise<PeerResponses<T>>
   /** Returns the peers' addresses, in the order in which to ask them now. */
   addresses(): readonly string[]
   /** Asks the peer at one of these addresses, unless its name is in `asked`. Adds its name to `asked`. */
-  askAt<T>(address: string, question: Question<T>, asked: Set<PeerName>): Promise<PeerResult<T>>
+  queryAt<T>(address: string, query: PeerQuery<T>, asked: Set<PeerName>): Promise<PeerResult<T>>
   /** Looks for further addresses, if the client may do so. Never fails. */
   learn(): Promise<unknown>
   /** Asks this peer first from now on, unless the client rotates through its peers. */
@@ -74,24 +74,24 @@ export interface Peers {
    * Collects the answer of one peer. Queues the request if too many requests to this peer are already
    * running.
    */
-  collect(peer: PeerName, question: ShortQuestion): Promise<readonly Uint8Array[]>
+  collect(peer: PeerName, query: BufferedQuery): Promise<readonly Uint8Array[]>
   /**
    * Connects to this many peers, so that a later question need not wait for the connections. Returns at once
    * and never fails.
    */
-  greet(count: number): void
+  preconnect(count: number): void
   /** Excludes this peer from all future questions. */
-  leaveOut(peer: PeerName, detail: string): void
+  ban(peer: PeerName, detail: string): void
   /**
    * Discards this peer's answer to the current question, because the peer did not send what is needed to
    * verify that answer. Returns a function that makes the answer count again.
    */
-  doubt(peer: PeerName, detail: string): () => void
+  discardResponse(peer: PeerName, detail: string): () => void
   /**
    * Waits for a short answer from one peer. The client needs such an answer when it checks what another peer
    * has sent. Rejects after `GRACE_MS` plus twice the recent response time, but does not abort the request.
    */
-  promptly<T>(answer: Promise<T>): Promise<T>
+  promptly<T>(response: Promise<T>): Promise<T>
 }
 
 interface KnownPeer {
@@ -107,7 +107,7 @@ interface KnownPeer {
   readonly isLearned?: true
 }
 
-export interface PeersOptions {
+export interface PeerSetOptions {
   /** Whether each question starts with a different peer. */
   readonly rotates?: boolean | undefined
   /**
@@ -116,7 +116,7 @@ export interface PeersOptions {
    */
   readonly more?: (() => Promise<readonly string[]>) | undefined
   readonly now?: (() => number) | undefined
-  readonly setTimer?: SetTimer | undefined
+  readonly setTimer?: StartTimer | undefined
 }
 
 /**
@@ -124,23 +124,23 @@ export interface PeersOptions {
  * version. `again` means that the peer was already asked, at another address or before.
  */
 export type PeerResult<T> =
-  | ({ readonly kind: 'answer' } & Answer<T>)
-  | { readonly kind: 'lie' | 'silent' | 'ahead'; readonly fault: Fault }
+  | ({ readonly kind: 'answer' } & PeerResponse<T>)
+  | { readonly kind: 'lie' | 'silent' | 'ahead'; readonly fault: PeerFailure }
   | { readonly kind: 'again' }
 
-/** Creates a `Peers` object for these addresses. The peers are asked in the given order. */
-export function createPeers(
+/** Creates a `PeerSet` object for these addresses. The peers are asked in the given order. */
+export function createPeerSet(
   addresses: readonly string[],
   transport: Transport,
   warn: ((warning: string) => void) | undefined,
-  { rotates = false, more, now = () => performance.now(), setTimer = systemTimer }: PeersOptions = {},
-): Peers {
+  { rotates = false, more, now = () => performance.now(), setTimer = systemTimer }: PeerSetOptions = {},
+): PeerSet {
   let entries: KnownPeer[] = [...new Set(addresses)].slice(0, ADDRESSES_MAX).map((address) => ({ address }))
   const left = new Map<PeerName, string>()
   const doubted = new Map<PeerName, Set<string>>()
   /** The peers that did not know a protocol of this release. */
   const older = new Set<PeerName>()
-  const inTurn = fewAtOnce()
+  const inTurn = createSemaphore()
   let turn = 0
   let hasLearned = false
   let isLearning = false
@@ -180,22 +180,22 @@ export function createPeers(
     return entry.name
   }
 
-  const collected = (peer: PeerName, question: ShortQuestion): Promise<readonly Uint8Array[]> => {
-    const { protocol, signal } = question
-    const most = Math.max(1, PROTOCOL_LIMITS[protocol].streamsPerPeer - ENDING_REQUESTS)
-    return inTurn(`${peer} ${protocol}`, most, () => collect(transport, peer, question, now), signal)
+  const collected = (peer: PeerName, query: BufferedQuery): Promise<readonly Uint8Array[]> => {
+    const { protocol, signal } = query
+    const max = Math.max(1, PROTOCOL_LIMITS[protocol].streamsPerPeer - ENDING_REQUESTS)
+    return inTurn(`${peer} ${protocol}`, max, () => collectResponse(transport, peer, query, now), signal)
   }
 
   const answerOf = async <T>(
     peer: PeerName,
-    question: Question<T>,
+    query: PeerQuery<T>,
     onArrival: () => void,
-  ): Promise<Result<T, Refusal>> => {
-    const { ofOlderNode, received, signal } = question
+  ): Promise<Result<T, CodedError>> => {
+    const { ofOlderNode, received, signal } = query
     if (ofOlderNode !== undefined && older.has(peer)) return ofOlderNode(peer, signal)
     let chunks: readonly Uint8Array[]
     try {
-      chunks = received?.peer === peer ? received.chunks : await collected(peer, question)
+      chunks = received?.peer === peer ? received.chunks : await collected(peer, query)
     } catch (error) {
       if (ofOlderNode === undefined || !(error instanceof NetworkError)) throw error
       if (error.why === 'unsupported') older.add(peer)
@@ -205,28 +205,28 @@ export function createPeers(
       return ofOlderNode(peer, signal)
     }
     onArrival()
-    return question.check(chunks, peer)
+    return query.check(chunks, peer)
   }
 
   const askOne = async <T>(
     entry: KnownPeer,
-    question: Question<T> | LongQuestion<T>,
+    query: PeerQuery<T> | StreamingQuery<T>,
     asked: Set<PeerName>,
     onArrival: () => void,
   ): Promise<PeerResult<T>> => {
     let peer = entry.name ?? entry.address
     try {
-      peer = await reach(entry, question.signal)
+      peer = await reach(entry, query.signal)
       const lie = left.get(peer)
       if (lie !== undefined) return { kind: 'lie', fault: { peer, detail: lie } }
       if (asked.has(peer)) return { kind: 'again' }
       asked.add(peer)
       doubted.delete(peer)
-      question.onAsk?.(peer)
-      if ('read' in question) onArrival()
-      const checked = await ('read' in question
-        ? askLong(transport, peer, question)
-        : answerOf(peer, question, onArrival))
+      query.onAsk?.(peer)
+      if ('read' in query) onArrival()
+      const checked = await ('read' in query
+        ? streamResponse(transport, peer, query)
+        : answerOf(peer, query, onArrival))
       if (checked.ok) return { kind: 'answer', peer, value: checked.value }
       const { code, detail } = checked.error
       if (code === 'upgrade-needed') return { kind: 'ahead', fault: { peer, detail } }
@@ -237,7 +237,7 @@ export function createPeers(
       // Strip the address, peer and protocol prefixes from the transport's error message. The fault already
       // names the peer, and the protocol's name means nothing to users.
       const reason = error instanceof Error ? error.message : 'does not answer'
-      const detail = [entry.address, peer, question.protocol].reduce(
+      const detail = [entry.address, peer, query.protocol].reduce(
         (text, name) => text.replace(`${name}: `, ''),
         reason,
       )
@@ -268,15 +268,15 @@ export function createPeers(
     }
   }
 
-  const ask = async <T>(question: Question<T> | LongQuestion<T>, enough: number): Promise<Answers<T>> => {
+  const ask = async <T>(query: PeerQuery<T> | StreamingQuery<T>, enough: number): Promise<PeerResponses<T>> => {
     /** The outcome for each peer, in the order of asking; undefined until the peer has answered. */
     const outcomes = new Map<KnownPeer, PeerResult<T> | undefined>()
-    const asked = new Set(question.except)
-    const sender = 'read' in question ? undefined : question.received?.peer
+    const asked = new Set(query.except)
+    const sender = 'read' in query ? undefined : query.received?.peer
     const isSender = ({ name }: KnownPeer): number => Number(sender !== undefined && name === sender)
-    const waiting = inOrder(question.askedLast).sort((a, b) => isSender(b) - isSender(a))
-    const { settles = (values) => values.length > 0, suffices } = question
-    const found = (): Answers<T> => summary([...outcomes.values()], left, doubted)
+    const waiting = inOrder(query.askedLast).sort((a, b) => isSender(b) - isSender(a))
+    const { settles = (values) => values.length > 0, suffices } = query
+    const found = (): PeerResponses<T> => summary([...outcomes.values()], left, doubted)
     const isSettled = (): boolean => settles(found().answers.map(({ value }) => value))
     const wanted = (): number =>
       suffices && found().answers.every(({ value, peer }) => suffices(value, peer)) ? 1 : enough
@@ -286,21 +286,21 @@ export function createPeers(
      * that.
      */
     let firstMs: number | undefined
-    const late = await race({
+    const late = await sendHedged({
       waiting,
       setTimer,
-      isSerial: 'read' in question,
+      isSerial: 'read' in query,
       missing: () => (found().unknownVersion === undefined ? wanted() - found().answers.length : 0),
       isSettled,
-      isAwaited: (entry) => question.awaitsLate === true && !entry.hasTimedOut,
+      isAwaited: (entry) => query.awaitsLate === true && !entry.hasTimedOut,
       graceMs: (entry) => (wasLate(entry) ? SHORT_GRACE_MS : GRACE_MS) + 2 * (firstMs ?? 0),
       learn: async () => waiting.push(...(await learn())) > 0,
       run: async (entry, stop, onArrival) => {
         const since = now()
         askedAt.set(entry, since)
         outcomes.set(entry, undefined)
-        const signal = either(stop, question.signal)
-        const outcome = await askOne(entry, { ...question, signal }, asked, onArrival)
+        const signal = anySignal(stop, query.signal)
+        const outcome = await askOne(entry, { ...query, signal }, asked, onArrival)
         if (stop.aborted) return
         outcomes.set(entry, outcome)
         entry.isSilent = outcome.kind === 'silent'
@@ -309,22 +309,22 @@ export function createPeers(
         if (outcome.kind !== 'answer' || firstMs !== undefined) return
         if (!isSettled() && found().answers.length < wanted()) return
         firstMs = now() - since
-        if (!('read' in question)) paceMs = firstMs
+        if (!('read' in query)) paceMs = firstMs
       },
     })
     for (const entry of late) {
       if (firstMs !== undefined && now() - askedAt.get(entry)! > firstMs) entry.lateAt = now()
       if (outcomes.get(entry) === undefined)
-        outcomes.set(entry, { kind: 'silent', fault: { peer: entry.name ?? entry.address, detail: LATE } })
+        outcomes.set(entry, { kind: 'silent', fault: { peer: entry.name ?? entry.address, detail: TOO_SLOW } })
     }
     for (const entry of entries) if (doubted.get(entry.name ?? '')?.size) entry.isSilent = true
     return found()
   }
 
-  const promptly = <T>(answer: Promise<T>): Promise<T> =>
+  const promptly = <T>(response: Promise<T>): Promise<T> =>
     new Promise((resolve, reject) => {
-      const timer = setTimer(GRACE_MS + 2 * paceMs, () => reject(new Error(LATE)))
-      answer.then(resolve, reject).finally(() => timer.cancel())
+      const timer = setTimer(GRACE_MS + 2 * paceMs, () => reject(new Error(TOO_SLOW)))
+      response.then(resolve, reject).finally(() => timer.cancel())
     })
 
   const greet = (count: number): void => {
@@ -337,27 +337,27 @@ export function createPeers(
     return () => details.delete(detail)
   }
 
-  const askAt: Peers['askAt'] = (address, question, asked) =>
-    askOne(entries.find((entry) => entry.address === address) ?? { address }, question, asked, () => {})
+  const askAt: PeerSet['queryAt'] = (address, query, asked) =>
+    askOne(entries.find((entry) => entry.address === address) ?? { address }, query, asked, () => {})
 
   const prefer = (peer: PeerName): void => {
-    const place = entries.findIndex(({ name }) => name === peer)
-    if (!rotates && place > 0) entries.unshift(...entries.splice(place, 1))
+    const index = entries.findIndex(({ name }) => name === peer)
+    if (!rotates && index > 0) entries.unshift(...entries.splice(index, 1))
   }
 
   const ordered = (): readonly string[] => inOrder().map(({ address }) => address)
 
   return {
-    ask,
-    askAt,
+    query: ask,
+    queryAt: askAt,
     addresses: ordered,
     learn,
     prefer,
     collect: collected,
-    greet,
-    leaveOut,
+    preconnect: greet,
+    ban: leaveOut,
     promptly,
-    doubt,
+    discardResponse: doubt,
   }
 }
 
@@ -369,8 +369,8 @@ function summary<T>(
   outcomes: readonly (PeerResult<T> | undefined)[],
   left: ReadonlyMap<PeerName, string>,
   doubted: ReadonlyMap<PeerName, ReadonlySet<string>>,
-): Answers<T> {
-  const [answers, lies, silent]: [Answer<T>[], Fault[], Fault[]] = [[], [], []]
+): PeerResponses<T> {
+  const [answers, lies, silent]: [PeerResponse<T>[], PeerFailure[], PeerFailure[]] = [[], [], []]
   for (const outcome of outcomes) {
     if (outcome?.kind === 'ahead')
       return { answers: [], lies: [], silent: [], unknownVersion: outcome.fault.detail }
@@ -387,14 +387,14 @@ function summary<T>(
 }
 
 /** Explains why no peer gave an answer that passed its check. */
-export function unanswered({ lies, silent, unknownVersion }: Answers<unknown>): ClientError {
+export function noResponseError({ lies, silent, unknownVersion }: PeerResponses<unknown>): ClientError {
   if (unknownVersion !== undefined) return { code: 'upgrade-needed', detail: unknownVersion }
   if (lies.length > 0)
     return {
       code: 'untrusted-answer',
-      detail: `no peer gave an answer with valid proofs: ${faultList(lies)}`,
+      detail: `no peer gave an answer with valid proofs: ${peerFailuresText(lies)}`,
     }
-  const tried = faultList(silent) || 'no address was given'
+  const tried = peerFailuresText(silent) || 'no address was given'
   if (silent.some(({ isBehind }) => isBehind))
     return {
       code: 'untrusted-answer',
@@ -409,7 +409,7 @@ export function unanswered({ lies, silent, unknownVersion }: Answers<unknown>): 
  * Formats faults for people, in one line. Groups peers with the same fault, and omits the peer ids at the end
  * of addresses.
  */
-export function faultList(faults: readonly Fault[]): string {
+export function peerFailuresText(faults: readonly PeerFailure[]): string {
   const peers = new Map<string, string[]>()
   for (const { peer, detail } of faults) {
     const name = peer.replace(/(?<=.)\/p2p\/\w+$/, '')

@@ -6,11 +6,11 @@ import { openLevelDatabase } from '../storage/index.ts'
 import type * as api from './api.ts'
 import { withCheckedOptions } from './arguments.ts'
 import { createClientTransport } from './connect.ts'
-import { openLightClient, openVoter, type Platform } from './voter.ts'
+import { openLightClient, openVoter, type ClientPlatform } from './voter.ts'
 
 export * from './public.ts'
 
-const NODE: Platform = {
+const NODE: ClientPlatform = {
   createTransport: createClientTransport,
   openDatabase: openLevelDatabase,
   dials: 'web addresses such as https://vote.example.org/, TCP, and WebSockets',

@@ -10,14 +10,14 @@
  */
 import { GRACE_MS, LINGER_MS, READ_PEERS } from './limits.ts'
 
-export type SetTimer = (afterMs: number, callback: () => void) => { cancel(): void }
+export type StartTimer = (afterMs: number, callback: () => void) => { cancel(): void }
 
-export const systemTimer: SetTimer = (afterMs, callback) => {
+export const systemTimer: StartTimer = (afterMs, callback) => {
   const timer = setTimeout(callback, afterMs)
   return { cancel: () => clearTimeout(timer) }
 }
 
-export interface Race<P> {
+export interface HedgedRequest<P> {
   readonly waiting: P[]
   /** Asks a peer, and calls `onArrival` when the answer has arrived but is not checked yet. Never rejects. */
   run(peer: P, stop: AbortSignal, onArrival: () => void): Promise<void>
@@ -33,13 +33,13 @@ export interface Race<P> {
   learn(): Promise<boolean>
   /** Whether the peers must be asked one after the other, never in parallel. */
   readonly isSerial: boolean
-  readonly setTimer: SetTimer
+  readonly setTimer: StartTimer
 }
 
 interface Runner<P> {
   readonly peer: P
   readonly stop: AbortController
-  timer?: ReturnType<SetTimer>
+  timer?: ReturnType<StartTimer>
   isLate?: boolean
   hasArrived?: boolean
   /** Whether another peer was asked because this one was late. */
@@ -50,7 +50,7 @@ interface Runner<P> {
  * Asks peers until enough answers have arrived or no peer is left to wait for. Returns the late peers that
  * have not answered.
  */
-export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
+export async function sendHedged<P>(rules: HedgedRequest<P>): Promise<readonly P[]> {
   const { waiting, setTimer } = rules
   const running = new Set<Runner<P>>()
   let wake = (): void => {}
@@ -99,8 +99,8 @@ export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
     const awaited = running.size - (isSettled ? late : 0)
     // While waiting for a late peer, ask other peers too, but only until `READ_PEERS` requests are running.
     // More requests would only compete for a slow connection.
-    const least = late > 0 && !isSettled && !rules.isSerial ? READ_PEERS : 0
-    if (waiting.length > 0 && awaited < Math.max(rules.missing(), least)) start(waiting.shift()!)
+    const min = late > 0 && !isSettled && !rules.isSerial ? READ_PEERS : 0
+    if (waiting.length > 0 && awaited < Math.max(rules.missing(), min)) start(waiting.shift()!)
     else if (awaited > 0) await new Promise<void>((resolve) => (wake = resolve))
     else if (!(await rules.learn())) {
       if (rules.missing() <= 0 || ![...running].some(({ peer }) => rules.isAwaited(peer))) break

@@ -22,11 +22,11 @@ import {
   concatAll,
   equalBytes,
   ok,
-  RecentMap,
-  type Refusal,
+  LruMap,
+  type CodedError,
   type Result,
   refuse,
-  remembered,
+  memoize,
   toHex,
 } from '../core/base/index.ts'
 import { isNumbers, isUuid } from '../core/election/index.ts'
@@ -48,7 +48,7 @@ import {
 } from '../core/ledger/index.ts'
 import {
   BUSY_LOADING,
-  decodeCertifiedAnswer,
+  decodeCertifiedResponse,
   encodeBallotRequest,
   encodeIds,
   encodeUuid,
@@ -58,29 +58,29 @@ import {
 import type { ReadAt } from './api.ts'
 import { errorOf, PsephosError } from './error.ts'
 import type { SignedHead } from './light/block.ts'
-import type { LightClient } from './light/client.ts'
+import type { HeaderClient } from './light/client.ts'
 import { forkError } from './light/store.ts'
 import {
-  ANSWER_BYTES_MAX,
+  RESPONSE_BYTES_MAX,
   BEHIND_REPEATS_MAX,
   POLL_INTERVAL_MS,
   READ_IN_LINE_MS,
   READ_PEERS,
   RECORD_READS_MAX,
-  VOTES_PIECES_KEPT,
+  CACHED_VOTES_PIECES_MAX,
 } from './limits.ts'
-import { type Answers, type Peers, type Question, unanswered } from './peers.ts'
-import type { CertifiedElection, ElectionWithCeremony, Trust } from './types.ts'
+import { type PeerResponses, type PeerSet, type PeerQuery, noResponseError } from './peers.ts'
+import type { CertifiedElection, ElectionWithCeremony, TrustRoot } from './types.ts'
 import { backOffMs } from './voting/schedule.ts'
 
 /**
  * Everything needed to read from a network: its peers, and the light client that verifies the block headers
  * in their answers.
  */
-export interface Reader {
-  readonly trust: Trust
-  readonly peers: Peers
-  readonly light: LightClient
+export interface ChainReader {
+  readonly trust: TrustRoot
+  readonly peers: PeerSet
+  readonly light: HeaderClient
   /** Monotonic time in milliseconds. */
   readonly now: () => number
   readonly sleep: (ms: number) => Promise<void>
@@ -91,8 +91,8 @@ export interface Reader {
 
 /** The functions that decode a proof and verify it against a certified block header. */
 export interface ProofCheck<P, T> {
-  readonly decode: (bytes: Uint8Array) => Result<P, Refusal>
-  readonly verify: (head: SignedHead, proof: P) => Result<T, Refusal>
+  readonly decode: (bytes: Uint8Array) => Result<P, CodedError>
+  readonly verify: (head: SignedHead, proof: P) => Result<T, CodedError>
   /**
    * Whether the caller will rely on this answer. If not, the client verifies the answer's head, but does not
    * compare it with other peers' heads.
@@ -101,67 +101,67 @@ export interface ProofCheck<P, T> {
 }
 
 /** A proved value, and the signed block header that certifies it. */
-export interface Proved<T> {
+export interface ProvedValue<T> {
   readonly head: SignedHead
   readonly value: T
 }
 
 /** A proved value together with its proof. Receipts are made from the proof. */
-export interface ProvedAnswer<P, T> extends Proved<T> {
+export interface ProvedResponse<P, T> extends ProvedValue<T> {
   readonly proof: P
 }
 
 /** Asks two peers for a proof, and returns the answer from the newer block. */
-export function askProved<P, T>(
-  reader: Reader,
+export function queryProved<P, T>(
+  reader: ChainReader,
   protocol: Protocol,
   request: Uint8Array,
   check: ProofCheck<P, T>,
-): Promise<ProvedAnswer<P, T>> {
-  return askNewest(reader, provedQuestion(reader, protocol, request, check))
+): Promise<ProvedResponse<P, T>> {
+  return queryNewest(reader, provedQuery(reader, protocol, request, check))
 }
 
 /** Returns the question whose answer is a proof under a certified header. */
-export function provedQuestion<P, T>(
-  reader: Reader,
+export function provedQuery<P, T>(
+  reader: ChainReader,
   protocol: Protocol,
   request: Uint8Array,
   check: ProofCheck<P, T>,
-): Question<ProvedAnswer<P, T>> {
+): PeerQuery<ProvedResponse<P, T>> {
   return {
     protocol,
     request,
     chunksMax: 1,
-    bytesMax: ANSWER_BYTES_MAX,
+    bytesMax: RESPONSE_BYTES_MAX,
     check: ([chunk], peer) => checkProof(reader, chunk, peer, check),
   }
 }
 
 /** Asks one given peer for a proof. Returns a refusal if the peer lies, and rejects if it is silent. */
-export async function askPeer<P, T>(
-  reader: Reader,
+export async function queryPeer<P, T>(
+  reader: ChainReader,
   peer: PeerName,
   protocol: Protocol,
   request: Uint8Array,
   check: ProofCheck<P, T>,
   signal: AbortSignal | undefined,
-): Promise<Result<ProvedAnswer<P, T>, Refusal>> {
-  const question = provedQuestion(reader, protocol, request, check)
-  return question.check(await reader.peers.collect(peer, { ...question, signal }), peer)
+): Promise<Result<ProvedResponse<P, T>, CodedError>> {
+  const query = provedQuery(reader, protocol, request, check)
+  return query.check(await reader.peers.collect(peer, { ...query, signal }), peer)
 }
 
 /** Verifies a peer's answer: first its signed block header, then its proof. */
 export async function checkProof<P, T>(
-  reader: Reader,
+  reader: ChainReader,
   chunk: Uint8Array | undefined,
   peer: PeerName,
   { decode, verify, matters }: ProofCheck<P, T>,
-): Promise<Result<ProvedAnswer<P, T>, Refusal>> {
-  const answer = oneChunk(chunk, decodeCertifiedAnswer)
-  if (!answer.ok) return answer
-  const proof = decode(answer.value.proof)
+): Promise<Result<ProvedResponse<P, T>, CodedError>> {
+  const response = oneChunk(chunk, decodeCertifiedResponse)
+  if (!response.ok) return response
+  const proof = decode(response.value.proof)
   if (!proof.ok) return proof
-  const head = await reader.light.verify(answer.value.head, peer, matters?.(proof.value))
+  const head = await reader.light.verify(response.value.head, peer, matters?.(proof.value))
   if (!head.ok) return head
   const value = verify(head.value, proof.value)
   return value.ok ? ok({ head: head.value, value: value.value, proof: proof.value }) : value
@@ -172,13 +172,13 @@ export async function checkProof<P, T>(
  * an answer from a recent block. Asks again after a pause if the only answers are from before a change of
  * validators.
  */
-export async function askCertified<T extends Proved<unknown>>(
-  { peers, light, sleep }: Reader,
-  question: Question<T>,
+export async function queryCertified<T extends ProvedValue<unknown>>(
+  { peers, light, sleep }: ChainReader,
+  query: PeerQuery<T>,
   enough: number,
-): Promise<Answers<T>> {
+): Promise<PeerResponses<T>> {
   for (let repeats = 0; ; repeats++) {
-    const found = await peers.ask({ ...question, ...light.waitRules<T>(({ head }) => head) }, enough)
+    const found = await peers.query({ ...query, ...light.waitRules<T>(({ head }) => head) }, enough)
     const isBehind = found.answers.length === 0 && found.silent.some((fault) => fault.isBehind)
     if (!isBehind || repeats >= BEHIND_REPEATS_MAX || light.fork() !== undefined) return found
     await sleep(POLL_INTERVAL_MS)
@@ -186,12 +186,12 @@ export async function askCertified<T extends Proved<unknown>>(
 }
 
 /** Asks two peers and returns the answer from the newer block. */
-export async function askNewest<T extends Proved<unknown>>(
-  reader: Reader,
-  question: Question<T>,
+export async function queryNewest<T extends ProvedValue<unknown>>(
+  reader: ChainReader,
+  query: PeerQuery<T>,
 ): Promise<T> {
-  const found = await askCertified(reader, question, READ_PEERS)
-  const [best] = credible(reader, found).sort((a, b) => b.head.header.height - a.head.header.height)
+  const found = await queryCertified(reader, query, READ_PEERS)
+  const [best] = credibleResponses(reader, found).sort((a, b) => b.head.header.height - a.head.header.height)
   return best!
 }
 
@@ -199,11 +199,11 @@ export async function askNewest<T extends Proved<unknown>>(
  * Returns the answers to a question. Throws if there are none. Also throws if the client has seen a fork,
  * because then nothing that it verified earlier can be trusted.
  */
-export function credible<T>({ light }: Reader, found: Answers<T>): T[] {
+export function credibleResponses<T>({ light }: ChainReader, found: PeerResponses<T>): T[] {
   const fork = light.fork()
   if (fork !== undefined) throw errorOf(forkError(fork))
   if (found.answers.length > 0) return found.answers.map(({ value }) => value)
-  const error = errorOf(unanswered(found))
+  const error = errorOf(noResponseError(found))
   if (found.silent.some(({ isBusy }) => isBusy)) busyErrors.add(error)
   if (found.silent.some(({ detail }) => detail.includes(BUSY_LOADING))) loadingErrors.add(error)
   throw error
@@ -215,16 +215,16 @@ const busyErrors = new WeakSet<object>()
 const loadingErrors = new WeakSet<object>()
 
 /** Repeats a read while it fails because peers are busy, until the reader's time limit. */
-export function inLine<T>(reader: Reader, read: () => Promise<T>): Promise<T> {
+export function retryWhileBusy<T>(reader: ChainReader, read: () => Promise<T>): Promise<T> {
   return retryOn(busyErrors, reader, read)
 }
 
 /** Like {@link inLine}, but only while peers load an ended election, which can outlast one request. */
-export function whenLoaded<T>(reader: Reader, read: () => Promise<T>): Promise<T> {
+export function retryWhileLoading<T>(reader: ChainReader, read: () => Promise<T>): Promise<T> {
   return retryOn(loadingErrors, reader, read)
 }
 
-async function retryOn<T>(errors: WeakSet<object>, reader: Reader, read: () => Promise<T>): Promise<T> {
+async function retryOn<T>(errors: WeakSet<object>, reader: ChainReader, read: () => Promise<T>): Promise<T> {
   const until = reader.now() + (reader.inLineMs ?? READ_IN_LINE_MS)
   for (let pauses = 0; ; pauses++) {
     try {
@@ -247,7 +247,7 @@ export function requireUuid(uuid: string): void {
  * Returns a proved value with its height and time. Throws `unknown-election` if the value is undefined, which
  * means that the peer proved the election's absence.
  */
-export function existing<T extends object>(uuid: string, { head, value }: Proved<T | undefined>): T & ReadAt {
+export function requireElection<T extends object>(uuid: string, { head, value }: ProvedValue<T | undefined>): T & ReadAt {
   const { height, time } = head.header
   if (value !== undefined) return { ...value, height, time }
   throw new PsephosError('unknown-election', `there is no election ${uuid} at height ${height}`)
@@ -275,29 +275,29 @@ export function electionCheck(uuid: string): ProofCheck<ElectionProof, ElectionW
  * Reads an election as certified by a quorum. Asks two peers if there are two, and returns the answer from
  * the newer block.
  */
-export async function readElection(reader: Reader, uuid: string): Promise<CertifiedElection> {
+export async function readElection(reader: ChainReader, uuid: string): Promise<CertifiedElection> {
   return withVotes(reader, await electionWithoutVotes(reader, uuid))
 }
 
 /** Like {@link readElection}, but omits the decrypted rankings and grades of a large count. */
-export async function electionWithoutVotes(reader: Reader, uuid: string): Promise<CertifiedElection> {
+export async function electionWithoutVotes(reader: ChainReader, uuid: string): Promise<CertifiedElection> {
   requireUuid(uuid)
-  return existing(uuid, await askProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid)))
+  return requireElection(uuid, await queryProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid)))
 }
 
 /** Caches the pieces of votes by their ids, because screens read a result repeatedly. */
-const piecesOf = remembered((_: Peers) => new RecentMap<Uint8Array>(VOTES_PIECES_KEPT))
+const piecesOf = memoize((_: PeerSet) => new LruMap<Uint8Array>(CACHED_VOTES_PIECES_MAX))
 
 /** Adds the votes of a large count to its record. Checks each piece against its certified id. */
 export async function withVotes<T extends Pick<ElectionWithCeremony, 'record'>>(
-  reader: Reader,
+  reader: ChainReader,
   read: T,
 ): Promise<T> {
   if (read.record.review === undefined || read.record.result === undefined) return read
   const known = piecesOf(reader.peers)
   const pieces: Uint8Array[] = []
   for (const id of votesPiecesOf(read.record)) {
-    const piece = known.get(toHex(id)) ?? credible(reader, await reader.peers.ask(pieceQuestion(id), 1))[0]!
+    const piece = known.get(toHex(id)) ?? credibleResponses(reader, await reader.peers.query(pieceQuery(id), 1))[0]!
     known.set(toHex(id), piece)
     pieces.push(piece)
   }
@@ -320,7 +320,7 @@ export function withPieces(record: ElectionRecord, pieces: readonly Uint8Array[]
   return { ...record, review: { ...review, votes } }
 }
 
-function pieceQuestion(id: Uint8Array): Question<Uint8Array> {
+function pieceQuery(id: Uint8Array): PeerQuery<Uint8Array> {
   return {
     protocol: 'transactions',
     request: encodeIds([id]),
@@ -338,7 +338,7 @@ function pieceQuestion(id: Uint8Array): Question<Uint8Array> {
 
 /** Reads an election at `height` or later. It can take a moment, because web servers cache elections. */
 export async function electionSince(
-  reader: Reader,
+  reader: ChainReader,
   uuid: string,
   height: number,
 ): Promise<CertifiedElection> {
@@ -355,8 +355,8 @@ export async function electionSince(
  * Reads a finalised or pending transaction, and verifies its bytes against the id. Undefined if none of the
  * peers asked has it.
  */
-export async function readTransaction(reader: Reader, id: Uint8Array): Promise<Transaction | undefined> {
-  const question: Question<Transaction | undefined> = {
+export async function readTransaction(reader: ChainReader, id: Uint8Array): Promise<Transaction | undefined> {
+  const query: PeerQuery<Transaction | undefined> = {
     protocol: 'transactions',
     request: encodeIds([id]),
     chunksMax: 1,
@@ -370,7 +370,7 @@ export async function readTransaction(reader: Reader, id: Uint8Array): Promise<T
         : refuse('bad-proof', 'answers with another transaction than the one asked for')
     },
   }
-  const found = credible(reader, await reader.peers.ask(question, READ_PEERS))
+  const found = credibleResponses(reader, await reader.peers.query(query, READ_PEERS))
   return found.find((transaction) => transaction !== undefined)
 }
 
@@ -378,30 +378,30 @@ export async function readTransaction(reader: Reader, id: Uint8Array): Promise<T
  * The status of a ballot and a credential, with the proof that goes into a receipt. The value is undefined if
  * there is no such election.
  */
-export type ProvedBallot = ProvedAnswer<BallotProof, BallotStanding | undefined>
+export type ProvedBallot = ProvedResponse<BallotProof, BallotStanding | undefined>
 
 /** Reads the status of a ballot and a credential. Waits while peers load the election. */
-export function readBallot(reader: Reader, question: BallotQuestion): Promise<ProvedBallot> {
-  return whenLoaded(reader, () => askBallot(reader, question))
+export function readBallot(reader: ChainReader, query: BallotQuestion): Promise<ProvedBallot> {
+  return retryWhileLoading(reader, () => queryBallot(reader, query))
 }
 
 /** Like {@link readBallot}, for a caller that has its own deadline and asks again by itself. */
-export function askBallot(reader: Reader, question: BallotQuestion): Promise<ProvedBallot> {
-  return askProved(reader, 'ballot', encodeBallotRequest(question), ballotCheck(question))
+export function queryBallot(reader: ChainReader, query: BallotQuestion): Promise<ProvedBallot> {
+  return queryProved(reader, 'ballot', encodeBallotRequest(query), ballotCheck(query))
 }
 
 /** Returns the functions that decode and verify the proof about a ballot and a credential. */
-export function ballotCheck(question: BallotQuestion): ProofCheck<BallotProof, BallotStanding | undefined> {
+export function ballotCheck(query: BallotQuestion): ProofCheck<BallotProof, BallotStanding | undefined> {
   return {
     decode: decodeBallotProof,
-    verify: ({ header }, proof) => verifyBallot(header.stateRoot, question, proof),
+    verify: ({ header }, proof) => verifyBallot(header.stateRoot, query, proof),
   }
 }
 
 /** Decodes the only chunk of an answer. */
 export function oneChunk<T, Code extends string = 'malformed'>(
   chunk: Uint8Array | undefined,
-  decode: (bytes: Uint8Array) => Result<T, Refusal<Code>>,
-): Result<T, Refusal<Code | 'malformed'>> {
+  decode: (bytes: Uint8Array) => Result<T, CodedError<Code>>,
+): Result<T, CodedError<Code | 'malformed'>> {
   return chunk === undefined ? refuse('malformed', 'an empty answer') : decode(chunk)
 }

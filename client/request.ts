@@ -2,11 +2,11 @@
  * Defines the types of a *question*, and sends a question to one peer. A question is a request to peers,
  * together with a check that their answers must pass.
  */
-import type { Refusal, Result } from '../core/base/index.ts'
+import type { CodedError, Result } from '../core/base/index.ts'
 import type { PeerName, Protocol, Transport } from '../network/index.ts'
-import { ANSWER_PATIENCE_MS, SLOWEST_BYTES_PER_MS } from './limits.ts'
+import { RESPONSE_TIMEOUT_MS, SLOWEST_BYTES_PER_MS } from './limits.ts'
 
-interface AnyQuestion<T> {
+interface QueryBase<T> {
   readonly protocol: Protocol
   readonly request: Uint8Array
   /** Called for each peer just before it is asked. */
@@ -31,7 +31,7 @@ interface AnyQuestion<T> {
 }
 
 /** The fields of a question that say how long to wait for late peers. */
-export interface WaitRules<T> {
+export interface QueryWaitRules<T> {
   readonly settles: (values: readonly T[]) => boolean
   readonly awaitsLate: boolean
 }
@@ -40,7 +40,7 @@ export interface WaitRules<T> {
  * A request, and the check that an answer must pass. If the check returns a refusal, the peer has lied. If
  * the check throws, the peer is treated as if it had not answered.
  */
-export interface Question<T> extends AnyQuestion<T> {
+export interface PeerQuery<T> extends QueryBase<T> {
   readonly chunksMax: number
   readonly bytesMax: number
   /**
@@ -50,33 +50,33 @@ export interface Question<T> extends AnyQuestion<T> {
   readonly check: (
     chunks: readonly Uint8Array[],
     peer: PeerName,
-  ) => Result<T, Refusal> | Promise<Result<T, Refusal>>
+  ) => Result<T, CodedError> | Promise<Result<T, CodedError>>
   /**
    * How long one peer may take for its whole answer. If this is not set, the time limit grows with the number
    * of bytes received.
    */
   readonly timeoutMs?: number | undefined
   /** An answer that has come already. Its peer counts as asked first, and its chunks are checked as usual. */
-  readonly received?: Received | undefined
+  readonly received?: UncheckedResponse | undefined
   /** Gets the same answer with other requests, from a node that does not know the protocol. */
-  readonly ofOlderNode?: (peer: PeerName, signal: AbortSignal | undefined) => Promise<Result<T, Refusal>>
+  readonly ofOlderNode?: (peer: PeerName, signal: AbortSignal | undefined) => Promise<Result<T, CodedError>>
 }
 
 /** The chunks of one peer's answer, not checked yet. */
-export interface Received {
+export interface UncheckedResponse {
   readonly peer: PeerName
   readonly chunks: readonly Uint8Array[]
 }
 
 /** What a client has heard of a change in an election. */
-export interface News extends Pick<Question<unknown>, 'received' | 'askedLast'> {
+export interface ChangeHint extends Pick<PeerQuery<unknown>, 'received' | 'askedLast'> {
   /** An answer from below this height is never enough by itself. */
   readonly since?: number
 }
 
 /** A request whose whole answer is kept in memory. */
-export type ShortQuestion = Omit<
-  Question<unknown>,
+export type BufferedQuery = Omit<
+  PeerQuery<unknown>,
   'check' | 'settles' | 'suffices' | 'ofOlderNode' | 'received'
 >
 
@@ -84,41 +84,41 @@ export type ShortQuestion = Omit<
  * A request whose answer is too long to keep in memory. `read` checks the answer while it arrives, and must
  * enforce its own time limit.
  */
-export interface LongQuestion<T> extends AnyQuestion<T> {
-  readonly read: (chunks: AsyncIterator<Uint8Array>, peer: PeerName) => Promise<Result<T, Refusal>>
+export interface StreamingQuery<T> extends QueryBase<T> {
+  readonly read: (chunks: AsyncIterator<Uint8Array>, peer: PeerName) => Promise<Result<T, CodedError>>
 }
 
 /**
  * Collects all chunks of an answer. Rejects if the answer is missing, too slow or too long.
  */
-export async function collect(
+export async function collectResponse(
   transport: Pick<Transport, 'request'>,
   peer: PeerName,
-  { protocol, request, chunksMax, bytesMax, signal, timeoutMs }: ShortQuestion,
+  { protocol, request, chunksMax, bytesMax, signal, timeoutMs }: BufferedQuery,
   now: () => number = () => performance.now(),
 ): Promise<readonly Uint8Array[]> {
   const chunks: Uint8Array[] = []
   const since = now()
   let bytes = 0
-  for await (const chunk of transport.request(peer, protocol, request, within(timeoutMs, signal))) {
+  for await (const chunk of transport.request(peer, protocol, request, timeoutSignal(timeoutMs, signal))) {
     chunks.push(chunk)
     bytes += chunk.length
     if (chunks.length > chunksMax || bytes > bytesMax)
       throw new Error(`sends a longer answer to ${protocol} than is allowed`)
     // This check runs only when a chunk arrives. The protocol's own timeout covers a peer that stays silent
     // between chunks.
-    if (now() - since > ANSWER_PATIENCE_MS + bytes / SLOWEST_BYTES_PER_MS) throw new Error(LATE)
+    if (now() - since > RESPONSE_TIMEOUT_MS + bytes / SLOWEST_BYTES_PER_MS) throw new Error(TOO_SLOW)
   }
   return chunks
 }
 
-export const LATE = 'answers too slowly'
+export const TOO_SLOW = 'answers too slowly'
 
-export async function askLong<T>(
+export async function streamResponse<T>(
   transport: Transport,
   peer: PeerName,
-  { protocol, request, signal, read }: LongQuestion<T>,
-): Promise<Result<T, Refusal>> {
+  { protocol, request, signal, read }: StreamingQuery<T>,
+): Promise<Result<T, CodedError>> {
   const chunks = transport.request(peer, protocol, request, signal)[Symbol.asyncIterator]()
   try {
     return await read(chunks, peer)
@@ -129,12 +129,12 @@ export async function askLong<T>(
 }
 
 /** Returns a signal that aborts when `signal` does, or after `timeoutMs`. */
-export function within(timeoutMs: number | undefined, signal?: AbortSignal): AbortSignal | undefined {
-  return timeoutMs === undefined ? signal : either(AbortSignal.timeout(timeoutMs), signal)
+export function timeoutSignal(timeoutMs: number | undefined, signal?: AbortSignal): AbortSignal | undefined {
+  return timeoutMs === undefined ? signal : anySignal(AbortSignal.timeout(timeoutMs), signal)
 }
 
 /** Replaces `AbortSignal.any`, which is missing in Safari before 17.4 and Chrome before 116. */
-export function either(first: AbortSignal, second: AbortSignal | undefined): AbortSignal {
+export function anySignal(first: AbortSignal, second: AbortSignal | undefined): AbortSignal {
   if (second === undefined) return first
   const both = new AbortController()
   for (const one of [second, first]) {

@@ -12,14 +12,14 @@ export const SITE_FILE = 'site.json'
 export const CHECKPOINT_FILE = 'checkpoint.json'
 
 /** The office that helps voters. */
-export interface Office {
+export interface SiteOffice {
   readonly name: string
   readonly telephone?: string | undefined
   readonly email?: string | undefined
 }
 
 /** The settings of one site. */
-export interface Site {
+export interface SiteSettings {
   /**
    * The network id, 64 hexadecimal digits. The page refuses a genesis file (`genesis.json`) of another
    * network.
@@ -30,7 +30,7 @@ export interface Site {
    * institutions. `./` stands for the page's own folder.
    */
   readonly hosts: readonly string[]
-  readonly office?: Office | undefined
+  readonly office?: SiteOffice | undefined
   /**
    * Web addresses of enrolment servers, at which voters log in to get on a roll. Missing if there are none.
    */
@@ -47,12 +47,12 @@ export interface Site {
 export const OWN_HOST = './'
 
 /** Reads the settings, without `genesis`. Returns undefined if they do not have the right form. */
-export function parseSite(value: unknown): Site | undefined {
+export function parseSite(value: unknown): SiteSettings | undefined {
   const { network, hosts, office, enrolment, hasCheckpoint } = (value ?? {}) as Partial<
-    Record<keyof Site, unknown>
+    Record<keyof SiteSettings, unknown>
   >
   if (typeof network !== 'string' || !isTexts(hosts)) return undefined
-  const { name, telephone, email } = (office ?? {}) as Partial<Record<keyof Office, unknown>>
+  const { name, telephone, email } = (office ?? {}) as Partial<Record<keyof SiteOffice, unknown>>
   return {
     network,
     hosts,

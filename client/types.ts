@@ -22,7 +22,7 @@ import type { LonePeriod } from './custody/lone.ts'
 import type { Checkpoint } from './light/block.ts'
 
 /** The root of a client's trust: the genesis file, its hash, and a checkpoint that was verified from it. */
-export interface Trust {
+export interface TrustRoot {
   readonly genesis: Genesis
   readonly networkId: Uint8Array
   readonly checkpoint?: Checkpoint | undefined
@@ -49,7 +49,7 @@ export interface ExchangeCeremony {
 export interface CertifiedElection extends api.ReadAt, ElectionWithCeremony {}
 
 /** One electorate of a poll. */
-export interface Electorate {
+export interface CertifiedElectorate {
   readonly name: string
   /** The electorate's election, or its latest corrected copy. */
   readonly read: CertifiedElection
@@ -68,7 +68,7 @@ export interface Electorate {
 export interface CertifiedPoll {
   readonly id: string
   readonly name: string
-  readonly electorates: readonly Electorate[]
+  readonly electorates: readonly CertifiedElectorate[]
   /** Whether `sum` and `paper` include the votes of all electorates. */
   readonly isComplete: boolean
   /**
@@ -85,10 +85,10 @@ export interface CertifiedPoll {
 }
 
 /**
- * The phase of an election and its numbers of voters and ballots. A `Turnout` is also a valid
+ * The phase of an election and its numbers of voters and ballots. A `CertifiedTurnout` is also a valid
  * {@link BoardMark}.
  */
-export interface Turnout extends api.ReadAt, ElectionSummary {}
+export interface CertifiedTurnout extends api.ReadAt, ElectionSummary {}
 
 /** The state of a board at one height. Keep it to verify later that no ballot has vanished. */
 export interface BoardMark {
@@ -99,7 +99,7 @@ export interface BoardMark {
 }
 
 /** The certified status of a public credential. */
-export type VoterStanding = Omit<api.VoterStatus, 'status'> &
+export type CertifiedVoter = Omit<api.VoterStatus, 'status'> &
   (
     | { readonly isOnRoll: false }
     | {
@@ -162,7 +162,7 @@ export interface FinalisedBlock extends api.ReadAt {
 }
 
 /** One peer's answer to a submission, with one outcome for each transaction. */
-export interface Submission {
+export interface SubmitResponse {
   readonly peer: PeerName
   readonly outcomes: readonly SubmitOutcome[]
   /** How many other addresses were tried and did not answer. Absent if all answered. */
@@ -170,7 +170,7 @@ export interface Submission {
 }
 
 /** What a receipt proves. */
-export interface ReceiptContent extends api.ReceiptContent {
+export interface VerifiedReceipt extends api.ReceiptContent {
   /** The public credential with which the ballot was cast, and the credential's weight on the roll. */
   readonly credential: Uint8Array
   readonly weight: bigint

@@ -1,6 +1,6 @@
 /** Lists the validators' addresses, which a client connects to if its user specifies no peers. */
 import type { GenesisValidator } from '../core/ledger/index.ts'
-import type { Trust } from './types.ts'
+import type { TrustRoot } from './types.ts'
 import { parsePageAddress } from './voting/letter-link.ts'
 
 /** Matches the multiaddr of a validator's web pages. Captures the host, the port and the scheme. */
@@ -15,7 +15,7 @@ const peerIn = (address: string): string | undefined => address.split('/p2p/').a
 export function knownValidators({
   genesis,
   checkpoint,
-}: Trust): readonly Pick<GenesisValidator, 'addresses'>[] {
+}: TrustRoot): readonly Pick<GenesisValidator, 'addresses'>[] {
   const present = checkpoint?.addresses ?? []
   return present.flat().length === 0 ? genesis.validators : present.map((addresses) => ({ addresses }))
 }

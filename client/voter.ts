@@ -24,21 +24,21 @@ import type { Choice, Election, Head, LightClient, OpenOptions, PreparedBallot, 
 import { type ConnectDependencies, connect } from './connect.ts'
 import { logInAddress } from './enrolment/address.ts'
 import { orThrow, PsephosError } from './error.ts'
-import type { LightHead } from './light/block.ts'
+import type { TrustedHead } from './light/block.ts'
 import { parseCheckpoint } from './light/checkpoint-file.ts'
-import { ballotIdOf, readStanding, readStatus } from './questions/ballots.ts'
-import { type ElectionList, listCurrentElections, listElections } from './questions/elections.ts'
+import { ballotIdOf, readBallotStatus, readStatus } from './questions/ballots.ts'
+import { type CertifiedElectionList, listCurrentElections, listElections } from './questions/elections.ts'
 import { readExchanges } from './questions/exchanges.ts'
 import {
   correctionOf,
   listedElections,
   paperOf,
   recordBehind,
-  shownElection,
+  toApiElection,
   votesOf,
 } from './questions/shown-election.ts'
 import { electionWithoutVotes, readElection, withVotes } from './reads.ts'
-import type { CertifiedElection, ReceiptContent, Trust } from './types.ts'
+import type { CertifiedElection, VerifiedReceipt, TrustRoot } from './types.ts'
 import { knownValidators, validatorAddresses } from './validator-addresses.ts'
 import { resumeBallot } from './voting/cast.ts'
 import { lookUpElection, lookUpPaper } from './voting/look-up.ts'
@@ -46,7 +46,7 @@ import { credentialOf, prepareBallot } from './voting/prepare.ts'
 import { verifyReceipt } from './voting/receipt.ts'
 
 /** The parts that differ between Node.js and web pages. */
-export interface Platform
+export interface ClientPlatform
   extends Pick<ConnectDependencies, 'createTransport' | 'now' | 'sleep' | 'setTimer' | 'wallClock'> {
   /** Opens the database of this name. */
   readonly openDatabase: (name: string) => Promise<Database>
@@ -63,7 +63,7 @@ export interface Platform
 }
 
 /** Opens a light client on a platform. */
-export async function openLightClient(options: OpenOptions, platform: Platform): Promise<LightClient> {
+export async function openLightClient(options: OpenOptions, platform: ClientPlatform): Promise<LightClient> {
   return lightClientOf(await openSession(options, platform))
 }
 
@@ -83,10 +83,10 @@ function lightClientOf({ network, reader, close }: Session): LightClient {
 }
 
 /** Opens a voter's client on a platform. */
-export async function openVoter(options: OpenOptions, platform: Platform): Promise<Voter> {
+export async function openVoter(options: OpenOptions, platform: ClientPlatform): Promise<Voter> {
   const session = await openSession(options, platform)
   const { network, trust, reader, close } = session
-  const verified = (receipt: string): ReceiptContent => orThrow(verifyReceipt(receipt, trust))
+  const verified = (receipt: string): VerifiedReceipt => orThrow(verifyReceipt(receipt, trust))
   /** The election that was read last. It is cached because the voter usually votes in it next. */
   let known: CertifiedElection | undefined
   /** The ballot papers that were found last. */
@@ -109,7 +109,7 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     await platform.loadSecrets?.()
     return readStatus(reader(), election, credentialOf(election, credential).credential, known)
   }
-  const listed = async (list: ElectionList): ReturnType<Voter['elections']> => {
+  const listed = async (list: CertifiedElectionList): ReturnType<Voter['elections']> => {
     const exchanges = await checkedExchangesAmong(list, async (uuid) => {
       const read = await electionWithoutVotes(reader(), uuid).catch(() => undefined)
       return read?.record.draft.questions
@@ -132,7 +132,7 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
       // Load the WebAssembly kernels now, because a voter who views an election usually types a credential
       // next.
       void loadKernels()
-      return Object.assign(shownElection(read), await correctionOf(reader(), read.record))
+      return Object.assign(toApiElection(read), await correctionOf(reader(), read.record))
     },
     booklet: async (election) => (await files()).fetchBooklet(reader(), await recordOf(election)),
     logo: async (election) => (await files()).fetchLogo(reader(), await recordOf(election)),
@@ -156,9 +156,9 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     },
     exchanges: async (uuid) => {
       const election = known?.record.draft.uuid === uuid ? known : await readElection(reader(), uuid)
-      return (await readExchanges(reader(), election)).map(({ read }) => shownElection(read))
+      return (await readExchanges(reader(), election)).map(({ read }) => toApiElection(read))
     },
-    custody: async (uuid) => (await loaded(import('./questions/custody.ts'))).askCustody(reader(), uuid),
+    custody: async (uuid) => (await loaded(import('./questions/custody.ts'))).fetchCustody(reader(), uuid),
     enrol: ({ election, name }) => {
       if (!isUuid(election))
         throw new PsephosError('unknown-election', `"${election}" is not the id of an election`)
@@ -182,11 +182,11 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     },
     check: async (receipt) => {
       const { election, tracker, credential } = verified(receipt)
-      return readStanding(reader(), election, ballotIdOf(tracker), credential, known)
+      return readBallotStatus(reader(), election, ballotIdOf(tracker), credential, known)
     },
     ballotOf,
     find: async ({ election, tracker }) =>
-      readStanding(reader(), election, ballotIdOf(tracker), undefined, known),
+      readBallotStatus(reader(), election, ballotIdOf(tracker), undefined, known),
     result: async (uuid) => {
       const { readResult } = await results()
       return votesOf((await readResult(reader(), uuid)).result)
@@ -199,7 +199,7 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
       const { sum, paper, electorates, ...poll } = await (await results()).readPoll(reader(), id)
       return {
         ...poll,
-        electorates: electorates.map(({ name, read }) => ({ name, election: shownElection(read) })),
+        electorates: electorates.map(({ name, read }) => ({ name, election: toApiElection(read) })),
         ...(sum && { result: votesOf(sum) }),
         ...(paper && { paper: paperOf(paper) }),
       }
@@ -210,9 +210,9 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     },
     readDesk: async (address) => (await logIns()).readDesk(address, network),
     logInAddress,
-    takeToken: async (logIn) => (await logIns()).takeToken(logIn),
+    takeToken: async (logIn) => (await logIns()).fetchToken(logIn),
     handIn: async (entry) => (await logIns()).handIn(reader(), entry),
-    askStanding: async (entry) => (await logIns()).askStanding(entry),
+    askStanding: async (entry) => (await logIns()).fetchEnrolmentStatus(entry),
     prepareExchange: async ({ election, credential }) => {
       const [{ prepareExchange }] = await Promise.all([logIns(), platform.loadSecrets?.()])
       return prepareExchange(reader(), election, credential)
@@ -255,7 +255,7 @@ async function loaded<T>(part: Promise<T>): Promise<T> {
   }
 }
 
-function headOf({ height, time, blockId, validators }: LightHead): Head {
+function headOf({ height, time, blockId, validators }: TrustedHead): Head {
   return { height, time, block: blockId, validators: validators.map(toHex) }
 }
 
@@ -263,7 +263,7 @@ function headOf({ height, time, blockId, validators }: LightHead): Head {
 type Session = Awaited<ReturnType<typeof openSession>>
 
 /** Connects to the network that `options` describes. */
-async function openSession(options: OpenOptions, { canDial, openDatabase, dials, ...platform }: Platform) {
+async function openSession(options: OpenOptions, { canDial, openDatabase, dials, ...platform }: ClientPlatform) {
   const { peers, ownNode, store, trustingPeriodMs, onWarning, onBusy, fetch: send } = options
   const trust = trustIn(options)
   const named = peers ?? validatorAddresses(knownValidators(trust))
@@ -311,7 +311,7 @@ async function openSession(options: OpenOptions, { canDial, openDatabase, dials,
  * Parses the genesis file and the checkpoint, which are the client's root of trust. Throws if one is invalid,
  * or the network id does not match `network`.
  */
-function trustIn({ genesis, network, checkpoint }: OpenOptions): Trust {
+function trustIn({ genesis, network, checkpoint }: OpenOptions): TrustRoot {
   const networkId = networkIdOf(genesis)
   const named = network === undefined ? networkId : parseNetworkId(network)
   if (named === undefined)

@@ -5,9 +5,9 @@
  * Nothing here depends on the consensus state. `step` checks later whether the nested votes justify the
  * message [R6] [R14].
  */
-import { ok, type Refusal, type Result, refuse } from '../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../core/base/index.ts'
 import { SIGNATURE_BYTES, verifySignature } from '../core/crypto/index.ts'
-import { statementBytes, statementFlaw } from './statement.ts'
+import { statementBytes, statementError } from './statement.ts'
 import type { AuthenticMessage, Message, Signed, StatementKind, ValidatorSet } from './types.ts'
 
 /**
@@ -20,9 +20,9 @@ export function authenticate(
   validators: ValidatorSet,
   networkId: Uint8Array,
   isVerified: (signed: Signed) => boolean = () => false,
-): Result<AuthenticMessage, Refusal<'unknown-validator' | 'bad-signature' | 'inconsistent'>> {
-  const flaw = messageFlaw(message, validators.keys.length)
-  if (flaw !== undefined) return refuse('inconsistent', flaw)
+): Result<AuthenticMessage, CodedError<'unknown-validator' | 'bad-signature' | 'inconsistent'>> {
+  const error = messageError(message, validators.keys.length)
+  if (error !== undefined) return refuse('inconsistent', error)
   for (const signed of signaturesOf(message)) {
     if (isVerified(signed)) continue
     const checked = verifySigned(signed, validators, networkId)
@@ -39,7 +39,7 @@ export function verifySigned(
   signed: Signed,
   validators: ValidatorSet,
   networkId: Uint8Array,
-): Result<void, Refusal<'unknown-validator' | 'bad-signature'>> {
+): Result<void, CodedError<'unknown-validator' | 'bad-signature'>> {
   const { statement, validator, signature } = signed
   const key = validators.keys[validator]
   if (key === undefined)
@@ -58,22 +58,22 @@ export function signaturesOf(message: Message): readonly Signed[] {
   return message.kind === 'roundChange' ? [message.signed, ...message.prepares] : [message.signed]
 }
 
-function messageFlaw(message: Message, n: number): string | undefined {
+function messageError(message: Message, n: number): string | undefined {
   const { height } = message.signed.statement
   if (message.signed.statement.kind !== message.kind) return 'the message and its statement differ in kind'
-  const flaw = statementFlaw(message.signed.statement)
-  if (flaw !== undefined) return flaw
+  const error = statementError(message.signed.statement)
+  if (error !== undefined) return error
   if (message.kind === 'proposal') {
-    const nested = nestedFlaw('roundChange', message.roundChanges, height, n)
+    const nested = nestedVoteError('roundChange', message.roundChanges, height, n)
     if (nested !== undefined) return nested
   }
   if (message.kind === 'proposal' || message.kind === 'roundChange') {
-    return nestedFlaw('prepare', message.prepares, height, n)
+    return nestedVoteError('prepare', message.prepares, height, n)
   }
   return undefined
 }
 
-function nestedFlaw(
+function nestedVoteError(
   kind: StatementKind,
   list: readonly Signed[],
   height: number,
@@ -85,8 +85,8 @@ function nestedFlaw(
   for (const { statement } of list) {
     if (statement.kind !== kind) return `not a ${kind} in the list of them`
     if (statement.height !== height) return `a nested ${kind} of another height`
-    const flaw = statementFlaw(statement)
-    if (flaw !== undefined) return flaw
+    const error = statementError(statement)
+    if (error !== undefined) return error
   }
   return undefined
 }

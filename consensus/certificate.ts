@@ -2,13 +2,13 @@
  * Encodes, decodes and verifies certificates. A certificate is a quorum of commits for one block, and proves
  * to any third party that the block is final. Decoding a certificate does not verify it.
  */
-import { assert, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../core/base/index.ts'
+import { assert, fromHex, ok, type CodedError, type Result, refuse, toHex } from '../core/base/index.ts'
 import * as ssz from '../core/base/ssz/index.ts'
 import { SIGNATURE_BYTES } from '../core/crypto/index.ts'
 import { verifySigned } from './authenticate.ts'
 import { MAX_VALIDATORS } from './limits.ts'
 import { quorum } from './quorum.ts'
-import { statementFlaw } from './statement.ts'
+import { statementError } from './statement.ts'
 import type { BlockId, Certificate, StatementOf, ValidatorSet } from './types.ts'
 
 /**
@@ -17,7 +17,7 @@ import type { BlockId, Certificate, StatementOf, ValidatorSet } from './types.ts
  */
 export const MAX_CERTIFICATE_BYTES: number = 8 + 4 + 32 + 4 + MAX_VALIDATORS * (2 + SIGNATURE_BYTES)
 
-const certificates: ssz.Codec<Certificate> = ssz.codecOf(
+const certificates: ssz.SszCodec<Certificate> = ssz.codecOf(
   ssz.container<Certificate>({
     height: ssz.UINT64,
     round: ssz.UINT32,
@@ -40,8 +40,8 @@ function bytesOf(id: BlockId): Uint8Array {
 }
 
 /** Encodes a certificate. Its fields must be valid, as they are after `finalise` or `verifyCertificate`. */
-export const encodeCertificate: ssz.Encode<Certificate> = certificates.encode
-export const decodeCertificate: ssz.Decode<Certificate> = certificates.decode
+export const encodeCertificate: ssz.SszEncode<Certificate> = certificates.encode
+export const decodeCertificate: ssz.SszDecode<Certificate> = certificates.decode
 
 /**
  * Verifies that a quorum signed a commit for this block in this round [R1] [R11]. The signers' indexes must
@@ -51,7 +51,7 @@ export function verifyCertificate(
   certificate: Certificate,
   validators: ValidatorSet,
   networkId: Uint8Array,
-): Result<void, Refusal<'no-quorum' | 'unknown-validator' | 'bad-signature' | 'not-ascending'>> {
+): Result<void, CodedError<'no-quorum' | 'unknown-validator' | 'bad-signature' | 'not-ascending'>> {
   const { height, round, blockId, signatures } = certificate
   const needed = quorum(validators.keys.length)
   if (signatures.length < needed)
@@ -62,8 +62,8 @@ export function verifyCertificate(
     previous = validator
   }
   const statement: StatementOf<'commit'> = { kind: 'commit', height, round, blockId }
-  const flaw = statementFlaw(statement)
-  if (flaw !== undefined) return refuse('bad-signature', flaw)
+  const error = statementError(statement)
+  if (error !== undefined) return refuse('bad-signature', error)
   for (const { validator, signature } of signatures) {
     const checked = verifySigned({ statement, validator, signature }, validators, networkId)
     if (!checked.ok) return checked

@@ -3,22 +3,22 @@
  * signed with the same kind, height and round. An honest validator never signs such a pair, so the evidence
  * can be verified without any other message.
  */
-import { type Refusal, type Result, refuse } from '../core/base/index.ts'
+import { type CodedError, type Result, refuse } from '../core/base/index.ts'
 import * as ssz from '../core/base/ssz/index.ts'
 import { verifySigned } from './authenticate.ts'
 import { SIGNED, SIGNED_BYTES } from './message.ts'
-import { isSameStatement, statementFlaw } from './statement.ts'
+import { isSameStatement, statementError } from './statement.ts'
 import type { Evidence, Signed, ValidatorSet } from './types.ts'
 
 export const EVIDENCE_BYTES: number = 2 * SIGNED_BYTES
 
-const evidence: ssz.Codec<Evidence> = ssz.codecOf(
+const evidence: ssz.SszCodec<Evidence> = ssz.codecOf(
   ssz.container({ first: SIGNED, second: SIGNED }),
   EVIDENCE_BYTES,
 )
 
-export const encodeEvidence: ssz.Encode<Evidence> = evidence.encode
-export const decodeEvidence: ssz.Decode<Evidence> = evidence.decode
+export const encodeEvidence: ssz.SszEncode<Evidence> = evidence.encode
+export const decodeEvidence: ssz.SszDecode<Evidence> = evidence.decode
 
 export function isEquivocation(first: Signed, second: Signed): boolean {
   const a = first.statement
@@ -31,10 +31,10 @@ export function verifyEvidence(
   evidence: Evidence,
   validators: ValidatorSet,
   networkId: Uint8Array,
-): Result<void, Refusal<'not-equivocation' | 'unknown-validator' | 'bad-signature'>> {
+): Result<void, CodedError<'not-equivocation' | 'unknown-validator' | 'bad-signature'>> {
   for (const { statement } of [evidence.first, evidence.second]) {
-    const flaw = statementFlaw(statement)
-    if (flaw !== undefined) return refuse('not-equivocation', flaw)
+    const error = statementError(statement)
+    if (error !== undefined) return refuse('not-equivocation', error)
   }
   if (!isEquivocation(evidence.first, evidence.second)) {
     return refuse('not-equivocation', 'not two different statements of one validator for one slot')

@@ -15,26 +15,26 @@ type Claim = { readonly round: number; readonly blockId: BlockId }
  * `n` is the number of validators.
  */
 export function isFlawed(message: Message, n: number): boolean {
-  if (message.kind === 'roundChange') return roundChangeFlaw(message, n) !== undefined
+  if (message.kind === 'roundChange') return roundChangeError(message, n) !== undefined
   if (message.kind !== 'proposal') return false
   const { validator, statement } = message.signed
   return (
-    validator !== proposerOf(statement.height, statement.round, n) || proposalFlaw(message, n) !== undefined
+    validator !== proposerOf(statement.height, statement.round, n) || proposalError(message, n) !== undefined
   )
 }
 
 /** Returns the flaw in a round change's justification, or undefined if the justification is valid [R14]. */
-export function roundChangeFlaw(message: Message & { kind: 'roundChange' }, n: number): string | undefined {
+export function roundChangeError(message: Message & { kind: 'roundChange' }, n: number): string | undefined {
   const { height, round, prepared } = message.signed.statement
   if (prepared === undefined) {
     return message.prepares.length === 0 ? undefined : 'prepares without a prepared block'
   }
   if (prepared.round >= round) return 'prepared in a round that is not below the new one'
-  return certificateFlaw(height, prepared, message.prepares, n)
+  return certificateError(height, prepared, message.prepares, n)
 }
 
 /** Returns the flaw in a proposal's justification, or undefined if the justification is valid [R6]. */
-export function proposalFlaw(message: Message & { kind: 'proposal' }, n: number): string | undefined {
+export function proposalError(message: Message & { kind: 'proposal' }, n: number): string | undefined {
   const { height, round, blockId } = message.signed.statement
   const { roundChanges, prepares } = message
   if (round === 0) {
@@ -59,7 +59,7 @@ export function proposalFlaw(message: Message & { kind: 'proposal' }, n: number)
       return 'round changes that name two blocks for the highest prepared round'
     }
   }
-  return certificateFlaw(height, highest, prepares, n)
+  return certificateError(height, highest, prepares, n)
 }
 
 /** A quorum of round changes for one round, and the block that the proposer must then propose. */
@@ -122,7 +122,7 @@ export function hasSupport(state: State, round: number): boolean {
   return round === 0 || state.askedRounds.filter((asked) => asked >= round).length >= quorum(state.n)
 }
 
-function certificateFlaw(
+function certificateError(
   height: number,
   claim: Claim,
   prepares: readonly Signed<'prepare'>[],

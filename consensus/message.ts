@@ -21,40 +21,40 @@ export const SIGNED_BYTES: number = STATEMENT_BYTES + 2 + SIGNATURE_BYTES
  */
 export const MAX_MESSAGE_BYTES: number = SIGNED_BYTES + 2 * 4 + 2 * MAX_VALIDATORS * SIGNED_BYTES
 
-export const SIGNED: ssz.Schema<Signed> = ssz.container({
+export const SIGNED: ssz.SszSchema<Signed> = ssz.container({
   statement: STATEMENT,
   validator: ssz.converted(
     ssz.UINT16,
     (validator: number) => validator,
     (validator) => {
-      if (validator >= MAX_VALIDATORS) throw new ssz.Unreadable(`no set has a validator ${validator}`)
+      if (validator >= MAX_VALIDATORS) throw new ssz.SszDecodeError(`no set has a validator ${validator}`)
       return validator
     },
   ),
   signature: ssz.fixedBytes(SIGNATURE_BYTES),
 })
-const signedStatements: ssz.Codec<Signed> = ssz.codecOf(SIGNED, SIGNED_BYTES)
+const signedStatements: ssz.SszCodec<Signed> = ssz.codecOf(SIGNED, SIGNED_BYTES)
 
-export const encodeSigned: ssz.Encode<Signed> = signedStatements.encode
-export const decodeSigned: ssz.Decode<Signed> = signedStatements.decode
+export const encodeSigned: ssz.SszEncode<Signed> = signedStatements.encode
+export const decodeSigned: ssz.SszDecode<Signed> = signedStatements.decode
 
 interface Parts {
   readonly signed: Signed
   readonly roundChanges: readonly Signed[]
   readonly prepares: readonly Signed[]
 }
-const PARTS: ssz.Schema<Parts> = ssz.container({
+const PARTS: ssz.SszSchema<Parts> = ssz.container({
   signed: SIGNED,
   roundChanges: ssz.listOf(SIGNED, MAX_VALIDATORS),
   prepares: ssz.listOf(SIGNED, MAX_VALIDATORS),
 })
-const messages: ssz.Codec<Message> = ssz.codecOf(
+const messages: ssz.SszCodec<Message> = ssz.codecOf(
   ssz.converted(PARTS, (message) => ({ roundChanges: [], prepares: [], ...message }), messageOf),
   MAX_MESSAGE_BYTES,
 )
 
-export const encodeMessage: ssz.Encode<Message> = messages.encode
-export const decodeMessage: ssz.Decode<Message> = messages.decode
+export const encodeMessage: ssz.SszEncode<Message> = messages.encode
+export const decodeMessage: ssz.SszDecode<Message> = messages.decode
 
 export function isSigned<K extends StatementKind>(kind: K, signed: Signed): signed is Signed<K> {
   return signed.statement.kind === kind
@@ -64,9 +64,9 @@ function messageOf({ signed, ...lists }: Parts): Message {
   const roundChanges = allOf('roundChange', lists.roundChanges)
   const prepares = allOf('prepare', lists.prepares)
   if (isSigned('proposal', signed)) return { kind: 'proposal', signed, roundChanges, prepares }
-  if (roundChanges.length > 0) throw new ssz.Unreadable('only a proposal carries round changes')
+  if (roundChanges.length > 0) throw new ssz.SszDecodeError('only a proposal carries round changes')
   if (isSigned('roundChange', signed)) return { kind: 'roundChange', signed, prepares }
-  if (prepares.length > 0) throw new ssz.Unreadable('only proposals and round changes carry prepares')
+  if (prepares.length > 0) throw new ssz.SszDecodeError('only proposals and round changes carry prepares')
   return isSigned('prepare', signed)
     ? { kind: 'prepare', signed }
     : { kind: 'commit', signed: signed as Signed<'commit'> }
@@ -74,7 +74,7 @@ function messageOf({ signed, ...lists }: Parts): Message {
 
 function allOf<K extends StatementKind>(kind: K, list: readonly Signed[]): readonly Signed<K>[] {
   return list.map((signed) => {
-    if (!isSigned(kind, signed)) throw new ssz.Unreadable(`not a ${kind} in the list of them`)
+    if (!isSigned(kind, signed)) throw new ssz.SszDecodeError(`not a ${kind} in the list of them`)
     return signed
   })
 }

@@ -1,20 +1,20 @@
 /** Handles received messages [R6] [R14] and round timeouts [R12] [R13]. */
-import { proposalFlaw, roundChangeFlaw } from './justification.ts'
+import { proposalError, roundChangeError } from './justification.ts'
 import { MAX_ROUND, MAX_ROUNDS_AHEAD } from './limits.ts'
 import { isSigned } from './message.ts'
 import { proposerOf, quorum } from './quorum.ts'
 import { preparedKey, type RoundVotes } from './state.ts'
 import {
-  askForRound,
+  sendRoundChange,
   begin,
   counts,
   enterRound,
   fire,
-  noteAskedRound,
+  noteRequestedRound,
   refuseMessage,
   rememberBlock,
   startTimer,
-  type Turn,
+  type StepContext,
   withNeededCertificates,
 } from './turn.ts'
 import type { Certificate, Message, Signed } from './types.ts'
@@ -24,71 +24,71 @@ import { decidedBlock, votesOf, withEntry, withVotes } from './votes.ts'
  * Accepts the first justified proposal of a round. The round may be any distance ahead of ours, because the
  * proposal's quorum of round changes proves that an honest validator has reached it [R16].
  */
-export function onProposal(turn: Turn, message: Message & { kind: 'proposal' }, isLate: boolean): void {
+export function onProposal(context: StepContext, message: Message & { kind: 'proposal' }, isLate: boolean): void {
   const { signed } = message
   const { height, round, blockId } = signed.statement
-  const { n } = turn.state
+  const { n } = context.state
   const proposer = proposerOf(height, round, n)
   if (signed.validator !== proposer) {
-    refuseMessage(turn, signed, 'not-the-proposer', `the proposer of round ${round} is validator ${proposer}`)
+    refuseMessage(context, signed, 'not-the-proposer', `the proposer of round ${round} is validator ${proposer}`)
     return
   }
-  if (!counts(turn, signed)) return
-  fire(turn, 'R2', 'R6')
-  const flaw = proposalFlaw(message, n)
-  if (flaw !== undefined) {
-    refuseMessage(turn, signed, 'unjustified-proposal', flaw)
+  if (!counts(context, signed)) return
+  fire(context, 'R2', 'R6')
+  const error = proposalError(message, n)
+  if (error !== undefined) {
+    refuseMessage(context, signed, 'unjustified-proposal', error)
     return
   }
   // Record the round that each attached round change asks for, as we do for one that arrives on its own
   // [R13].
-  for (const roundChange of message.roundChanges) noteAskedRound(turn, roundChange)
-  if (round > turn.state.round) {
-    fire(turn, 'R16')
-    enterRound(turn, round)
+  for (const roundChange of message.roundChanges) noteRequestedRound(context, roundChange)
+  if (round > context.state.round) {
+    fire(context, 'R16')
+    enterRound(context, round)
   }
-  const standing = standingOf(message, isLate)
-  if (standing === 'late') fire(turn, 'R23')
-  turn.state = withVotes(turn.state, round, {
-    ...votesOf(turn.state, round),
+  const standing = classifyProposal(message, isLate)
+  if (standing === 'late') fire(context, 'R23')
+  context.state = withVotes(context.state, round, {
+    ...votesOf(context.state, round),
     proposal: signed,
     ...(standing && { standing }),
   })
-  if (round < turn.state.round) return
-  begin(turn)
-  if (turn.state.blocks.has(blockId)) return
-  fire(turn, 'R7')
-  rememberBlock(turn, blockId, 'checking')
-  turn.effects.push({ type: 'checkBlock', blockId })
+  if (round < context.state.round) return
+  begin(context)
+  if (context.state.blocks.has(blockId)) return
+  fire(context, 'R7')
+  rememberBlock(context, blockId, 'checking')
+  context.effects.push({ type: 'checkBlock', blockId })
 }
 
 /**
  * Classifies a proposal as `prepared`, `late` or neither [R23]. A block that a quorum has prepared never
  * counts as late, because at least one honest validator received it in time.
  */
-function standingOf(message: Message & { kind: 'proposal' }, isLate: boolean): RoundVotes['standing'] {
+function classifyProposal(message: Message & { kind: 'proposal' }, isLate: boolean): RoundVotes['standing'] {
   if (message.prepares.length > 0) return 'prepared'
   return isLate ? 'late' : undefined
 }
 
 /** Counts a prepare or commit, unless its round is too far behind or ahead of our round [R19]. */
-export function onVote(turn: Turn, signed: Signed<'prepare'> | Signed<'commit'>): void {
+export function onVote(context: StepContext, signed: Signed<'prepare'> | Signed<'commit'>): void {
   const { round } = signed.statement
-  const { state } = turn
+  const { state } = context
   if (round > state.round + MAX_ROUNDS_AHEAD) {
-    fire(turn, 'R19')
-    refuseMessage(turn, signed, 'round-too-far', `round ${round} while we are in round ${state.round}`)
+    fire(context, 'R19')
+    refuseMessage(context, signed, 'round-too-far', `round ${round} while we are in round ${state.round}`)
     return
   }
-  if (!counts(turn, signed)) return
+  if (!counts(context, signed)) return
   const votes = votesOf(state, round)
   if (isSigned('prepare', signed)) {
     const prepares = withEntry(votes.prepares, signed.validator, signed)
-    turn.state = withVotes(state, round, { ...votes, prepares })
+    context.state = withVotes(state, round, { ...votes, prepares })
   } else {
     const commits = withEntry(votes.commits, signed.validator, signed)
-    turn.state = withVotes(state, round, { ...votes, commits })
-    finalise(turn, round)
+    context.state = withVotes(state, round, { ...votes, commits })
+    finalise(context, round)
   }
 }
 
@@ -96,51 +96,51 @@ export function onVote(turn: Turn, signed: Signed<'prepare'> | Signed<'commit'>)
  * [R11] A quorum of commits for one block in any one round makes the block final, even if we have not seen
  * the block.
  */
-function finalise(turn: Turn, round: number): void {
-  const { state } = turn
+function finalise(context: StepContext, round: number): void {
+  const { state } = context
   const decided = decidedBlock(votesOf(state, round).commits, quorum(state.n))
   if (decided === undefined) return
-  fire(turn, 'R1', 'R11')
+  fire(context, 'R1', 'R11')
   const signatures = decided.votes.map(({ validator, signature }) => ({ validator, signature }))
   const certificate: Certificate = { height: state.height, round, blockId: decided.blockId, signatures }
-  turn.state = { ...state, finalised: certificate }
-  turn.effects.push({ type: 'finalise', certificate })
+  context.state = { ...state, finalised: certificate }
+  context.effects.push({ type: 'finalise', certificate })
 }
 
 /**
  * Stores a round change if it is justified. For rounds more than `MAX_ROUNDS_AHEAD` ahead of ours, we keep
  * only each validator's highest round change, to limit memory use [R15] [R19].
  */
-export function onRoundChange(turn: Turn, message: Message & { kind: 'roundChange' }): void {
+export function onRoundChange(context: StepContext, message: Message & { kind: 'roundChange' }): void {
   const { signed } = message
   const { round } = signed.statement
-  if (!counts(turn, signed)) return
-  fire(turn, 'R14')
-  const flaw = roundChangeFlaw(message, turn.state.n)
-  if (flaw !== undefined) {
-    refuseMessage(turn, signed, 'unjustified-round-change', flaw)
+  if (!counts(context, signed)) return
+  fire(context, 'R14')
+  const error = roundChangeError(message, context.state.n)
+  if (error !== undefined) {
+    refuseMessage(context, signed, 'unjustified-round-change', error)
     return
   }
-  const isKept = round > turn.state.round + MAX_ROUNDS_AHEAD ? keepFar(turn, signed) : keepNear(turn, signed)
+  const isKept = round > context.state.round + MAX_ROUNDS_AHEAD ? storeFarRoundChange(context, signed) : storeNearRoundChange(context, signed)
   if (!isKept) return
-  noteAskedRound(turn, signed)
-  keepCertificate(turn, message)
+  noteRequestedRound(context, signed)
+  storePreparedCertificate(context, message)
 }
 
-function keepNear(turn: Turn, signed: Signed<'roundChange'>): boolean {
+function storeNearRoundChange(context: StepContext, signed: Signed<'roundChange'>): boolean {
   const { validator, statement } = signed
-  const votes = votesOf(turn.state, statement.round)
+  const votes = votesOf(context.state, statement.round)
   const roundChanges = withEntry(votes.roundChanges, validator, signed)
-  turn.state = withVotes(turn.state, statement.round, { ...votes, roundChanges })
+  context.state = withVotes(context.state, statement.round, { ...votes, roundChanges })
   return true
 }
 
-function keepFar(turn: Turn, signed: Signed<'roundChange'>): boolean {
-  fire(turn, 'R19')
+function storeFarRoundChange(context: StepContext, signed: Signed<'roundChange'>): boolean {
+  fire(context, 'R19')
   const { validator, statement } = signed
-  const before = turn.state.farRoundChanges.get(validator)
+  const before = context.state.farRoundChanges.get(validator)
   if (before !== undefined && before.statement.round > statement.round) return false
-  turn.state = { ...turn.state, farRoundChanges: withEntry(turn.state.farRoundChanges, validator, signed) }
+  context.state = { ...context.state, farRoundChanges: withEntry(context.state.farRoundChanges, validator, signed) }
   return true
 }
 
@@ -148,13 +148,13 @@ function keepFar(turn: Turn, signed: Signed<'roundChange'>): boolean {
  * Stores the prepares that justify a round change. For each prepared round and block, only the first set is
  * kept, because any quorum of prepares is an equally good proof.
  */
-function keepCertificate(turn: Turn, message: Message & { kind: 'roundChange' }): void {
+function storePreparedCertificate(context: StepContext, message: Message & { kind: 'roundChange' }): void {
   const { prepared } = message.signed.statement
-  if (prepared !== undefined && !turn.state.certificates.has(preparedKey(prepared))) {
-    const certificates = withEntry(turn.state.certificates, preparedKey(prepared), message.prepares)
-    turn.state = { ...turn.state, certificates }
+  if (prepared !== undefined && !context.state.certificates.has(preparedKey(prepared))) {
+    const certificates = withEntry(context.state.certificates, preparedKey(prepared), message.prepares)
+    context.state = { ...context.state, certificates }
   }
-  turn.state = withNeededCertificates(turn.state)
+  context.state = withNeededCertificates(context.state)
 }
 
 /**
@@ -165,23 +165,23 @@ function keepCertificate(turn: Turn, message: Message & { kind: 'roundChange' })
  * round change, we have nothing to resend. We then enter the next round at once, because we have no way to
  * tell the other validators that we reached the current one.
  */
-export function onTimeout(turn: Turn, round: number): void {
-  const { state } = turn
+export function onTimeout(context: StepContext, round: number): void {
+  const { state } = context
   if (!state.isBegun || state.self === undefined || round !== state.round) return
   const ours = votesOf(state, round).roundChanges.get(state.self)
   if ((!state.isSupported && ours !== undefined) || round === MAX_ROUND) {
-    fire(turn, 'R13')
-    if (ours !== undefined) repeat(turn, ours)
-    startTimer(turn)
+    fire(context, 'R13')
+    if (ours !== undefined) resendRoundChange(context, ours)
+    startTimer(context)
     return
   }
-  fire(turn, 'R12')
-  enterRound(turn, round + 1)
-  askForRound(turn)
+  fire(context, 'R12')
+  enterRound(context, round + 1)
+  sendRoundChange(context)
 }
 
-function repeat(turn: Turn, signed: Signed<'roundChange'>): void {
+function resendRoundChange(context: StepContext, signed: Signed<'roundChange'>): void {
   const { prepared } = signed.statement
-  const prepares = prepared === undefined ? [] : (turn.state.certificates.get(preparedKey(prepared)) ?? [])
-  turn.effects.push({ type: 'resend', message: { kind: 'roundChange', signed, prepares } })
+  const prepares = prepared === undefined ? [] : (context.state.certificates.get(preparedKey(prepared)) ?? [])
+  context.effects.push({ type: 'resend', message: { kind: 'roundChange', signed, prepares } })
 }

@@ -34,10 +34,10 @@ export interface RoundVotes {
 }
 
 /** The result of `checkBlock` for a block, or `checking` while the result is pending [R7]. */
-export type BlockStanding = 'checking' | 'valid' | 'invalid'
+export type BlockCheckStatus = 'checking' | 'valid' | 'invalid'
 
 /** A quorum of prepares for one block in one round [R9]. */
-export interface Prepared {
+export interface PreparedCertificate {
   readonly round: number
   readonly blockId: BlockId
   /** Exactly a quorum of prepares, sorted by validator index. */
@@ -67,12 +67,12 @@ export interface State {
   readonly askedRounds: readonly number[]
   /** The prepares that justify the stored round changes, keyed by `preparedKey`. */
   readonly certificates: ReadonlyMap<string, readonly Signed<'prepare'>[]>
-  readonly blocks: ReadonlyMap<BlockId, BlockStanding>
+  readonly blocks: ReadonlyMap<BlockId, BlockCheckStatus>
   /**
    * The most recent quorum of prepares that we collected ourselves, that is, the one with the highest round
    * [R9].
    */
-  readonly prepared?: Prepared
+  readonly prepared?: PreparedCertificate
   /** The equivocations already reported at this height, each as `kind/validator` [R18]. */
   readonly convicted: ReadonlySet<string>
   /** The certificate of the final block. Once it is set, the state no longer changes [R11]. */

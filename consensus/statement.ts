@@ -24,7 +24,7 @@ interface AllFields {
   readonly preparedRound: number
 }
 
-const FIELDS: ssz.Fields<AllFields> = {
+const FIELDS: ssz.SszFields<AllFields> = {
   kind: ssz.oneOf('kind of statement', ['proposal', 'prepare', 'commit', 'roundChange'], 1),
   height: ssz.UINT64,
   round: ssz.UINT32,
@@ -33,7 +33,7 @@ const FIELDS: ssz.Fields<AllFields> = {
   preparedRound: ssz.UINT32,
 }
 
-export const STATEMENT: ssz.Schema<Statement> = ssz.converted(
+export const STATEMENT: ssz.SszSchema<Statement> = ssz.converted(
   ssz.container<AllFields>(FIELDS),
   toFields,
   fromFields,
@@ -41,10 +41,10 @@ export const STATEMENT: ssz.Schema<Statement> = ssz.converted(
 
 export const STATEMENT_BYTES = 50
 
-const wire: ssz.Codec<Statement> = ssz.codecOf(STATEMENT, STATEMENT_BYTES)
+const wire: ssz.SszCodec<Statement> = ssz.codecOf(STATEMENT, STATEMENT_BYTES)
 
-export const encodeStatement: ssz.Encode<Statement> = wire.encode
-export const decodeStatement: ssz.Decode<Statement> = wire.decode
+export const encodeStatement: ssz.SszEncode<Statement> = wire.encode
+export const decodeStatement: ssz.SszDecode<Statement> = wire.decode
 
 const signedForm = ssz.codecOf(
   ssz.container<AllFields & { readonly domain: Uint8Array; readonly networkId: Uint8Array }>({
@@ -71,7 +71,7 @@ export function isBlockId(text: BlockId): boolean {
   return fromHex(text, 32) !== undefined
 }
 
-export function statementFlaw(statement: Statement): string | undefined {
+export function statementError(statement: Statement): string | undefined {
   const { height, round } = statement
   if (!isWithin(height, 0, MAX_HEIGHT)) return 'the height is out of range'
   if (!isWithin(round, 0, MAX_ROUND)) return 'the round is out of range'
@@ -100,7 +100,7 @@ export function isSameStatement(a: Statement, b: Statement): boolean {
 }
 
 function toFields(statement: Statement): AllFields {
-  assert(statementFlaw(statement) === undefined, 'only a well-formed statement is encoded')
+  assert(statementError(statement) === undefined, 'only a well-formed statement is encoded')
   const { kind, height, round } = statement
   const prepared = kind === 'roundChange' ? statement.prepared : undefined
   const blockId = kind === 'roundChange' ? prepared?.blockId : statement.blockId
@@ -117,16 +117,16 @@ function toFields(statement: Statement): AllFields {
 function fromFields(fields: AllFields): Statement {
   const { kind, height, round, isPrepared, preparedRound } = fields
   const blockId = toHex(fields.blockId)
-  if (isPrepared && kind !== 'roundChange') throw new ssz.Unreadable(`a ${kind} carries no prepared block`)
+  if (isPrepared && kind !== 'roundChange') throw new ssz.SszDecodeError(`a ${kind} carries no prepared block`)
   if (!isPrepared && preparedRound !== 0)
-    throw new ssz.Unreadable('a prepared round where nothing is prepared')
+    throw new ssz.SszDecodeError('a prepared round where nothing is prepared')
   if (!isPrepared && kind === 'roundChange' && fields.blockId.some((byte) => byte !== 0))
-    throw new ssz.Unreadable('a block where nothing is prepared')
+    throw new ssz.SszDecodeError('a block where nothing is prepared')
   const statement: Statement =
     kind !== 'roundChange'
       ? { kind, height, round, blockId }
       : { kind, height, round, ...(isPrepared && { prepared: { round: preparedRound, blockId } }) }
-  const flaw = statementFlaw(statement)
-  if (flaw !== undefined) throw new ssz.Unreadable(flaw)
+  const error = statementError(statement)
+  if (error !== undefined) throw new ssz.SszDecodeError(error)
   return statement
 }

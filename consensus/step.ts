@@ -8,7 +8,7 @@ import type { Rule } from './rule-numbers.ts'
 import { applyRules, mayPropose, proposeBlock } from './rules.ts'
 import type { State } from './state.ts'
 import { isBlockId } from './statement.ts'
-import { begin, fire, refuseMessage, rememberBlock, type Turn } from './turn.ts'
+import { begin, fire, refuseMessage, rememberBlock, type StepContext } from './turn.ts'
 import type { AuthenticMessage, BlockId, Effect, Input } from './types.ts'
 
 /**
@@ -23,55 +23,55 @@ export function step(
   readonly effects: readonly Effect[]
   readonly fired: ReadonlySet<Rule>
 } {
-  const turn: Turn = { state, effects: [], fired: new Set() }
-  if (state.finalised !== undefined) return turn
-  absorb(turn, input)
-  applyRules(turn)
-  return turn
+  const context: StepContext = { state, effects: [], fired: new Set() }
+  if (state.finalised !== undefined) return context
+  absorb(context, input)
+  applyRules(context)
+  return context
 }
 
-function absorb(turn: Turn, input: Input): void {
-  if (input.type === 'message') onMessage(turn, input.message, input.isLate === true)
-  else if (input.type === 'blockBuilt') onBlockBuilt(turn, input.round, input.blockId)
-  else if (input.type === 'blockChecked') onBlockChecked(turn, input.blockId, input.isValid)
-  else if (input.type === 'timeout') onTimeout(turn, input.round)
+function absorb(context: StepContext, input: Input): void {
+  if (input.type === 'message') onMessage(context, input.message, input.isLate === true)
+  else if (input.type === 'blockBuilt') onBlockBuilt(context, input.round, input.blockId)
+  else if (input.type === 'blockChecked') onBlockChecked(context, input.blockId, input.isValid)
+  else if (input.type === 'timeout') onTimeout(context, input.round)
   else if (input.type !== 'work') unreachable(input)
-  else if (turn.state.self !== undefined) begin(turn)
+  else if (context.state.self !== undefined) begin(context)
 }
 
-function onMessage(turn: Turn, message: AuthenticMessage, isLate: boolean): void {
+function onMessage(context: StepContext, message: AuthenticMessage, isLate: boolean): void {
   const { signed } = message
-  const { height, n } = turn.state
+  const { height, n } = context.state
   if (signed.statement.height !== height) {
-    refuseMessage(turn, signed, 'wrong-height', `height ${signed.statement.height} while we are at ${height}`)
+    refuseMessage(context, signed, 'wrong-height', `height ${signed.statement.height} while we are at ${height}`)
     return
   }
   if (signed.validator >= n) {
     // The author is not in this height's validator set, so the message was authenticated against the set of
     // another height.
-    refuseMessage(turn, signed, 'wrong-height', `no validator ${signed.validator} at height ${height}`)
+    refuseMessage(context, signed, 'wrong-height', `no validator ${signed.validator} at height ${height}`)
     return
   }
-  if (message.kind === 'proposal') onProposal(turn, message, isLate)
-  else if (message.kind === 'roundChange') onRoundChange(turn, message)
-  else onVote(turn, message.signed)
+  if (message.kind === 'proposal') onProposal(context, message, isLate)
+  else if (message.kind === 'roundChange') onRoundChange(context, message)
+  else onVote(context, message.signed)
 }
 
 /**
  * [R4] Proposes the block that we built, without checking it again. Ignores the block if its round has ended.
  */
-function onBlockBuilt(turn: Turn, round: number, blockId: BlockId): void {
+function onBlockBuilt(context: StepContext, round: number, blockId: BlockId): void {
   assert(isBlockId(blockId), 'a block id is 32 bytes of hexadecimal')
-  const { state } = turn
-  if (round !== state.round || !state.isBuilding || !mayPropose(turn)) return
-  fire(turn, 'R7')
-  rememberBlock(turn, blockId, 'valid')
-  proposeBlock(turn, blockId)
+  const { state } = context
+  if (round !== state.round || !state.isBuilding || !mayPropose(context)) return
+  fire(context, 'R7')
+  rememberBlock(context, blockId, 'valid')
+  proposeBlock(context, blockId)
 }
 
 /** [R7] Records the first answer to `checkBlock` for a block, and ignores later answers. */
-function onBlockChecked(turn: Turn, blockId: BlockId, isValid: boolean): void {
-  if (turn.state.blocks.get(blockId) !== 'checking') return
-  fire(turn, 'R7')
-  rememberBlock(turn, blockId, isValid ? 'valid' : 'invalid')
+function onBlockChecked(context: StepContext, blockId: BlockId, isValid: boolean): void {
+  if (context.state.blocks.get(blockId) !== 'checking') return
+  fire(context, 'R7')
+  rememberBlock(context, blockId, isValid ? 'valid' : 'invalid')
 }

@@ -2,7 +2,7 @@
  * Defines the types of the consensus protocol, which agrees on one opaque block id for each height. The code
  * in this folder knows nothing about ballots, and uses no clock, socket or disk.
  */
-import type { Refusal } from '../core/base/index.ts'
+import type { CodedError } from '../core/base/index.ts'
 
 /**
  * A block's id, as 64 lower-case hexadecimal digits. The id does not depend on the round or its proposer, so
@@ -147,7 +147,7 @@ export type Effect =
   | { readonly type: 'finalise'; readonly certificate: Certificate }
   | { readonly type: 'evidence'; readonly evidence: Evidence }
   /** The message was refused and had no other effect. The peer that delivered it gets a lower score. */
-  | { readonly type: 'refuse'; readonly validator: number; readonly reason: Refusal<MessageRefusalCode> }
+  | { readonly type: 'refuse'; readonly validator: number; readonly reason: CodedError<MessageRefusalCode> }
 
 export type MessageRefusalCode =
   | 'wrong-height'

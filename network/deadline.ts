@@ -4,9 +4,9 @@
 import { NetworkError } from './types.ts'
 
 /** Calls `callback` once after `afterMs` milliseconds, unless the timer is cancelled. */
-export type SetTimer = (afterMs: number, callback: () => void) => { cancel(): void }
+export type DeadlineTimer = (afterMs: number, callback: () => void) => { cancel(): void }
 
-export const systemTimer: SetTimer = (afterMs, callback) => {
+export const systemTimer: DeadlineTimer = (afterMs, callback) => {
   const timer = setTimeout(callback, afterMs)
   return { cancel: () => clearTimeout(timer) }
 }
@@ -15,7 +15,7 @@ export const systemTimer: SetTimer = (afterMs, callback) => {
  * A time limit that expires `ms` milliseconds after its last restart. It also ends if one of its parent
  * signals is aborted.
  */
-export interface Deadline {
+export interface RestartableDeadline {
   /**
    * Aborts when the deadline ends. The reason is a `NetworkError`: `timeout` if the time ran out, `aborted`
    * if a parent signal was aborted, or else the error passed to `end`.
@@ -34,11 +34,11 @@ export type CreateDeadline = (
   ms: number,
   what: string,
   ...parents: readonly (AbortSignal | undefined)[]
-) => Deadline
+) => RestartableDeadline
 
 export const createDeadline: CreateDeadline = deadlinesBy(systemTimer)
 
-export function deadlinesBy(setTimer: SetTimer): CreateDeadline {
+export function deadlinesBy(setTimer: DeadlineTimer): CreateDeadline {
   return (ms, what, ...parents) => startDeadline(setTimer, ms, what, parents)
 }
 
@@ -47,13 +47,13 @@ export function deadlinesBy(setTimer: SetTimer): CreateDeadline {
  * host.
  */
 function startDeadline(
-  setTimer: SetTimer,
+  setTimer: DeadlineTimer,
   ms: number,
   what: string,
   parents: readonly (AbortSignal | undefined)[],
-): Deadline {
+): RestartableDeadline {
   const controller = new AbortController()
-  let timer: ReturnType<SetTimer> | undefined
+  let timer: ReturnType<DeadlineTimer> | undefined
   const pause = (): void => timer?.cancel()
   const end = (error: NetworkError): void => {
     pause()

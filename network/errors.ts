@@ -8,14 +8,14 @@ import { NetworkError, type NetworkErrorCode } from './types.ts'
  * Patterns for an error's text, each with a code and advice for the operator. The first matching pattern
  * applies.
  */
-type Faults = readonly (readonly [shown: RegExp, code: NetworkErrorCode, advice: string])[]
+type ErrorList = readonly (readonly [shown: RegExp, code: NetworkErrorCode, advice: string])[]
 
-const START_FAULTS: Faults = [
+const START_FAULTS: ErrorList = [
   [/EADDRNOTAVAIL/, 'unreachable', 'this machine has no such address to listen on'],
   [/EACCES/, 'refused', 'no permission to listen there; use a port above 1023'],
   [/^/, 'malformed', 'this host cannot listen there'],
 ]
-const DIAL_FAULTS: Faults = [
+const DIAL_FAULTS: ErrorList = [
   [
     /UnexpectedPeerError|does not match expected remote identity key/,
     'refused',
@@ -28,7 +28,7 @@ const DIAL_FAULTS: Faults = [
   [/^/, 'unreachable', 'no connection'],
 ]
 
-function errorOf(faults: Faults, error: unknown, what: string): NetworkError {
+function errorOf(faults: ErrorList, error: unknown, what: string): NetworkError {
   const text = messagesOf(error)
   const [, code, advice] = faults.find(([shown]) => shown.test(text))!
   return new NetworkError(code, `${what}: ${advice}`, error)
@@ -54,9 +54,9 @@ export function startError(error: unknown, listen: readonly string[]): NetworkEr
     .find((one) => one.includes('EADDRINUSE'))
   if (line === undefined) return errorOf(START_FAULTS, error, addresses)
   const port = /:(\d+)\b(?!.*:\d)/.exec(line)?.[1]
-  const place = listen.find((one) => port !== undefined && one.includes(`/tcp/${port}`)) ?? addresses
+  const address = listen.find((one) => port !== undefined && one.includes(`/tcp/${port}`)) ?? addresses
   const advice = 'is in use by another program: stop it, or listen on another port'
-  return new NetworkError('address-in-use', `${place} ${advice}`, error)
+  return new NetworkError('address-in-use', `${address} ${advice}`, error)
 }
 
 export function dialError(error: unknown, what: string): NetworkError {

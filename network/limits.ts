@@ -120,7 +120,7 @@ export const CONNECTIONS_SHARE_OF_HOST: number = MAX_CONNECTIONS / 4
  * that we stay connected to, such as a validator. A peer can have several connections, because both sides may
  * dial at the same time, and may dial again after a restart.
  */
-export const MAX_KEPT_CONNECTIONS_PER_PEER = 4
+export const MAX_CONNECTIONS_PER_PERSISTENT_PEER = 4
 /**
  * Maximum number of connections that one remote host (IP address) may open per second. The limit is high,
  * because many voters may share one address, and a whole network may run on one machine.
@@ -347,12 +347,12 @@ export const SEEN_MS = 15_000
  * Maximum number of consensus message ids that a host remembers. This concerns messages from the peers that
  * the host stays connected to, such as validators. A message whose id was forgotten may be validated twice.
  */
-export const MAX_KEPT_MESSAGE_IDS = 4096
+export const MAX_STORED_MESSAGE_IDS = 4096
 /**
  * How long a subscriber may take to validate a gossip message before the message is ignored. Gossipsub
  * forgets the message after 5 s anyway.
  */
-export const VERDICT_TIMEOUT_MS = 10_000
+export const VALIDATION_TIMEOUT_MS = 10_000
 
 // ---- the thread ------------------------------------------------------------------------------------------
 /**
@@ -370,7 +370,7 @@ export const MAX_CHARGE_MS = 50
  * Maximum number of idle work queues for which `thread.ts` remembers how much time they have used. The limit
  * allows one queue per connection and kind of work.
  */
-export const MAX_THREAD_LINES: number = 6 * MAX_CONNECTIONS
+export const MAX_SCHEDULER_QUEUES: number = 6 * MAX_CONNECTIONS
 
 // ---- scores --------------------------------------------------------------------------------------------------------------------
 /** A peer with this many penalty points is disconnected and banned for `DENY_MS`. */

@@ -4,7 +4,7 @@
  * the whole id.
  */
 import { assert, toHex } from '../core/base/index.ts'
-import { questionPath } from './http/question.ts'
+import { requestPath } from './http/question.ts'
 import type { Protocol, Topic } from './types.ts'
 
 /** Returns the part of every name that identifies the network: 16 hexadecimal digits. */
@@ -13,7 +13,7 @@ export function networkTag(networkId: Uint8Array): string {
   return toHex(networkId.subarray(0, 8))
 }
 export function protocolId(networkId: Uint8Array, protocol: Protocol): string {
-  return `/${questionPath(networkTag(networkId), protocol)}`
+  return `/${requestPath(networkTag(networkId), protocol)}`
 }
 /**
  * The version of the gossip topics. In version 2, blocks list only the ids of their transactions, and ballots
@@ -27,5 +27,5 @@ export function topicName(networkId: Uint8Array, topic: Topic | 'direct'): strin
 
 /** Returns a protocol's URL path, relative to a node's base address. */
 export function webPath(networkId: Uint8Array, protocol: Protocol): string {
-  return questionPath(networkTag(networkId), protocol)
+  return requestPath(networkTag(networkId), protocol)
 }

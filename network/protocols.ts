@@ -103,22 +103,22 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   submit: one(limits.MAX_BATCH_BYTES, OUTCOMES.maxBytes, { idleMs: 60_000 }),
   // Enough for the summaries of 1,000 live elections, with their proofs. To list more, a client sends further
   // requests.
-  elections: list(questions.ELECTIONS_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES, 4096, {
+  elections: list(questions.ELECTIONS_REQUEST.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES, 4096, {
     answerBytes: 16 * MIB,
     idleMs: 10_000,
   }),
-  summary: one(questions.UUID.maxBytes, questions.MAX_SMALL_ANSWER_BYTES),
-  growth: one(questions.GROWTH_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES),
-  validators: one(0, questions.MAX_SMALL_ANSWER_BYTES),
-  governance: one(0, questions.ANSWER.maxBytes),
-  election: one(questions.UUID.maxBytes, questions.ANSWER.maxBytes, { idleMs: 20_000 }),
-  ballot: one(questions.BALLOT_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES),
+  summary: one(questions.UUID.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES),
+  growth: one(questions.GROWTH_REQUEST.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES),
+  validators: one(0, questions.MAX_SMALL_RESPONSE_BYTES),
+  governance: one(0, questions.CERTIFIED_RESPONSE.maxBytes),
+  election: one(questions.UUID.maxBytes, questions.CERTIFIED_RESPONSE.maxBytes, { idleMs: 20_000 }),
+  ballot: one(questions.BALLOT_REQUEST.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES),
   // Each voter gets a copy of the election. A larger one is read by `election`, whose answer voters share.
   voter: one(VOTER_REQUEST.maxBytes, MIB / 4, { chunks: 3, answerBytes: MIB / 2, idleMs: 20_000 }),
   // These two hold their answers back, so many of them are open at once.
-  cast: one(CAST_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES, {
+  cast: one(CAST_REQUEST.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES, {
     chunks: 2,
-    answerBytes: 2 * questions.MAX_SMALL_ANSWER_BYTES,
+    answerBytes: 2 * questions.MAX_SMALL_RESPONSE_BYTES,
     idleMs: 60_000,
     streams: 256,
   }),
@@ -135,7 +135,7 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   // An archive's size has no limit here: voters can make an archive grow, so a fixed limit would let them
   // prevent a recount. The client derives its own limits on size and time from the election's certified
   // record (client/archive/pace.ts).
-  archive: one(questions.UUID.maxBytes, questions.ANSWER.maxBytes, {
+  archive: one(questions.UUID.maxBytes, questions.CERTIFIED_RESPONSE.maxBytes, {
     chunks: Number.MAX_SAFE_INTEGER,
     answerBytes: Number.MAX_SAFE_INTEGER,
     idleMs: 60_000,
@@ -144,7 +144,7 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   }),
   'left-out': list(
     questions.PAGE_REQUEST.maxBytes,
-    questions.PLACED_BALLOT.maxBytes,
+    questions.INDEXED_BALLOT.maxBytes,
     limits.MAX_BATCH_TRANSACTIONS,
     {
       streams: 4,

@@ -15,13 +15,13 @@
  * A turn lasts until the microtask queue is empty. So a turn covers everything that the work does before it
  * waits for a socket, the disk or another thread. Costly work after such a wait must take another turn.
  */
-import { RecentMap } from '../core/base/index.ts'
+import { LruMap } from '../core/base/index.ts'
 import { abortedBy } from './deadline.ts'
-import { MAX_CHARGE_MS, MAX_SLICE_MS, MAX_THREAD_LINES, MIN_SLICE_MS } from './limits.ts'
+import { MAX_CHARGE_MS, MAX_SLICE_MS, MAX_SCHEDULER_QUEUES, MIN_SLICE_MS } from './limits.ts'
 import { monotonic } from './tuning.ts'
-import type { IsKept, TakeTurn } from './types.ts'
+import type { IsPersistentPeer, FairScheduler } from './types.ts'
 
-interface Line {
+interface WorkQueue {
   /**
    * The thread time that this queue has used, in milliseconds. Comparable only with queues of the same group.
    */
@@ -30,60 +30,60 @@ interface Line {
 }
 
 /**
- * A group of work queues (lines). One group is for kept peers (see `IsKept`), and one is for all other peers.
+ * A group of work queues (lines). One group is for kept peers (see `IsPersistentPeer`), and one is for all other peers.
  */
 class Group {
   /** The lines that have waiting or running work, in the order of their last turns. */
-  readonly busy = new Map<string, Line>()
-  readonly #usedByIdle = new RecentMap<number>(MAX_THREAD_LINES)
+  readonly busy = new Map<string, WorkQueue>()
+  readonly #usedByIdle = new LruMap<number>(MAX_SCHEDULER_QUEUES)
   /**
    * The thread time that a line would have used if it had always been busy. When an idle line gets work
    * again, its `used` is raised to at least this level.
    */
   #level = 0
-  #running: Line | undefined
+  #running: WorkQueue | undefined
 
   add(key: string, begin: () => void): void {
-    const line = this.busy.get(key) ?? {
+    const queue = this.busy.get(key) ?? {
       used: Math.max(this.#level, this.#usedByIdle.get(key) ?? 0),
       waiting: new Set(),
     }
-    line.waiting.add(begin)
-    this.busy.set(key, line)
+    queue.waiting.add(begin)
+    this.busy.set(key, queue)
   }
 
   /** Removes a turn that has not begun. The line's used time is remembered. */
   remove(key: string, begin: () => void): void {
-    const line = this.busy.get(key)!
-    line.waiting.delete(begin)
-    if (line.waiting.size > 0 || line === this.#running) return
+    const queue = this.busy.get(key)!
+    queue.waiting.delete(begin)
+    if (queue.waiting.size > 0 || queue === this.#running) return
     this.busy.delete(key)
-    this.#usedByIdle.set(key, line.used)
+    this.#usedByIdle.set(key, queue.used)
   }
 
   /** Begins the next turn, and returns the key of its line. */
   begin(): string {
-    let next: readonly [string, Line] | undefined
+    let next: readonly [string, WorkQueue] | undefined
     for (const entry of this.busy) if (next === undefined || entry[1].used < next[1].used) next = entry
-    const [key, line] = next!
-    this.#level = Math.max(this.#level, line.used)
-    const [begin] = line.waiting
-    line.waiting.delete(begin!)
-    this.#running = line
+    const [key, queue] = next!
+    this.#level = Math.max(this.#level, queue.used)
+    const [begin] = queue.waiting
+    queue.waiting.delete(begin!)
+    this.#running = queue
     begin!()
     return key
   }
 
   end(key: string, tookMs: number): void {
-    const line = this.busy.get(key)!
-    line.used += tookMs
+    const queue = this.busy.get(key)!
+    queue.used += tookMs
     // Raise the level. Otherwise each new peer id would start with less used time than a line that has had a
     // turn, and a series of new ids could starve that line.
     this.#level += tookMs / this.busy.size
     this.#running = undefined
     this.busy.delete(key)
-    if (line.waiting.size > 0) this.busy.set(key, line)
-    else this.#usedByIdle.set(key, line.used)
+    if (queue.waiting.size > 0) this.busy.set(key, queue)
+    else this.#usedByIdle.set(key, queue.used)
   }
 }
 
@@ -91,7 +91,7 @@ class Group {
  * Creates the scheduler for one host. The clock `now` must never run backwards. If the clock stands still,
  * the lines simply take turns.
  */
-export function shareThread(isKept: IsKept, now: () => number = monotonic): TakeTurn {
+export function createFairScheduler(isKept: IsPersistentPeer, now: () => number = monotonic): FairScheduler {
   const kept = new Group()
   const others = new Group()
   /**

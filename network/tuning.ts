@@ -2,14 +2,14 @@
  * Defines overrides for a transport's default limits. Most are for tests that cannot wait for the real time
  * limits.
  */
-import type { SetTimer } from './deadline.ts'
-import type { ScoreOptions } from './peers/scores.ts'
+import type { DeadlineTimer } from './deadline.ts'
+import type { PeerScoreOptions } from './peers/scores.ts'
 import { PROTOCOL_LIMITS, type ProtocolLimits } from './protocols.ts'
 import type { Protocol } from './types.ts'
 
-export interface Tuning {
+export interface TransportTuning {
   readonly protocols?: Readonly<Partial<Record<Protocol, Partial<ProtocolLimits>>>>
-  readonly scores?: ScoreOptions
+  readonly scores?: PeerScoreOptions
   readonly gossipCheckMs?: number
   /** Replaces `MAX_CONNECTIONS`. */
   readonly maxConnections?: number
@@ -23,17 +23,17 @@ export interface Tuning {
    */
   readonly now?: () => number
   /** Sets the timers for all time limits of a memory transport. Default: the system's timers. */
-  readonly setTimer?: SetTimer
+  readonly setTimer?: DeadlineTimer
 }
 
 /** Milliseconds since some moment in the past. Changes of the wall clock do not affect it. */
 export const monotonic = (): number => performance.now()
 
-export function protocolLimits(tuning: Tuning | undefined, protocol: Protocol): ProtocolLimits {
+export function protocolLimits(tuning: TransportTuning | undefined, protocol: Protocol): ProtocolLimits {
   return { ...PROTOCOL_LIMITS[protocol], ...tuning?.protocols?.[protocol] }
 }
 
 /** Returns the part of a limit of connections that `socketShare` allows. */
-export function socketLimit(tuning: Tuning | undefined, limit: number): number {
+export function socketLimit(tuning: TransportTuning | undefined, limit: number): number {
   return Math.ceil(limit * (tuning?.socketShare ?? 1))
 }

@@ -8,7 +8,7 @@ export type Topic = 'transactions' | 'consensus' | 'blocks' | 'pulses'
  * `accept` forwards a gossip message, `ignore` drops it, and `reject` also lowers the score of the peer that
  * delivered it.
  */
-export type Verdict = 'accept' | 'ignore' | 'reject'
+export type ValidationResult = 'accept' | 'ignore' | 'reject'
 export type Protocol =
   | 'status'
   | 'statement'
@@ -42,16 +42,16 @@ export type PeerName = string
  * Tells whether a peer is *kept*, which means that this host stays connected to it. Validators are an
  * example. A stranger cannot become a kept peer.
  */
-export type IsKept = (peer: PeerName) => boolean
+export type IsPersistentPeer = (peer: PeerName) => boolean
 
 /** The kinds of work that a peer causes. `answers` stands for reading the peer's answers to our requests. */
-export type Work = Topic | 'frames' | 'requests' | 'answers'
+export type PeerWorkKind = Topic | 'frames' | 'requests' | 'answers'
 /**
  * Resolves when this peer's work may run on the main thread. From then until the caller next waits, the time
  * counts against the peer's share of the thread. Rejects with a `NetworkError` if the signal is aborted
  * first.
  */
-export type TakeTurn = (peer: PeerName, work: Work, signal?: AbortSignal) => Promise<void>
+export type FairScheduler = (peer: PeerName, work: PeerWorkKind, signal?: AbortSignal) => Promise<void>
 
 export interface Peer {
   readonly id: PeerName
@@ -61,7 +61,7 @@ export interface Peer {
 }
 
 /** Validates a gossip message. `from` is the peer that delivered the message, not its author. */
-export type GossipHandler = (from: PeerName, payload: Uint8Array) => Promise<Verdict>
+export type GossipHandler = (from: PeerName, payload: Uint8Array) => Promise<ValidationResult>
 /**
  * Answers a request with chunks. If the handler throws a NetworkError, the peer gets the error's message; the
  * messages of other errors stay hidden. The signal is aborted when the request ends or the host stops.
@@ -89,12 +89,12 @@ export interface Transport {
   stop(): Promise<void>
   peers(): readonly Peer[]
   /** Tells which peers this host stays connected to. If absent, there are no such peers. */
-  readonly isKept?: IsKept
+  readonly isKept?: IsPersistentPeer
   /**
    * Waits for a peer's turn on the main thread (`thread.ts`). A handler already has a turn when it starts.
    * After any wait, the handler must take a new turn before it does costly work.
    */
-  readonly takeTurn?: TakeTurn
+  readonly takeTurn?: FairScheduler
   dial(address: string, signal?: AbortSignal): Promise<PeerName>
   subscribe(topic: Topic, handler: GossipHandler): void
   publish(topic: Topic, payload: Uint8Array): Promise<void>
@@ -141,7 +141,7 @@ export class NetworkError extends Error {
 }
 
 /** Tells gossip about the validators, so that they need not forward each other's votes. */
-export interface Validators {
+export interface GossipValidators {
   /** The peers that the validators' addresses name. */
   readonly peers: ReadonlySet<PeerName>
   readonly quorum: number

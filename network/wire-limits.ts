@@ -4,11 +4,11 @@
  * Number of pieces at the start of a `Uint8ArrayList` that are never merged (patches/pieces.ts). Most
  * messages have fewer pieces than this, and so are not copied.
  */
-export const UNMERGED_PIECES = 8
+export const UNMERGED_CHUNKS = 8
 /**
  * Maximum bytes of a merged piece. A piece may be sent as one WebSocket frame, so it must fit into a frame.
  */
-export const MERGED_PIECE_BYTES: number = 64 * 1024
+export const MERGED_CHUNK_BYTES: number = 64 * 1024
 /** Maximum number of fragments of one WebSocket message. Browsers and proxies send only a few. */
 export const MAX_WEBSOCKET_FRAGMENTS = 256
 /**
@@ -20,11 +20,11 @@ export const MAX_WEBSOCKET_READS = 4096
  * Maximum units of work that a connection may cause before it must let other connections run. Each piece or
  * frame counts as one unit in each layer that handles it.
  */
-export const TURN_WORK = 1024
-/** Units of work (see `TURN_WORK`) that are counted for each stream that the peer opens. */
+export const SLICE_WORK = 1024
+/** Units of work (see `SLICE_WORK`) that are counted for each stream that the peer opens. */
 export const STREAM_WORK = 16
 /** Maximum number of waiting connections that resume reading in one turn of the event loop. */
-export const CONNECTIONS_PER_TURN = 4
+export const CONNECTIONS_PER_SLICE = 4
 /**
  * Maximum number of messages that this host sends to set up a connection. If the peer is honest, this host
  * sends 7.
@@ -55,7 +55,7 @@ export const MAX_UNSENT_BYTES: number = 64 * 1024 * 1024
  * Maximum number of unread pieces of a gossip stream. Above this number, the stream is aborted, but the peer
  * is not penalised.
  */
-export const MAX_GOSSIP_UNREAD_PIECES = 100_000
+export const MAX_GOSSIP_UNREAD_CHUNKS = 100_000
 
 /**
  * Maximum number of sockets for an HTTP server that sets no limit of its own. Such a server has only one
@@ -71,12 +71,12 @@ export const MAX_PIPELINED_REQUESTS = 16
  * Minimum average size of the pieces in which an HTTP body arrives. Tiny pieces waste memory, because even a
  * one-byte piece takes about this many bytes to store.
  */
-export const MIN_BODY_PIECE_BYTES = 256
+export const MIN_BODY_CHUNK_BYTES = 256
 /**
- * Maximum number of bytes, in total, by which a body's pieces may fall short of `MIN_BODY_PIECE_BYTES`. This
+ * Maximum number of bytes, in total, by which a body's pieces may fall short of `MIN_BODY_CHUNK_BYTES`. This
  * allowance lets even a tiny body arrive in 256 pieces.
  */
-export const MAX_MISSING_PIECE_BYTES: number = 256 * MIN_BODY_PIECE_BYTES
+export const MAX_MISSING_CHUNK_BYTES: number = 256 * MIN_BODY_CHUNK_BYTES
 /**
  * Maximum bytes that a socket may receive before it is upgraded to a WebSocket. Node.js allows headers of 16
  * KiB.

@@ -12,22 +12,22 @@ import {
   type LightBlock,
   lightBlockOf,
   NO_CHANGES,
-  type Trust,
-  verifyFit,
+  type TrustRoot,
+  verifyAgainstCheckpoint,
 } from '../client/index.ts'
-import { equalBytes, reasonOf, Turns, unwrap } from '../core/base/index.ts'
+import { equalBytes, reasonOf, Mutex, unwrap } from '../core/base/index.ts'
 import { genesisAt, setEnds } from '../core/ledger/index.ts'
-import type { Pin } from './chain/chain.ts'
+import type { CheckpointPin } from './chain/chain.ts'
 import { offCheckpoint } from './chain/divergence.ts'
 import { saveCheckpoint, trustIn } from './home/checkpoint.ts'
 import type { PublicHome } from './home/home.ts'
 import type { Logger } from './log.ts'
 import type { RunningNode } from './node.ts'
 
-export class CheckpointKeeper {
+export class CheckpointUpdater {
   readonly #home: PublicHome
   readonly #logger: Logger
-  readonly #turns = new Turns()
+  readonly #turns = new Mutex()
   #checkpoint: Checkpoint
   #isStopped = false
   /** The changes in the node's own chain that have been read so far. */
@@ -42,14 +42,14 @@ export class CheckpointKeeper {
   /**
    * Loads the home's checkpoint. A damaged file does not stop the node, which writes it again from its chain.
    */
-  static async open(home: PublicHome, logger: Logger): Promise<CheckpointKeeper> {
-    const trust = await trustIn(home.directory, home).catch((error: unknown): Partial<Trust> => {
+  static async open(home: PublicHome, logger: Logger): Promise<CheckpointUpdater> {
+    const trust = await trustIn(home.directory, home).catch((error: unknown): Partial<TrustRoot> => {
       logger.warn('the checkpoint is damaged, and is written again from the chain', {
         reason: reasonOf(error),
       })
       return {}
     })
-    return new CheckpointKeeper(home, trust.checkpoint ?? NO_CHANGES, logger)
+    return new CheckpointUpdater(home, trust.checkpoint ?? NO_CHANGES, logger)
   }
 
   /** Returns the bytes of the current checkpoint, or undefined if the validators have never changed. */
@@ -64,9 +64,9 @@ export class CheckpointKeeper {
   }
 
   /** Returns the rule by which the node refuses blocks that contradict the checkpoint. */
-  pin(): Pin {
+  pin(): CheckpointPin {
     const given = { checkpoint: this.#checkpoint }
-    return { height: floorOf(given)?.header.height ?? 0, fits: (block) => verifyFit(given, block).ok }
+    return { height: floorOf(given)?.header.height ?? 0, fits: (block) => verifyAgainstCheckpoint(given, block).ok }
   }
 
   /**
@@ -74,7 +74,7 @@ export class CheckpointKeeper {
    * `checkpoint-conflict` if the chain contradicts the file.
    */
   update(node: Pick<RunningNode, 'chain' | 'lightBlock'>): Promise<void> {
-    return this.#turns.take(async () => {
+    return this.#turns.runExclusive(async () => {
       if (this.#isStopped) return
       const state = node.chain.state()
       const heights = setEnds(state, 1, state.head.height, CHECKPOINT_CHANGES_MAX)
@@ -95,7 +95,7 @@ export class CheckpointKeeper {
   /** Waits for the running update, and ignores further ones. */
   async stop(): Promise<void> {
     this.#isStopped = true
-    await this.#turns.ended()
+    await this.#turns.waitForUnlock()
   }
 
   async #replace(checkpoint: Checkpoint): Promise<void> {

@@ -32,13 +32,13 @@ const SMALL_CODE = '--max-inlined-bytecode-size-cumulative=250 --no-turbo-loop-p
  * Call this after the threads have loaded their code. It changes a V8 flag, and V8 then rejects the cached
  * code of Node.js' built-in modules, so any later thread starts more slowly.
  */
-export function compileLate(task: 'daemon' | 'audit'): void {
+export function delayJit(task: 'daemon' | 'audit'): void {
   setBudget(BUDGET_BYTES[task])
   if (task === 'daemon') setFlags(SMALL_CODE)
 }
 
 /** Ends the delay after the first transactions, because it would also postpone the daemon's highest rate. */
-export function endDelayInTime(daemon: Pick<Daemon, 'onBlock'>): void {
+export function scheduleEndOfJitDelay(daemon: Pick<Daemon, 'onBlock'>): void {
   let left = FIRST_TRANSACTIONS
   daemon.onBlock(({ transactions }) => {
     if (left <= 0) return

@@ -10,15 +10,15 @@ import { equalBytes } from '../core/base/index.ts'
 import { publicKeyOf } from '../core/crypto/index.ts'
 import { genesisAt, type State } from '../core/ledger/index.ts'
 import {
-  type Answerer,
+  type HttpResponder,
   createLibp2pTransport,
   type Libp2pTransport,
-  type Validators,
-  withAnswerer,
+  type GossipValidators,
+  withHttpResponder,
 } from '../network/index.ts'
 import { usableAddresses } from '../network/multiaddrs.ts'
 import {
-  memoryJournal,
+  memoryWal,
   memoryLastSigned,
   openFileDatabase,
   openLevelDatabase,
@@ -26,15 +26,15 @@ import {
   systemFiles,
 } from '../storage/index.ts'
 import { startCacheFile } from './chain/start-cache-file.ts'
-import { CheckpointKeeper } from './checkpoint-keeper.ts'
+import { CheckpointUpdater } from './checkpoint-keeper.ts'
 import { type Clock, systemClock } from './clock.ts'
 import type { Diagnostics } from './diagnostics.ts'
 import { fitHeapTo } from './garbage.ts'
 import { type GuardedClock, guardClock } from './guarded-clock.ts'
-import { watchFaults } from './health/faults.ts'
+import { watchIncidents } from './health/faults.ts'
 import { loadHomeFacts } from './health/home-facts.ts'
 import { type MachineReadings, watchMachine, withReadings } from './health/machine.ts'
-import { Releases } from './health/releases.ts'
+import { PeerReleases } from './health/releases.ts'
 import type { HomeFacts } from './health/tasks.ts'
 import { dataPaths, genesisPath, type Home } from './home/home.ts'
 import { damageNoter } from './home/notes.ts'
@@ -44,7 +44,7 @@ import { openDecryptions } from './home/trustee-decryptions.ts'
 import { endpointsOf } from './http/endpoints.ts'
 import { type HttpServer, startHttpServer } from './http/server.ts'
 import { readHttpToken } from './keys/keys.ts'
-import { createLifetime, type Lifetime, nodeError, stopWith } from './lifetime.ts'
+import { createLifetime, type ServiceLifetime, nodeError, stopWith } from './lifetime.ts'
 import type { RootLogger } from './log.ts'
 import { NO_METER } from './meter.ts'
 import { createMetrics, type Metrics } from './metrics/metrics.ts'
@@ -64,7 +64,7 @@ import { parseHttpListen, type RunningWeb, startWeb } from './web/index.ts'
 import { PortOpener } from './web/port-opener.ts'
 
 /** A running node. `stop` shuts down the node's components in reverse start order. */
-export interface Daemon extends Pick<Lifetime, 'stop' | 'done'> {
+export interface Daemon extends Pick<ServiceLifetime, 'stop' | 'done'> {
   addresses(): readonly string[]
   readonly httpUrl?: string
   readonly pagesUrl?: string
@@ -94,7 +94,7 @@ export async function startDaemon(options: {
   const { home, logger, signal, releaseName } = options
   const { directory } = home
   let { settings, genesis } = home
-  const keeper = await CheckpointKeeper.open(home, logger)
+  const keeper = await CheckpointUpdater.open(home, logger)
   const peersAt = (height: number): readonly string[] => {
     const later = keeper.addressesAbove(height).map((own) => ({ addresses: usableAddresses(own) }))
     const others = validatorAddresses(later).filter((address) => !address.endsWith(`/p2p/${home.peerId}`))
@@ -138,7 +138,7 @@ export async function startDaemon(options: {
       ports.machine!,
       daemonReadings(shares.pages < 1, { clock, logger, opener, web: () => web }),
     )
-    const watching = { machine, releases: new Releases(ports), onDamage: damageNoter(directory, clock) }
+    const watching = { machine, releases: new PeerReleases(ports), onDamage: damageNoter(directory, clock) }
     node = await startNode(
       { ...home, ...settings, releaseName, pin: keeper.pin() },
       { ...ports, peers: () => settings.peers, ...watching },
@@ -233,7 +233,7 @@ function daemonReadings(
 ): () => MachineReadings {
   const { logger, opener, web } = parts
   const droppedLogLines = (): number => logger.droppedLines?.() ?? 0
-  const faults = watchFaults({
+  const faults = watchIncidents({
     ...parts,
     isShortOfFiles,
     droppedLogLines,
@@ -252,7 +252,7 @@ interface Current {
   readonly clock: Clock
   readonly socketShare: number
   addresses(): readonly string[]
-  validators(): Validators
+  validators(): GossipValidators
   isResting(): boolean
 }
 
@@ -270,7 +270,7 @@ async function openPorts(
   logger: RootLogger,
   onFailure: (error: unknown) => void,
   metrics: Metrics | undefined,
-): Promise<NodePorts & Pick<Libp2pTransport, 'keep'> & { readonly answer: Answerer }> {
+): Promise<NodePorts & Pick<Libp2pTransport, 'keep'> & { readonly answer: HttpResponder }> {
   const paths = dataPaths(home.directory)
   const isPractice = home.genesis.practice === true
   const files = isPractice ? portableFiles : systemFiles
@@ -284,7 +284,7 @@ async function openPorts(
     const database = keep(await (isPractice ? openFileDatabase : openLevelDatabase)(paths.database))
     const own =
       home.keys.validator && (await HomeGuards.open(home.directory, await storedHeight(database), files))
-    const { journal, lastSigned } = own ?? { journal: memoryJournal(), lastSigned: memoryLastSigned() }
+    const { journal, lastSigned } = own ?? { journal: memoryWal(), lastSigned: memoryLastSigned() }
     keep(journal)
     keep(lastSigned)
     const libp2p = await createLibp2pTransport({
@@ -301,7 +301,7 @@ async function openPorts(
       },
       ...metrics?.host,
     })
-    const { transport, answer } = withAnswerer(libp2p)
+    const { transport, answer } = withHttpResponder(libp2p)
     const { verifierThreads: threads } = inForce(home.settings)
     const meter = metrics?.meter ?? NO_METER
     const verifier = createVerifierPool({ threads, logger, onFailure, meter })

@@ -7,7 +7,7 @@ import { awaitedExchanges, missingNames, waitingText } from '../client/index.ts'
 import type { HeightReport } from '../consensus/index.ts'
 import { present, toHex } from '../core/base/index.ts'
 import {
-  type Awaited,
+  type CountAwaits,
   convictionOf,
   type ElectionStatus,
   electionBriefs,
@@ -25,22 +25,22 @@ import {
   statusOf,
 } from '../core/ledger/index.ts'
 import type { Peer, Transport } from '../network/index.ts'
-import type { Journal } from '../storage/index.ts'
-import type { Agreement } from './agreement/agreement.ts'
+import type { WriteAheadLog } from '../storage/index.ts'
+import type { ConsensusReactor } from './agreement/agreement.ts'
 import type { Chain } from './chain/chain.ts'
-import type { ProtocolStanding, UpgradeWatch } from './chain/protocol-upgrade.ts'
-import { type Check, checksOf } from './health/checks.ts'
+import type { ProtocolStatus, UpgradeWatch } from './chain/protocol-upgrade.ts'
+import { type HealthCheck, checksOf } from './health/checks.ts'
 import { type CopyReport, copyReport } from './health/copies.ts'
-import type { Faults } from './health/faults.ts'
+import type { Incidents } from './health/faults.ts'
 import type { PastHeight, PastHeights } from './health/heights.ts'
 import { MAX_TASKS_OF_A_KIND, MAX_WAITING_ELECTIONS, NEAR_LIMIT_SHARE } from './health/limits.ts'
-import type { PeerRelease, Releases } from './health/releases.ts'
-import { type Situation, situationsOf } from './health/situations.ts'
-import { type Presence, type VitalsSources, vitalsOf } from './health/vitals.ts'
+import type { PeerRelease, PeerReleases } from './health/releases.ts'
+import { type NodeCondition, conditionsOf } from './health/situations.ts'
+import { type ValidatorPresence, type VitalsSources, vitalsOf } from './health/vitals.ts'
 import { isPeerOf } from './peers/validator-peer.ts'
-import type { Pool } from './pool/pool.ts'
-import type { StartGate } from './repair/start-gate.ts'
-import type { Sync } from './sync/sync.ts'
+import type { Mempool } from './pool/pool.ts'
+import type { DoubleSignGate } from './repair/start-gate.ts'
+import type { BlockSync } from './sync/sync.ts'
 
 /**
  * An equivocation that is recorded on the chain: a validator signed two conflicting statements in the same
@@ -66,7 +66,7 @@ interface WaitingElection {
 interface ClosedElection {
   readonly uuid: string
   readonly name: string
-  readonly awaits: Awaited
+  readonly awaits: CountAwaits
   /** The deadline of the wait, in milliseconds since 1970. It moves if the network stalls. */
   readonly until: number
 }
@@ -120,13 +120,13 @@ export interface Diagnostics {
    */
   readonly clients: number
   /** The validators of the next block. `publicKey` is in hexadecimal. */
-  readonly validators: readonly (Presence &
+  readonly validators: readonly (ValidatorPresence &
     PeerRelease & {
       readonly publicKey: string
       readonly contradiction?: Contradiction
     })[]
   /** The protocol version, and any upgrade. */
-  readonly protocol: ProtocolStanding
+  readonly protocol: ProtocolStatus
   /** A limited number of open motions, the awaited ones first. Empty while the node catches up. */
   readonly motions?: readonly WaitingMotion[]
   /** Whether the node is fetching missing blocks. */
@@ -143,11 +143,11 @@ export interface Diagnostics {
   /** How agreement on the last block went. */
   readonly lastHeight?: PastHeight
   /** The checks of `/readyz`. */
-  readonly checks: readonly Check[]
+  readonly checks: readonly HealthCheck[]
   /** Descriptions of current problems with consensus and with this machine, the most important first. */
-  readonly situations: readonly Situation[]
+  readonly situations: readonly NodeCondition[]
   /** The faults of ports, log and clock that the node outlives. Older releases report none. */
-  readonly faults?: Faults
+  readonly faults?: Incidents
   /** The live copies, if this node is the only validator. Older releases report none. */
   readonly liveCopies?: readonly CopyReport[]
   /** Whether the validator signs nothing until a live copy answers or the operator consents. */
@@ -174,17 +174,17 @@ export interface Diagnostics {
 interface Sources extends VitalsSources {
   readonly name: string
   readonly releaseName: string
-  readonly releases: Releases | undefined
+  readonly releases: PeerReleases | undefined
   readonly isTrustee: boolean
   readonly chain: Chain
-  readonly pool: Pool
-  readonly agreement: Agreement
-  readonly journal: Pick<Journal, 'height'>
-  readonly sync: Sync
+  readonly pool: Mempool
+  readonly agreement: ConsensusReactor
+  readonly journal: Pick<WriteAheadLog, 'height'>
+  readonly sync: BlockSync
   readonly transport: Transport
   readonly upgrades: UpgradeWatch
   readonly heights: PastHeights
-  readonly recovery: StartGate
+  readonly recovery: DoubleSignGate
 }
 
 const NO_ELECTIONS: Readonly<Record<Phase, number>> = {
@@ -220,7 +220,7 @@ export function diagnose(sources: Sources): Diagnostics {
   const waitingElections = waitingElectionsOf(state)
   const vitals = vitalsOf(sources)
   const slow = heights.slow()
-  const situations = situationsOf({
+  const situations = conditionsOf({
     timing: genesis.parameters,
     vitals,
     restored: recovery.waiting,
@@ -271,7 +271,7 @@ export function diagnose(sources: Sources): Diagnostics {
 }
 
 function validatorReport(
-  presence: Presence,
+  presence: ValidatorPresence,
   nodes: readonly Peer[],
   { genesis, chain, releases, releaseName, upgrades }: Sources,
 ): Diagnostics['validators'][number] {

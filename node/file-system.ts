@@ -67,12 +67,12 @@ const RENAME_WAIT_MS = 100
 /**
  * Matches the names of temporary files. Such a file is left behind if a process is killed while writing it.
  */
-export const DRAFT_NAME: RegExp = /^\.[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/
+export const TEMPORARY_NAME: RegExp = /^\.[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/
 
 /** A file that is being written. */
-export interface Draft {
+export interface PendingFile {
   readonly path: string
-  write(piece: Uint8Array | string): Promise<void>
+  write(chunk: Uint8Array | string): Promise<void>
   /** Discards all pieces that were written so far. */
   restart(): Promise<void>
 }
@@ -92,9 +92,9 @@ export interface WriteOptions {
 export async function writeAtomically<T>(
   path: string,
   options: WriteOptions,
-  write: (draft: Draft) => Promise<T>,
+  write: (draft: PendingFile) => Promise<T>,
 ): Promise<T> {
-  const { place = placeOver, failed } = options
+  const { place = moveOver, failed } = options
   const draft = join(dirname(path), `.${randomUUID()}`)
   const value = await writeAndSync(draft, options, write)
   try {
@@ -107,10 +107,10 @@ export async function writeAtomically<T>(
 }
 
 /** Writes a new file durably, without a temporary file. Fails with `EEXIST` if the name is taken. */
-export async function writeInPlace(
+export async function writeDirectly(
   path: string,
   options: Omit<WriteOptions, 'place'>,
-  write: (draft: Draft) => Promise<void>,
+  write: (draft: PendingFile) => Promise<void>,
 ): Promise<void> {
   await writeAndSync(path, options, write)
   await syncDirectory(dirname(path)).catch(options.failed)
@@ -120,7 +120,7 @@ export async function writeInPlace(
 async function writeAndSync<T>(
   path: string,
   { mode, failed }: WriteOptions,
-  write: (draft: Draft) => Promise<T>,
+  write: (draft: PendingFile) => Promise<T>,
 ): Promise<T> {
   const file = await open(path, 'wx', mode).catch(failed)
   try {
@@ -139,12 +139,12 @@ async function writeAndSync<T>(
 export function writerOf(
   file: FileHandle,
   failed: WriteOptions['failed'],
-): Omit<Draft, 'path'> & { length(): number } {
+): Omit<PendingFile, 'path'> & { length(): number } {
   let length = 0
   return {
     length: () => length,
-    write: (piece) => {
-      const bytes = typeof piece === 'string' ? Buffer.from(piece) : piece
+    write: (chunk) => {
+      const bytes = typeof chunk === 'string' ? Buffer.from(chunk) : chunk
       const position = length
       length += bytes.length
       return writeWhole(file, bytes, position).catch(failed)
@@ -159,7 +159,7 @@ export function writerOf(
 /** Creates a file atomically and durably. Fails with `home-exists` if the name is taken. */
 export async function createFile(path: string, content: Uint8Array, mode: number): Promise<void> {
   try {
-    await writeAtomically(path, { mode, place: placeNew }, (draft) => draft.write(content))
+    await writeAtomically(path, { mode, place: moveIfAbsent }, (draft) => draft.write(content))
   } catch (error) {
     if (!hasCode(error, 'EEXIST')) throw error
     throw new NodeError('home-exists', `${path} exists already; it is not overwritten`, error)
@@ -176,7 +176,7 @@ export async function replaceFile(path: string, content: Uint8Array, mode: numbe
 
 /** Renames a file or directory durably. If a file already exists at `to`, it is replaced. */
 export async function moveDurably(from: string, to: string): Promise<void> {
-  await placeOver(from, to)
+  await moveOver(from, to)
   for (const directory of new Set([dirname(to), dirname(from)])) await syncDirectory(directory)
 }
 
@@ -184,7 +184,7 @@ export async function moveDurably(from: string, to: string): Promise<void> {
  * Hard-links the temporary file `draft` to `path` in the same directory, or copies it if the file system has
  * no hard links. Fails with `EEXIST` if `path` exists.
  */
-export async function placeNew(draft: string, path: string, system: FileSystem = SYSTEM): Promise<void> {
+export async function moveIfAbsent(draft: string, path: string, system: FileSystem = SYSTEM): Promise<void> {
   try {
     await system.link(draft, path)
   } catch (error) {
@@ -195,7 +195,7 @@ export async function placeNew(draft: string, path: string, system: FileSystem =
 }
 
 /** Renames `draft` to `path`. On Windows, retries while another program has one of the two files open. */
-export async function placeOver(draft: string, path: string, system: FileSystem = SYSTEM): Promise<void> {
+export async function moveOver(draft: string, path: string, system: FileSystem = SYSTEM): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
       return await system.rename(draft, path)
@@ -211,7 +211,7 @@ export async function placeOver(draft: string, path: string, system: FileSystem 
  * Renames the directory `draft` to `path`. Replaces an empty directory at `path`, and fails with `ENOTEMPTY`
  * or `EEXIST` if that directory is not empty.
  */
-export async function placeDirectory(
+export async function moveDirectory(
   draft: string,
   path: string,
   system: FileSystem = SYSTEM,
@@ -250,7 +250,7 @@ export async function createDirectory<T>(
   const draft = await mkdtemp(`${directory}.new-`)
   try {
     const value = await fill(draft)
-    await placeDirectory(draft, directory)
+    await moveDirectory(draft, directory)
     await syncDirectory(dirname(directory))
     return value
   } catch (error) {

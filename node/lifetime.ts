@@ -6,7 +6,7 @@ import { StorageError, type StorageErrorCode } from '../storage/index.ts'
 import { NodeError, type NodeErrorCode } from './error.ts'
 import type { Logger } from './log.ts'
 
-export interface Lifetime {
+export interface ServiceLifetime {
   /** Resolves after `stop` has closed the service. Rejects with a `NodeError` if the service failed. */
   readonly done: Promise<void>
   /** Closes the service. Idempotent. */
@@ -16,7 +16,7 @@ export interface Lifetime {
 }
 
 /**
- * Creates a `Lifetime` that calls `close` when the service stops or fails. `name` identifies the service in
+ * Creates a `ServiceLifetime` that calls `close` when the service stops or fails. `name` identifies the service in
  * the log. `directory` is the service's home directory, which {@link nodeError} mentions in its repair
  * advice.
  */
@@ -24,7 +24,7 @@ export function createLifetime(
   name: string,
   close: () => Promise<void>,
   { logger, directory }: { readonly logger: Logger; readonly directory?: string },
-): Lifetime {
+): ServiceLifetime {
   let settle: { readonly resolve: () => void; readonly reject: (error: NodeError) => void } | undefined
   const done = new Promise<void>((resolve, reject) => {
     settle = { resolve, reject }
@@ -53,7 +53,7 @@ export function createLifetime(
   }
 }
 
-export async function stopWith(signal: AbortSignal | undefined, { stop }: Lifetime): Promise<void> {
+export async function stopWith(signal: AbortSignal | undefined, { stop }: ServiceLifetime): Promise<void> {
   if (signal?.aborted === true) await stop()
   else signal?.addEventListener('abort', () => void stop().catch(() => undefined), { once: true })
 }

@@ -5,7 +5,7 @@ export const MIB: number = 1024 * KIB
 export const GIB: number = 1024 * MIB
 
 /** Maximum number of peers whose rate limits are tracked. A node never has this many connections. */
-export const MAX_PEER_BUDGETS = 1024
+export const MAX_PEER_RATE_LIMITERS = 1024
 
 /** Maximum bytes of log lines that wait for a slow reader: as much again as a pipe holds. */
 export const MAX_LOG_BACKLOG_BYTES: number = 64 * KIB

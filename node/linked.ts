@@ -1,10 +1,10 @@
 /**
  * Combines abort signals. In Node.js 20, `AbortSignal.any` leaks memory on every call if a parent signal
- * lives as long as the node. `linkedTo` does not leak, as long as the caller calls `letGo` when it is done.
+ * lives as long as the node. `linkAbort` does not leak, as long as the caller calls `letGo` when it is done.
  * That call removes the listeners from the parent signals.
  */
 
-export interface Linked {
+export interface LinkedAbortController {
   readonly signal: AbortSignal
   abort(): void
   letGo(): void
@@ -14,7 +14,7 @@ export interface Linked {
  * Creates an abort controller that aborts as soon as any parent signal aborts. If a parent is already
  * aborted, the controller aborts immediately.
  */
-export function linkedTo(...parents: readonly (AbortSignal | undefined)[]): Linked {
+export function linkAbort(...parents: readonly (AbortSignal | undefined)[]): LinkedAbortController {
   const controller = new AbortController()
   const abort = (): void => controller.abort()
   const letGo = (): void => {

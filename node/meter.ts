@@ -3,14 +3,14 @@
  * return nothing, so a node behaves the same with and without metrics.
  */
 import type { HeightReport, StatementKind } from '../consensus/index.ts'
-import type { PoolOutcome } from './pool/entry.ts'
-import type { Urgency } from './verifier/verifier.ts'
+import type { MempoolOutcome } from './pool/entry.ts'
+import type { VerificationPriority } from './verifier/verifier.ts'
 
-export type AgreementStep = HeightReport['phase']
+export type ConsensusStep = HeightReport['phase']
 
 export interface VerifiedBatch {
   readonly ballots: number
-  readonly urgency: Urgency
+  readonly urgency: VerificationPriority
   readonly waitedMs: number
   readonly tookMs: number
 }
@@ -28,9 +28,9 @@ export interface QueueFill {
 /** Receives events of a node. Never throws. */
 export interface Meter {
   /** Reports the step that consensus has reached, or `undefined` if this node is not taking part. */
-  agreement(step: AgreementStep | undefined): void
+  agreement(step: ConsensusStep | undefined): void
   lateVote(kind: StatementKind): void
-  offered(code: PoolOutcome['code']): void
+  offered(code: MempoolOutcome['code']): void
   verified(batch: VerifiedBatch): void
   /** Reports ballots that were refused because the queue for verification is full. */
   turnedAway(ballots: number): void

@@ -7,26 +7,26 @@ import { toHex } from '../core/base/index.ts'
 import { arithmetic, createSigner, type Random } from '../core/crypto/index.ts'
 import type { Genesis, Release } from '../core/ledger/index.ts'
 import type { SentLightBlock, Transport } from '../network/index.ts'
-import { type Database, type Journal, type LastSigned, MAX_JOURNAL_BYTES } from '../storage/index.ts'
-import { Agreement } from './agreement/agreement.ts'
+import { type Database, type WriteAheadLog, type LastSigned, MAX_WAL_BYTES } from '../storage/index.ts'
+import { ConsensusReactor } from './agreement/agreement.ts'
 import { ValidatorSets } from './agreement/validator-sets.ts'
 import { type BoardArchive, createBallotArchive } from './chain/ballot-archive.ts'
-import { Chain, type Committed, type CommonParts, type Pin } from './chain/chain.ts'
+import { Chain, type CommittedBlock, type CommonDependencies, type CheckpointPin } from './chain/chain.ts'
 import type { ListDamage } from './chain/list-loader.ts'
 import { openStoredChain } from './chain/migration.ts'
 import { UpgradeWatch } from './chain/protocol-upgrade.ts'
-import { Recheck } from './chain/recheck.ts'
-import { Reviewer } from './chain/reviewer.ts'
+import { BallotRecheck } from './chain/recheck.ts'
+import { CountReviewer } from './chain/reviewer.ts'
 import type { StartCacheFile } from './chain/start-cache-file.ts'
 import type { Clock } from './clock.ts'
 import { type Diagnostics, diagnose } from './diagnostics.ts'
 import { NodeError } from './error.ts'
 import { watchReadiness } from './health/checks.ts'
 import { watchHeights } from './health/heights.ts'
-import type { Machine } from './health/machine.ts'
-import type { Releases } from './health/releases.ts'
+import type { MachineMonitor } from './health/machine.ts'
+import type { PeerReleases } from './health/releases.ts'
 import { type Vitals, vitalsOf } from './health/vitals.ts'
-import { type Decryptions, memoryDecryptions } from './home/trustee-decryptions.ts'
+import { type DecryptionRecords, memoryDecryptions } from './home/trustee-decryptions.ts'
 import type { HomeKeys } from './keys/keys.ts'
 import type { Logger } from './log.ts'
 import { type Meter, NO_METER, type QueueFill } from './meter.ts'
@@ -34,16 +34,16 @@ import { announceBlock, receiveGossip } from './peers/gossip.ts'
 import { lightBlockAt } from './peers/light-answer.ts'
 import { OwnTransactions } from './peers/own-transactions.ts'
 import { publisherOn } from './peers/publish.ts'
-import { answerRequests } from './peers/responder.ts'
-import { Pool } from './pool/pool.ts'
+import { registerRpcHandlers } from './peers/responder.ts'
+import { Mempool } from './pool/pool.ts'
 import { LiveCopies } from './repair/live-copies.ts'
 import type { HomeGuards } from './repair/restored-home.ts'
-import { StartGate } from './repair/start-gate.ts'
-import { Rest } from './rest/rest.ts'
-import { memoryScratch, type Scratch } from './scratch.ts'
-import { Sync } from './sync/sync.ts'
+import { DoubleSignGate } from './repair/start-gate.ts'
+import { RestScheduler } from './rest/rest.ts'
+import { memoryScratch, type ScratchSpace } from './scratch.ts'
+import { BlockSync } from './sync/sync.ts'
 import { createChainBoard } from './trustee/board.ts'
-import { EnvelopeAnswers } from './trustee/envelopes.ts'
+import { EnvelopeHandler } from './trustee/envelopes.ts'
 import { type Mixer, mixOnThread } from './trustee/mixer.ts'
 import { type Sealer, ThreadSealer } from './trustee/sealer.ts'
 import { Trustee } from './trustee/trustee.ts'
@@ -62,7 +62,7 @@ export interface NodeOptions {
   /** The name of the release, which the node tells its operator and its peers. Default: `unknown`. */
   readonly releaseName?: string | undefined
   /** The checkpoint that the chain must pass. By default, the node follows any certified chain. */
-  readonly pin?: Pin
+  readonly pin?: CheckpointPin
   /** If a validator has published this address as its own, an observer is its sentry (`peers/relay.ts`). */
   readonly pages?: { readonly address?: string | undefined }
 }
@@ -75,7 +75,7 @@ export interface NodePorts {
   readonly clock: Clock
   readonly transport: Transport
   readonly database: Database
-  readonly journal: Journal
+  readonly journal: WriteAheadLog
   readonly lastSigned: LastSigned
   /**
    * The owner of `journal` and `lastSigned`, with which a validator recovers (`repair/start-gate.ts`).
@@ -89,20 +89,20 @@ export interface NodePorts {
   readonly random: Random
   readonly logger: Logger
   /** The record of what the trustee has decrypted. Default: kept in memory only. */
-  readonly decryptions?: Decryptions
+  readonly decryptions?: DecryptionRecords
   /** Shuffles and decrypts ballots and verifies large counts. Default: worker threads. */
   readonly mixer?: Mixer
   /** Seals the envelopes of return codes. Default: a worker thread. */
   readonly sealer?: Sealer
   /** Holds the shuffle or decryption that the node verifies. By default, it is in memory. */
-  readonly scratch?: Scratch
+  readonly scratch?: ScratchSpace
   /** Without it, each start decodes and hashes the records of all elections. */
   readonly startCache?: StartCacheFile
   readonly verifier: BallotVerifier
   /** Measures this machine's free disk space and event loop delay. Without it, these values are unknown. */
-  readonly machine?: Machine
+  readonly machine?: MachineMonitor
   /** Asks the peers for their releases. Without it, these are unknown. */
-  readonly releases?: Releases
+  readonly releases?: PeerReleases
   readonly meter?: Meter
   /** Is told if the stored roll or board of an ended election proves damaged. The node keeps running. */
   readonly onDamage?: (damage: ListDamage) => void
@@ -115,7 +115,7 @@ export interface RunningNode {
   /** Whether the node expects no block for now, even if it hears no quorum. */
   isResting(): boolean
   readonly chain: Chain
-  readonly pool: Pool
+  readonly pool: Mempool
   /** Returns the light block at a height that the chain has reached. */
   lightBlock(height: number): Promise<SentLightBlock>
   queues(): readonly QueueFill[]
@@ -170,7 +170,7 @@ async function assemble(
   const vitals = (): Vitals => vitalsOf({ ...parts, ...presentOf(parts) })
   const isTrustee = parts.trustee !== undefined
   const diagnostics = (): Diagnostics => diagnose({ ...parts, ...presentOf(parts), isTrustee })
-  answerRequests({ ...parts, diagnostics })
+  registerRpcHandlers({ ...parts, diagnostics })
   await start(parts)
   const stopWatching = watchReadiness({ clock, logger }, vitals)
   let stopping: Promise<void> | undefined
@@ -225,13 +225,13 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   const validatorSets = new ValidatorSets(keys.validator && createSigner(keys.validator), chain)
   const network = { networkId, validatorSets, pin }
   const upgrades = new UpgradeWatch(chain, logger)
-  const pool = new Pool({}, { chain, verifier, clock, meter, transport })
+  const pool = new Mempool({}, { chain, verifier, clock, meter, transport })
   const common = { clock, chain, pool, transport, logger, onFailure }
   const publish = publisherOn(transport, logger)
   const ownTransactions = new OwnTransactions({ clock, pool, publish })
-  const sync = new Sync(network, common)
-  const rest = new Rest(network, { ...common, journal, publish, sync })
-  const agreement = new Agreement(network, keys.validator, {
+  const sync = new BlockSync(network, common)
+  const rest = new RestScheduler(network, { ...common, journal, publish, sync })
+  const agreement = new ConsensusReactor(network, keys.validator, {
     ...common,
     journal,
     lastSigned,
@@ -244,7 +244,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   })
   const copies = new LiveCopies(validatorSets, { ...common, store, peers })
   const { reviewer, trustee } = createCounting(options, ports, { ...common, ballots, decryptions, copies })
-  const recovery: StartGate = new StartGate(network, {
+  const recovery: DoubleSignGate = new DoubleSignGate(network, {
     ...common,
     guards: ports.guards,
     findRunning: ports.findRunning,
@@ -258,7 +258,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     onUnlocked: () => rest.call(),
     onCopied: () => trustee?.look(),
   })
-  const recheck = new Recheck({ ...common, store, verifier, onDone: () => trustee?.look() })
+  const recheck = new BallotRecheck({ ...common, store, verifier, onDone: () => trustee?.look() })
   return {
     ...common,
     ...network,
@@ -284,7 +284,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     recovery,
     trustee,
     sealer,
-    envelopes: new EnvelopeAnswers(
+    envelopes: new EnvelopeHandler(
       { networkId, seed: keys.trusteeSeed, months: keys.trusteeMonths },
       { ...common, ballots, sealer, random },
     ),
@@ -298,7 +298,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
  * Tells the node's parts, in order, that a block has become final. The metrics and the daemon have their own
  * listeners (`Chain.onCommit`), which run afterwards.
  */
-function afterCommit(parts: Parts, committed: Committed): void {
+function afterCommit(parts: Parts, committed: CommittedBlock): void {
   const { height, round, block } = committed
   const transactions = block.transactions.length
   parts.logger.info('finalised', { height, blockId: block.id, round, transactions })
@@ -396,7 +396,7 @@ function queuesOf({
     ownTransactions.queue(),
     ...agreement.queues(),
     envelopes.queue(),
-    { queue: 'journal bytes', length: journalBytes, limit: MAX_JOURNAL_BYTES },
+    { queue: 'journal bytes', length: journalBytes, limit: MAX_WAL_BYTES },
   ]
 }
 
@@ -404,15 +404,15 @@ function queuesOf({
 function createCounting(
   { networkId, keys, trusteeMinVoters: minVoters = 0 }: NodeOptions,
   { random, mixer = mixOnThread, scratch = memoryScratch }: NodePorts,
-  dependencies: CommonParts & {
-    readonly pool: Pool
+  dependencies: CommonDependencies & {
+    readonly pool: Mempool
     readonly ballots: BoardArchive
-    readonly decryptions: Decryptions
+    readonly decryptions: DecryptionRecords
     readonly copies: LiveCopies
   },
-): { readonly reviewer: Reviewer; readonly trustee: Trustee | undefined } {
+): { readonly reviewer: CountReviewer; readonly trustee: Trustee | undefined } {
   const { validator, trusteeSeed: seed, trusteeMonths: months } = keys
-  const reviewer = new Reviewer(validator, {
+  const reviewer = new CountReviewer(validator, {
     ...dependencies,
     mixer,
     scratch,
@@ -424,7 +424,7 @@ function createCounting(
   }
   const trustee: Trustee | undefined =
     seed && new Trustee({ networkId, seed, months, minVoters }, { ...dependencies, random, board, mixer })
-  // Pause the trustee until `Sync` reports that the node may vote.
+  // Pause the trustee until `BlockSync` reports that the node may vote.
   trustee?.allow(false)
   return { reviewer, trustee }
 }

@@ -1,13 +1,13 @@
 /**
- * Implements the `Files` interface for practice networks, with the operations that also work on Windows. A
+ * Implements the `DurableFiles` interface for practice networks, with the operations that also work on Windows. A
  * power cut there can undo the last replacement of a file, which a real validator must not risk.
  */
 import { mkdir, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { type Files, systemFiles } from '../storage/index.ts'
+import { type DurableFiles, systemFiles } from '../storage/index.ts'
 import { replaceFile } from './file-system.ts'
 
-export const portableFiles: Files = {
+export const portableFiles: DurableFiles = {
   ...systemFiles,
   prepare: async (path) => void (await mkdir(dirname(path), { recursive: true, mode: 0o700 })),
   replace: (path, bytes) => replaceFile(path, bytes, 0o600),

@@ -1,14 +1,14 @@
 /** Says what is outdated in the runtime: the version of Node.js, or the data about time zones. */
 import { zoneData } from './zone-data.ts'
 
-export interface Runtime {
+export interface RuntimeVersions {
   /** The version of Node.js, such as `24.1.0`. */
   readonly node: string
   /** The newest release of time zone data on this machine, such as `2026c`. */
   readonly zones: string
 }
 
-export interface RuntimeProblem {
+export interface RuntimeWarning {
   readonly code: 'old-node' | 'old-time-zones'
   readonly message: string
   /** What the operator should do. */
@@ -27,16 +27,16 @@ const END_OF_LIFE: Readonly<Record<number, string>> = {
 }
 
 /** Returns what is outdated at the time `now`, by default in this process. None of it stops psephos. */
-export function runtimeProblems(
+export function runtimeWarnings(
   now: number,
-  { node, zones }: Runtime = { node: process.versions.node, zones: zoneData().version },
-): readonly RuntimeProblem[] {
-  const problems: RuntimeProblem[] = []
+  { node, zones }: RuntimeVersions = { node: process.versions.node, zones: zoneData().version },
+): readonly RuntimeWarning[] {
+  const warnings: RuntimeWarning[] = []
   const hasEnded = (day: string): boolean => now > Date.parse(`${day}T23:59:59.999Z`)
   const end = END_OF_LIFE[Number.parseInt(node, 10)]
   if (end !== undefined && hasEnded(end)) {
     const [next] = [24, 26].filter((major) => !hasEnded(END_OF_LIFE[major]!))
-    problems.push({
+    warnings.push({
       code: 'old-node',
       message: `Node.js ${node} has had no security updates since ${end}`,
       advice: next === undefined ? 'install a newer psephos and Node.js' : `install Node.js ${next}`,
@@ -44,10 +44,10 @@ export function runtimeProblems(
   }
   // IANA publishes a year's first release by April, and systems need some weeks to pass it on.
   if (hasEnded(`${Number(zones.slice(0, 4)) + 1}-06-30`))
-    problems.push({
+    warnings.push({
       code: 'old-time-zones',
       message: `the newest time zone data here is ${zones}, so local times may be wrong by an hour`,
       advice: "update the system's package tzdata, Node.js or psephos",
     })
-  return problems
+  return warnings
 }

@@ -5,19 +5,19 @@
 import { readSync } from 'node:fs'
 import { open, rm, writeFile } from 'node:fs/promises'
 import { concatAll } from '../core/base/index.ts'
-import type { Stored } from '../core/election/internal.ts'
+import type { StoredBytes } from '../core/election/internal.ts'
 
 /** Joins the parts, and keeps them until `use` has settled. */
-export type Scratch = <T>(parts: AsyncIterable<Uint8Array>, use: (joined: Stored) => Promise<T>) => Promise<T>
+export type ScratchSpace = <T>(parts: AsyncIterable<Uint8Array>, use: (joined: StoredBytes) => Promise<T>) => Promise<T>
 
-export const memoryScratch: Scratch = async (parts, use) => {
+export const memoryScratch: ScratchSpace = async (parts, use) => {
   const all: Uint8Array[] = []
   for await (const part of parts) all.push(part)
   return use(concatAll(all))
 }
 
 /** Serves one call at a time. The file loses its name at once, so a crash leaves no data behind. */
-export function fileScratch(path: string): Scratch {
+export function fileScratch(path: string): ScratchSpace {
   return async (parts, use) => {
     const file = await open(path, 'w+', 0o600)
     try {
@@ -31,11 +31,11 @@ export function fileScratch(path: string): Scratch {
 }
 
 /** Restores the bytes of a {@link Scratch} on another thread, where a file arrives without its method. */
-export function restoreScratch(sent: Stored): Stored {
+export function restoreScratch(sent: StoredBytes): StoredBytes {
   return sent instanceof Uint8Array ? sent : new ScratchFile((sent as ScratchFile).descriptor, sent.length)
 }
 
-class ScratchFile implements Stored {
+class ScratchFile implements StoredBytes {
   readonly descriptor: number
   readonly length: number
 

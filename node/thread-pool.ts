@@ -21,7 +21,7 @@ export async function* onThreads<Answer>(
     if (task.done) return
     const worker = free ?? start()
     if (free === undefined) workers.push(worker)
-    const answered = ask<Answer>(worker, task.value).then((answer) => [worker, answer] as const)
+    const answered = runTask<Answer>(worker, task.value).then((answer) => [worker, answer] as const)
     // Avoids an unhandled rejection if the caller stops before all tasks are done.
     answered.catch(() => {})
     underWay.set(worker, answered)
@@ -39,7 +39,7 @@ export async function* onThreads<Answer>(
   }
 }
 
-function ask<Answer>(worker: Worker, task: unknown): Promise<Answer> {
+function runTask<Answer>(worker: Worker, task: unknown): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const onExit = (code: number): void => reject(new Error(`a worker thread ended with ${code}`))
     worker.once('error', reject).once('exit', onExit)

@@ -38,13 +38,13 @@ export const BUCKET = {
   migrated: 9,
 } as const
 
-export type Bucket = (typeof BUCKET)[keyof typeof BUCKET]
+export type KeyBucket = (typeof BUCKET)[keyof typeof BUCKET]
 
-export function keyIn(bucket: Bucket, ...parts: readonly Uint8Array[]): Uint8Array {
+export function keyIn(bucket: KeyBucket, ...parts: readonly Uint8Array[]): Uint8Array {
   return concat(Uint8Array.of(bucket), ...parts)
 }
 
-export function rangeOf(bucket: Bucket): { readonly from: Uint8Array; readonly to: Uint8Array } {
+export function rangeOf(bucket: KeyBucket): { readonly from: Uint8Array; readonly to: Uint8Array } {
   return { from: Uint8Array.of(bucket), to: Uint8Array.of(bucket + 1) }
 }
 

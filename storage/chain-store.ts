@@ -13,7 +13,7 @@
 import { assert, concat, equalBytes, toHex } from '../core/base/index.ts'
 import {
   BUCKET,
-  type Bucket,
+  type KeyBucket,
   fromUint32,
   fromUint64,
   keyIn,
@@ -23,9 +23,9 @@ import {
   uint64,
 } from './buckets.ts'
 import { damaged, StorageError } from './errors.ts'
-import { migrate, OLDEST_SCHEMA, schemaOf, type Upgrade } from './migrations.ts'
+import { migrate, OLDEST_SCHEMA, schemaOf, type MigrationHooks } from './migrations.ts'
 import { pack, unpack } from './packing.ts'
-import type { ChainStore, Database, FinalisedHeight, Operation, Place, Range, StateRange } from './types.ts'
+import type { ChainStore, Database, FinalisedHeight, BatchOperation, TransactionLocation, DatabaseRange, StateRange } from './types.ts'
 
 const ID_BYTES = 32
 /**
@@ -44,7 +44,7 @@ const LAST: Uint8Array = Uint8Array.of(255)
 export async function openChainStore(
   database: Database,
   networkId: Uint8Array,
-  upgrade?: Upgrade,
+  upgrade?: MigrationHooks,
 ): Promise<ChainStore> {
   assert(networkId.length === ID_BYTES, 'a network id has 32 bytes')
   if (await isEmpty(database)) {
@@ -143,30 +143,30 @@ class DatabaseChainStore implements ChainStore {
     return { block: unpacked, certificate }
   }
 
-  async places(id: Uint8Array): Promise<readonly Place[]> {
-    return id.length === ID_BYTES ? this.#placesIn(placesOf(id), id) : []
+  async locations(id: Uint8Array): Promise<readonly TransactionLocation[]> {
+    return id.length === ID_BYTES ? this.#placesIn(locationsOf(id), id) : []
   }
 
   async heightsWithId(beginning: Uint8Array, limit: number): Promise<readonly number[]> {
     assert(beginning.length <= INDEXED_BYTES, 'the index has only the first bytes of an id')
     const from = keyIn(BUCKET.transaction, beginning)
     const to = concat(from, new Uint8Array(INDEXED_BYTES + 1).fill(255))
-    const places = await this.#placesIn({ from, to, limit }, beginning)
-    return places.map(({ height }) => height).sort((a, b) => a - b)
+    const locations = await this.#placesIn({ from, to, limit }, beginning)
+    return locations.map(({ height }) => height).sort((a, b) => a - b)
   }
 
-  async #placesIn(range: Range, id: Uint8Array): Promise<readonly Place[]> {
-    const places: Place[] = []
+  async #placesIn(range: DatabaseRange, id: Uint8Array): Promise<readonly TransactionLocation[]> {
+    const locations: TransactionLocation[] = []
     for await (const [key] of this.#database.entries(range)) {
-      const place = key.subarray(1 + INDEXED_BYTES)
-      const height = fromUint64(place.subarray(0, 8))
-      const index = fromUint32(place.subarray(8))
+      const location = key.subarray(1 + INDEXED_BYTES)
+      const height = fromUint64(location.subarray(0, 8))
+      const index = fromUint32(location.subarray(8))
       if (height === undefined || index === undefined) {
         throw damaged(`the place of transaction ${toHex(id)} is not 12 bytes`)
       }
-      places.push({ height, index })
+      locations.push({ height, index })
     }
-    return places
+    return locations
   }
 
   async heightsOf(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]> {
@@ -203,14 +203,14 @@ class DatabaseChainStore implements ChainStore {
 
 const NO_VALUE = new Uint8Array(0)
 
-function operationsOf(finalised: FinalisedHeight): Operation[] {
+function operationsOf(finalised: FinalisedHeight): BatchOperation[] {
   const height = uint64(finalised.height)
-  const operations: Operation[] = [
+  const operations: BatchOperation[] = [
     { type: 'put', key: keyIn(BUCKET.lastHeight), value: height },
     { type: 'put', key: keyIn(BUCKET.block, height), value: pack(finalised.block) },
     { type: 'put', key: keyIn(BUCKET.certificate, height), value: finalised.certificate },
   ]
-  for (const key of placeKeys(finalised.transactionIds, height))
+  for (const key of locationKeys(finalised.transactionIds, height))
     operations.push({ type: 'put', key, value: NO_VALUE })
   for (const [index, id] of finalised.otherIds ?? []) {
     assert(id.length === ID_BYTES, 'a transaction id has 32 bytes')
@@ -234,7 +234,7 @@ function operationsOf(finalised: FinalisedHeight): Operation[] {
  * Returns the index keys of a block's transactions. The keys are views into one shared buffer. Separate
  * arrays would each need their own buffer allocated when they are passed to LevelDB.
  */
-function placeKeys(ids: readonly Uint8Array[], height: Uint8Array): readonly Uint8Array[] {
+function locationKeys(ids: readonly Uint8Array[], height: Uint8Array): readonly Uint8Array[] {
   const blank = keyIn(BUCKET.transaction, new Uint8Array(INDEXED_BYTES), height, uint32(0))
   const keys = new Uint8Array(ids.length * blank.length)
   const view = new DataView(keys.buffer)
@@ -248,12 +248,12 @@ function placeKeys(ids: readonly Uint8Array[], height: Uint8Array): readonly Uin
   })
 }
 
-function placesOf(id: Uint8Array): Range {
+function locationsOf(id: Uint8Array): DatabaseRange {
   const from = keyIn(BUCKET.transaction, id.subarray(0, INDEXED_BYTES))
   return { from, to: concat(from, LAST) }
 }
 
-function verifiedUpTo(height: number): Operation {
+function verifiedUpTo(height: number): BatchOperation {
   return { type: 'put', key: keyIn(BUCKET.proofsVerified), value: uint64(height) }
 }
 
@@ -267,7 +267,7 @@ async function isEmpty(database: Database): Promise<boolean> {
 /**
  * Returns the database's schema version. Throws if this release can neither read nor upgrade that version.
  */
-async function checkSchema(database: Database, upgrade: Upgrade | undefined): Promise<number> {
+async function checkSchema(database: Database, upgrade: MigrationHooks | undefined): Promise<number> {
   const version = await schemaOf(database)
   const oldest = upgrade === undefined ? SCHEMA_VERSION : OLDEST_SCHEMA
   if (version !== undefined && version >= oldest && version <= SCHEMA_VERSION) return version
@@ -291,7 +291,7 @@ async function checkNetwork(database: Database, networkId: Uint8Array): Promise<
   )
 }
 
-async function heightIn(database: Database, bucket: Bucket, what: string): Promise<number> {
+async function heightIn(database: Database, bucket: KeyBucket, what: string): Promise<number> {
   const stored = await database.get(keyIn(bucket))
   const height = stored === undefined ? undefined : fromUint64(stored)
   if (height === undefined) throw damaged(`${what} is missing`)

@@ -8,7 +8,7 @@
  * - `damaged`: the stored data is inconsistent in a way that a power cut does not explain;
  * - `missing`: a required file is missing, such as the journal or the last-signed record;
  * - `locked`: another process has the database open;
- * - `full`: a journal has reached its limit (`MAX_JOURNAL_BYTES`);
+ * - `full`: a journal has reached its limit (`MAX_WAL_BYTES`);
  * - `wrong-schema`, `wrong-network`: the database is intact but belongs to another release or another
  *   network.
  */

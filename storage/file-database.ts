@@ -8,14 +8,14 @@
  */
 import { mkdir, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { Turns } from '../core/base/index.ts'
+import { Mutex } from '../core/base/index.ts'
 import { checkBatch } from './checks.ts'
 import { StorageError } from './errors.ts'
 import { systemFiles, withFailure } from './files.ts'
-import { decodeJournal, encodeFrame, encodeHeader } from './journal-format.ts'
+import { decodeWal, encodeFrame, encodeHeader } from './journal-format.ts'
 import { MAX_FILE_DATABASE_BYTES } from './limits.ts'
 import { memoryDatabase } from './memory-database.ts'
-import type { Database, OpenFile, Operation } from './types.ts'
+import type { Database, OpenFile, BatchOperation } from './types.ts'
 
 const KEY_AT = 5
 
@@ -26,12 +26,12 @@ export async function openFileDatabase(
 ): Promise<Database> {
   const memory = memoryDatabase()
   const stored = await systemFiles.read(path, bytesMax)
-  const content = decodeJournal(stored?.length ? stored : encodeHeader(0))
+  const content = decodeWal(stored?.length ? stored : encodeHeader(0))
   if (!content.ok) throw new StorageError('damaged', `${path}: ${content.what}`)
   for (const record of content.records) await memory.write([operationOf(record)])
   let length = content.intactBytes
   const file = await withFailure(path, () => openAt(path, length))
-  const turns = new Turns()
+  const turns = new Mutex()
   let isOpen = true
   const append = async (frame: Uint8Array): Promise<void> => {
     if (length + frame.length > bytesMax)
@@ -46,14 +46,14 @@ export async function openFileDatabase(
     write: async (batch) => {
       checkBatch(batch)
       const records = batch.map(recordOf)
-      await turns.take(async () => {
+      await turns.runExclusive(async () => {
         if (!isOpen) throw new StorageError('closed', `${path} is closed`)
         if (records.length > 0) await withFailure(path, () => append(encodeFrame(records)))
         await memory.write(records.map(operationOf))
       })
     },
     close: () =>
-      turns.take(async () => {
+      turns.runExclusive(async () => {
         isOpen = false
         await memory.close()
         await file.close()
@@ -71,7 +71,7 @@ async function openAt(path: string, length: number): Promise<OpenFile> {
   return file
 }
 
-function recordOf(operation: Operation): Uint8Array {
+function recordOf(operation: BatchOperation): Uint8Array {
   const { key } = operation
   const value = operation.type === 'put' ? operation.value : new Uint8Array()
   const record = new Uint8Array(KEY_AT + key.length + value.length)
@@ -82,7 +82,7 @@ function recordOf(operation: Operation): Uint8Array {
   return record
 }
 
-function operationOf(record: Uint8Array): Operation {
+function operationOf(record: Uint8Array): BatchOperation {
   const valueAt = KEY_AT + new DataView(record.buffer, record.byteOffset).getUint32(1, true)
   const key = record.subarray(KEY_AT, valueAt)
   return record[0] === 1 ? { type: 'put', key, value: record.subarray(valueAt) } : { type: 'remove', key }

@@ -1,5 +1,5 @@
 /**
- * Implements the `Files` interface on the real file system. It follows the POSIX rules for making files
+ * Implements the `DurableFiles` interface on the real file system. It follows the POSIX rules for making files
  * survive a power cut. A new file is durable once both the file and its directory are synced. To replace a
  * file, the code writes a complete new file and renames it over the old one.
  */
@@ -19,9 +19,9 @@ import { dirname } from 'node:path'
 import { promisify } from 'node:util'
 import { reasonOf } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
-import type { Files, OpenFile } from './types.ts'
+import type { DurableFiles, OpenFile } from './types.ts'
 
-export const systemFiles: Files = {
+export const systemFiles: DurableFiles = {
   read,
   prepare,
   replace,
@@ -36,7 +36,7 @@ export const NO_FILE: OpenFile = {
   sync: async () => {},
   close: async () => {},
 }
-export const NO_FILES: Files = {
+export const NO_FILES: DurableFiles = {
   read: async () => undefined,
   prepare: async () => {},
   replace: async () => {},

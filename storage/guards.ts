@@ -12,9 +12,9 @@
  */
 import { StorageError } from './errors.ts'
 import { systemFiles } from './files.ts'
-import { openJournal, readJournal } from './journal.ts'
+import { openWal, readWal } from './journal.ts'
 import { openLastSigned, readLastSigned, saveLastSigned } from './last-signed.ts'
-import type { Files, Journal, LastSigned } from './types.ts'
+import type { DurableFiles, WriteAheadLog, LastSigned } from './types.ts'
 
 export interface GuardPaths {
   readonly journal: string
@@ -28,10 +28,10 @@ export interface GuardPaths {
 export async function openGuards(
   paths: GuardPaths,
   chainHeight: number,
-  files: Files = systemFiles,
-): Promise<{ readonly journal: Journal; readonly lastSigned: LastSigned }> {
+  files: DurableFiles = systemFiles,
+): Promise<{ readonly journal: WriteAheadLog; readonly lastSigned: LastSigned }> {
   const record = await readLastSigned(paths.lastSigned, files)
-  const content = await readJournal(paths.journal, files)
+  const content = await readWal(paths.journal, files)
   const journalHeight = content === undefined ? 0 : content.height
   const isNew = chainHeight === 0 && record?.recorded === undefined && journalHeight === 0
   if (!isNew && record === undefined) throw missing(paths.lastSigned, '', 'what this validator signed last')
@@ -40,11 +40,11 @@ export async function openGuards(
   const signedAt = record?.recorded?.slot.height ?? 0
   // The journal advances to a height before the validator signs anything at that height. So if the last
   // signature is at a greater height than the journal, the journal is outdated. A damaged journal is reported
-  // later, by `openJournal`.
+  // later, by `openWal`.
   if (content?.ok && signedAt > content.height)
     throw missing(paths.journal, `of height ${signedAt}`, 'what this validator knew when it signed last')
   if (record === undefined) await saveLastSigned(paths.lastSigned, undefined, files)
-  const journal = await openJournal(paths.journal, files)
+  const journal = await openWal(paths.journal, files)
   try {
     return { journal, lastSigned: await openLastSigned(paths.lastSigned, files) }
   } catch (error) {

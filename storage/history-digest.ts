@@ -3,13 +3,13 @@
  * verified. It hashes keys and values, because LevelDB moves them from file to file.
  */
 import { createHash, type Hash } from 'node:crypto'
-import { BUCKET, type Bucket, keyIn, rangeOf, uint64 } from './buckets.ts'
-import type { Range, Upkeep } from './types.ts'
+import { BUCKET, type KeyBucket, keyIn, rangeOf, uint64 } from './buckets.ts'
+import type { DatabaseRange, DatabaseMaintenance } from './types.ts'
 
-type Bounds = Pick<Range, 'from' | 'to'>
+type Bounds = Pick<DatabaseRange, 'from' | 'to'>
 
 /** Where a height stands in the keys of each index, counted from the key's end (`buckets.ts`). */
-const HEIGHT_FROM_END: readonly (readonly [Bucket, number])[] = [
+const HEIGHT_FROM_END: readonly (readonly [KeyBucket, number])[] = [
   [BUCKET.transaction, 12],
   [BUCKET.subject, 8],
 ]
@@ -55,7 +55,7 @@ class EntryHash {
  * Returns for each of the ascending heights a digest of the blocks, certificates and index entries up to it.
  * Reads each entry once.
  */
-export async function digestBlocks(database: Upkeep, heights: readonly number[]): Promise<readonly string[]> {
+export async function digestBlocks(database: DatabaseMaintenance, heights: readonly number[]): Promise<readonly string[]> {
   const digests = heights.map(() => '')
   for (const bucket of [BUCKET.block, BUCKET.certificate]) {
     const hash = new EntryHash()
@@ -81,7 +81,7 @@ export async function digestBlocks(database: Upkeep, heights: readonly number[])
 
 /** Returns a digest for each group of the saved state's entries in these ranges. A group's keys are mostly adjacent. */
 export async function digestState(
-  database: Upkeep,
+  database: DatabaseMaintenance,
   ranges: readonly Bounds[],
   groupOf: (key: Uint8Array) => number,
 ): Promise<ReadonlyMap<number, string>> {

@@ -9,8 +9,8 @@ export { openFileDatabase } from './file-database.ts'
 export { copyAside, moveAside, syncDirectory, systemFiles } from './files.ts'
 export { type GuardPaths, openGuards } from './guards.ts'
 export { digestBlocks, digestState } from './history-digest.ts'
-export { memoryJournal, openJournal, readJournal, saveJournal } from './journal.ts'
-export type { JournalContent } from './journal-format.ts'
+export { memoryWal, openWal, readWal, saveWal } from './journal.ts'
+export type { WalContent } from './journal-format.ts'
 export {
   compareSlots,
   type LastSignedContent,
@@ -24,25 +24,25 @@ export { copyLevelDatabase } from './level-copy.ts'
 export { checkLevelTables, mendLevelDatabase, openLevelDatabase, requireUnlocked } from './level-database.ts'
 export {
   MAX_BATCH_OPERATIONS,
-  MAX_JOURNAL_BYTES,
-  MAX_JOURNAL_RECORD_BYTES,
+  MAX_WAL_BYTES,
+  MAX_WAL_RECORD_BYTES,
   MAX_KEY_BYTES,
   MAX_VALUE_BYTES,
 } from './limits.ts'
 export { memoryFiles } from './memory-files.ts'
-export type { Upgrade } from './migrations.ts'
+export type { MigrationHooks } from './migrations.ts'
 export { type DataKind, sizeOfHeights, sizesByKind } from './sizes.ts'
 export type {
   ChainStore,
   Database,
-  Files,
+  DurableFiles,
   FinalisedHeight,
-  Journal,
+  WriteAheadLog,
   LastSigned,
   OpenFile,
-  Operation,
-  Place,
-  Range,
+  BatchOperation,
+  TransactionLocation,
+  DatabaseRange,
   SigningSlot,
-  Upkeep,
+  DatabaseMaintenance,
 } from './types.ts'

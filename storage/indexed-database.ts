@@ -16,7 +16,7 @@ import { compareBytes, reasonOf } from '../core/base/index.ts'
 import { checkBatch, checkKey, checkRange } from './checks.ts'
 import { StorageError } from './errors.ts'
 import { LOCK_TIMEOUT_MS } from './limits.ts'
-import type { Database, Operation, Range } from './types.ts'
+import type { Database, BatchOperation, DatabaseRange } from './types.ts'
 
 /** The browser interfaces that this file uses, under their usual names. */
 export interface IndexedDb extends Pick<typeof globalThis, 'indexedDB' | 'IDBKeyRange'> {
@@ -93,7 +93,7 @@ class IndexedDatabase implements Database {
     return this.#in('readonly', (store) => resultOf<Uint8Array | undefined>(store.get(copyOf(key))))
   }
 
-  async write(batch: readonly Operation[]): Promise<void> {
+  async write(batch: readonly BatchOperation[]): Promise<void> {
     checkBatch(batch)
     await this.#in('readwrite', async (store) => {
       for (const operation of batch) {
@@ -103,7 +103,7 @@ class IndexedDatabase implements Database {
     })
   }
 
-  async *entries(range: Range): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
+  async *entries(range: DatabaseRange): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
     checkRange(range)
     this.#assertOpen()
     const { from, to, limit = Number.POSITIVE_INFINITY } = range

@@ -28,7 +28,7 @@ export const HEADER_BYTES = 24
 export const FRAME_HEADER_BYTES = 12
 export const RECORD_HEADER_BYTES = 4
 
-export type JournalContent =
+export type WalContent =
   | {
       readonly ok: true
       readonly height: number
@@ -74,7 +74,7 @@ export function encodeFrame(records: readonly Uint8Array[]): Uint8Array {
   return bytes
 }
 
-export function decodeJournal(bytes: Uint8Array): JournalContent {
+export function decodeWal(bytes: Uint8Array): WalContent {
   const height = decodeHeader(bytes)
   if (height === undefined)
     return { ok: false, height, offset: 0, what: 'the header is not that of a journal' }

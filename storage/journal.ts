@@ -1,5 +1,5 @@
 /**
- * Implements the `Journal` interface with a file. Appended records stay in memory until `sync` writes them as
+ * Implements the `WriteAheadLog` interface with a file. Appended records stay in memory until `sync` writes them as
  * one frame and flushes that frame to disk. Moving to another height replaces the file. After a failed write,
  * the journal accepts no more records, because the file's contents are unknown until it is reopened.
  *
@@ -10,32 +10,32 @@
  * was fully written and later corrupted looks the same, so it is dropped too. In that case, the last-signed
  * record still prevents double signing.
  */
-import { assert, concat, Turns } from '../core/base/index.ts'
+import { assert, concat, Mutex } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
 import { failure, NO_FILE, NO_FILES, systemFiles, withFailure } from './files.ts'
 import {
-  decodeJournal,
+  decodeWal,
   encodeFrame,
   encodeHeader,
   FRAME_HEADER_BYTES,
   HEADER_BYTES,
-  type JournalContent,
+  type WalContent,
   RECORD_HEADER_BYTES,
 } from './journal-format.ts'
-import { MAX_JOURNAL_BYTES, MAX_JOURNAL_RECORD_BYTES } from './limits.ts'
-import type { Files, Journal, OpenFile } from './types.ts'
+import { MAX_WAL_BYTES, MAX_WAL_RECORD_BYTES } from './limits.ts'
+import type { DurableFiles, WriteAheadLog, OpenFile } from './types.ts'
 
 /**
  * Opens the journal in a file, or creates one for height 0. Drops the last frame if a power cut left it
  * incomplete. Rejects with `damaged` for any other inconsistency.
  */
-export function openJournal(path: string, files: Files = systemFiles): Promise<Journal> {
+export function openWal(path: string, files: DurableFiles = systemFiles): Promise<WriteAheadLog> {
   return withFailure(path, async () => {
     await files.prepare(path)
-    const found = await files.read(path, MAX_JOURNAL_BYTES)
+    const found = await files.read(path, MAX_WAL_BYTES)
     const bytes = found ?? encodeHeader(0)
     if (found === undefined) await files.replace(path, bytes)
-    const content = decodeJournal(bytes)
+    const content = decodeWal(bytes)
     if (!content.ok) throw new StorageError('damaged', `${path}: at byte ${content.offset}: ${content.what}`)
     const file = await files.open(path)
     try {
@@ -47,20 +47,20 @@ export function openJournal(path: string, files: Files = systemFiles): Promise<J
       await file.close().catch(() => undefined)
       throw error
     }
-    return new FileJournal(path, files, file, content)
+    return new FileWal(path, files, file, content)
   })
 }
 
 /** Creates a journal in memory for height 0, for nodes that sign nothing. */
-export function memoryJournal(): Journal {
-  return new FileJournal('memory', NO_FILES, NO_FILE, { height: 0, records: [], intactBytes: HEADER_BYTES })
+export function memoryWal(): WriteAheadLog {
+  return new FileWal('memory', NO_FILES, NO_FILE, { height: 0, records: [], intactBytes: HEADER_BYTES })
 }
 
 /** Reads a journal file without changing it; undefined if the file is missing. */
-export function readJournal(path: string, files: Files = systemFiles): Promise<JournalContent | undefined> {
+export function readWal(path: string, files: DurableFiles = systemFiles): Promise<WalContent | undefined> {
   return withFailure(path, async () => {
-    const bytes = await files.read(path, MAX_JOURNAL_BYTES)
-    return bytes && decodeJournal(bytes)
+    const bytes = await files.read(path, MAX_WAL_BYTES)
+    return bytes && decodeWal(bytes)
   })
 }
 
@@ -68,11 +68,11 @@ export function readJournal(path: string, files: Files = systemFiles): Promise<J
  * Replaces the journal file with a new one that has the given height and records. The new file is durable
  * when the promise resolves.
  */
-export async function saveJournal(
+export async function saveWal(
   path: string,
   height: number,
   records: readonly Uint8Array[],
-  files: Files = systemFiles,
+  files: DurableFiles = systemFiles,
 ): Promise<void> {
   const header = encodeHeader(height)
   await withFailure(path, async () => {
@@ -81,10 +81,10 @@ export async function saveJournal(
   })
 }
 
-export class FileJournal implements Journal {
+export class FileWal implements WriteAheadLog {
   readonly #path: string
-  readonly #files: Files
-  readonly #turns = new Turns()
+  readonly #files: DurableFiles
+  readonly #turns = new Mutex()
   #file: OpenFile
   #height: number
   #records: Uint8Array[]
@@ -100,9 +100,9 @@ export class FileJournal implements Journal {
 
   constructor(
     path: string,
-    files: Files,
+    files: DurableFiles,
     file: OpenFile,
-    { height, records, intactBytes }: Omit<JournalContent & { readonly ok: true }, 'ok'>,
+    { height, records, intactBytes }: Omit<WalContent & { readonly ok: true }, 'ok'>,
   ) {
     this.#path = path
     this.#files = files
@@ -124,14 +124,14 @@ export class FileJournal implements Journal {
   append(record: Uint8Array): Promise<void> {
     return this.#take(async () => {
       assert(
-        record.length <= MAX_JOURNAL_RECORD_BYTES,
-        `a journal record has at most ${MAX_JOURNAL_RECORD_BYTES} bytes`,
+        record.length <= MAX_WAL_RECORD_BYTES,
+        `a journal record has at most ${MAX_WAL_RECORD_BYTES} bytes`,
       )
       const bytes = this.#bytes + FRAME_HEADER_BYTES + RECORD_HEADER_BYTES + record.length
-      if (bytes > MAX_JOURNAL_BYTES)
+      if (bytes > MAX_WAL_BYTES)
         throw new StorageError(
           'full',
-          `${this.#path}: the journal of height ${this.#height} has reached ${MAX_JOURNAL_BYTES} ` +
+          `${this.#path}: the journal of height ${this.#height} has reached ${MAX_WAL_BYTES} ` +
             'bytes, so this validator can no longer vote at this height. Run psephos repair to let it ' +
             'vote at the next height',
         )
@@ -164,7 +164,7 @@ export class FileJournal implements Journal {
   }
 
   close(): Promise<void> {
-    return this.#turns.take(async () => {
+    return this.#turns.runExclusive(async () => {
       if (this.#refusal?.code === 'closed') return
       try {
         if (this.#refusal === undefined) await this.#flush()
@@ -176,7 +176,7 @@ export class FileJournal implements Journal {
   }
 
   #take(work: () => Promise<void>): Promise<void> {
-    return this.#turns.take(() => {
+    return this.#turns.runExclusive(() => {
       if (this.#refusal !== undefined) throw this.#refusal
       return work()
     })

@@ -18,18 +18,18 @@ import {
   fromHex,
   fromUtf8,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   sha256,
-  Turns,
+  Mutex,
   toHex,
   utf8,
 } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
 import { failure, NO_FILES, systemFiles, withFailure } from './files.ts'
 import { MAX_LAST_SIGNED_BYTES } from './limits.ts'
-import type { Files, LastSigned, SigningSlot } from './types.ts'
+import type { DurableFiles, LastSigned, SigningSlot } from './types.ts'
 
 const VERSION = 1
 
@@ -50,7 +50,7 @@ export interface LastSignedContent {
  */
 export function readLastSigned(
   path: string,
-  files: Files = systemFiles,
+  files: DurableFiles = systemFiles,
 ): Promise<LastSignedContent | undefined> {
   return withFailure(path, async () => {
     const bytes = await files.read(path, MAX_LAST_SIGNED_BYTES)
@@ -62,7 +62,7 @@ export function readLastSigned(
 export function saveLastSigned(
   path: string,
   recorded: SignedSlot | undefined,
-  files: Files = systemFiles,
+  files: DurableFiles = systemFiles,
 ): Promise<void> {
   return withFailure(path, async () => {
     await files.prepare(path)
@@ -74,7 +74,7 @@ export function saveLastSigned(
  * Opens the last-signed record at `path`. A missing file is treated as if nothing had been signed yet
  * (`guards.ts` detects lost files). Rejects with `damaged` if the file is not a valid record.
  */
-export function openLastSigned(path: string, files: Files = systemFiles): Promise<LastSigned> {
+export function openLastSigned(path: string, files: DurableFiles = systemFiles): Promise<LastSigned> {
   return withFailure(path, async () => {
     await files.prepare(path)
     return new FileLastSigned(path, files, (await readLastSigned(path, files))?.recorded)
@@ -87,14 +87,14 @@ export function memoryLastSigned(): LastSigned {
 
 class FileLastSigned implements LastSigned {
   readonly #path: string
-  readonly #files: Files
-  readonly #turns = new Turns()
+  readonly #files: DurableFiles
+  readonly #turns = new Mutex()
   #recorded: SignedSlot | undefined
   /** The signature for the recorded slot, if this process has made it. */
   #signature: Uint8Array | undefined
   #refusal: StorageError | undefined
 
-  constructor(path: string, files: Files, recorded: SignedSlot | undefined) {
+  constructor(path: string, files: DurableFiles, recorded: SignedSlot | undefined) {
     this.#path = path
     this.#files = files
     this.#recorded = recorded
@@ -104,21 +104,21 @@ class FileLastSigned implements LastSigned {
     slot: SigningSlot,
     bytes: Uint8Array,
     sign: (bytes: Uint8Array) => Uint8Array,
-  ): Promise<Result<Uint8Array, Refusal<'slot-regression' | 'conflicting-statement'>>> {
+  ): Promise<Result<Uint8Array, CodedError<'slot-regression' | 'conflicting-statement'>>> {
     assertSlot(slot)
     const own = bytes.slice()
-    return this.#turns.take(async () => {
+    return this.#turns.runExclusive(async () => {
       if (this.#refusal !== undefined) throw this.#refusal
       const hash = sha256(own)
       const order = this.#recorded === undefined ? 1 : compareSlots(slot, this.#recorded.slot)
       if (order < 0) {
         return refuse(
           'slot-regression',
-          `${words(slot)} is below ${words(this.#recorded!.slot)}, the last one signed`,
+          `${describeSlot(slot)} is below ${describeSlot(this.#recorded!.slot)}, the last one signed`,
         )
       }
       if (order === 0 && !equalBytes(hash, this.#recorded!.hash)) {
-        return refuse('conflicting-statement', `another statement was already signed for ${words(slot)}`)
+        return refuse('conflicting-statement', `another statement was already signed for ${describeSlot(slot)}`)
       }
       if (order > 0) await this.#record({ slot: { ...slot }, hash })
       this.#signature ??= sign(own).slice()
@@ -138,7 +138,7 @@ class FileLastSigned implements LastSigned {
   }
 
   close(): Promise<void> {
-    return this.#turns.take(async () => {
+    return this.#turns.runExclusive(async () => {
       this.#refusal = new StorageError('closed', `${this.#path}: the last-signed record is closed`)
     })
   }
@@ -168,7 +168,7 @@ function assertSlot({ height, round, step }: SigningSlot): void {
   assert([height, round, step].every(isCount), 'height, round and step of a slot are counts')
 }
 
-function words(slot: SigningSlot): string {
+function describeSlot(slot: SigningSlot): string {
   return `height ${slot.height}, round ${slot.round}, step ${slot.step}`
 }
 

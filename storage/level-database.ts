@@ -16,10 +16,10 @@ import { checkBatch, checkKey, checkRange } from './checks.ts'
 import { StorageError, type StorageErrorCode } from './errors.ts'
 import { damagedTables } from './level-tables.ts'
 import { MAX_OPEN_FILES, SCAN_BYTES, SCAN_ENTRIES } from './limits.ts'
-import type { Database, Operation, Range, Upkeep } from './types.ts'
+import type { Database, BatchOperation, DatabaseRange, DatabaseMaintenance } from './types.ts'
 
 /** Opens the database in a directory, or creates one there. Rejects with `locked`, `damaged` or `failed`. */
-export async function openLevelDatabase(path: string): Promise<Database & Upkeep> {
+export async function openLevelDatabase(path: string): Promise<Database & DatabaseMaintenance> {
   await refuseHeadless(path)
   const { ClassicLevel } = await import('classic-level')
   const level = new ClassicLevel<Uint8Array, Uint8Array>(path, {
@@ -64,7 +64,7 @@ export async function mendLevelDatabase(path: string): Promise<void> {
   await ClassicLevel.repair(path).catch(failAt(path))
 }
 
-class LevelDatabase implements Database, Upkeep {
+class LevelDatabase implements Database, DatabaseMaintenance {
   readonly #level: ClassicLevel<Uint8Array, Uint8Array>
   readonly #fail: (error: unknown) => never
 
@@ -79,7 +79,7 @@ class LevelDatabase implements Database, Upkeep {
     return value === undefined ? undefined : plain(value)
   }
 
-  async write(batch: readonly Operation[]): Promise<void> {
+  async write(batch: readonly BatchOperation[]): Promise<void> {
     checkBatch(batch)
     try {
       // A chained batch is three times as fast as passing an array, because the library copies an array's
@@ -95,7 +95,7 @@ class LevelDatabase implements Database, Upkeep {
     }
   }
 
-  async *entries(range: Range): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
+  async *entries(range: DatabaseRange): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
     checkRange(range)
     try {
       const found = this.#level.iterator({
@@ -111,7 +111,7 @@ class LevelDatabase implements Database, Upkeep {
   }
 
   async scan(
-    { from, to }: Pick<Range, 'from' | 'to'>,
+    { from, to }: Pick<DatabaseRange, 'from' | 'to'>,
     visit: (key: Uint8Array, value: Uint8Array) => void,
   ): Promise<void> {
     const found = this.#level.iterator({ gte: from, lt: to, highWaterMarkBytes: SCAN_BYTES })
@@ -124,7 +124,7 @@ class LevelDatabase implements Database, Upkeep {
     }
   }
 
-  async sizeOf({ from, to }: Pick<Range, 'from' | 'to'>): Promise<number> {
+  async sizeOf({ from, to }: Pick<DatabaseRange, 'from' | 'to'>): Promise<number> {
     return this.#level.approximateSize(from, to).catch(this.#fail)
   }
 

@@ -29,7 +29,7 @@ export const MAX_COPY_TRIES = 100
  * Maximum number of blocks that a migration converts in one batch. With this limit, an interrupted migration
  * loses only about a second of work, and a batch stays below `MAX_BATCH_OPERATIONS`.
  */
-export const BLOCKS_A_PIECE = 200
+export const BLOCKS_PER_MIGRATION_CHUNK = 200
 
 /**
  * Maximum number of operations in one batch, because LevelDB holds a batch in memory. A full block needs far
@@ -48,14 +48,14 @@ export const MAX_BATCH_OPERATIONS = 1_000_000
 export const MAX_OPEN_FILES = 74
 
 /** Maximum size of a journal record. The limit is above the size of the largest network message. */
-export const MAX_JOURNAL_RECORD_BYTES: number = 8 * 1024 * 1024
+export const MAX_WAL_RECORD_BYTES: number = 8 * 1024 * 1024
 
 /**
  * Maximum size of the journal, because the whole file is read into memory. The journal holds the records of
  * one height, usually a few kilobytes. With four validators, the limit is reached only if consensus is stuck
  * at one height for weeks.
  */
-export const MAX_JOURNAL_BYTES: number = 256 * 1024 * 1024
+export const MAX_WAL_BYTES: number = 256 * 1024 * 1024
 
 /** Maximum size of a last-signed file. Valid files have less than 200 bytes. */
 export const MAX_LAST_SIGNED_BYTES = 4096

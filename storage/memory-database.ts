@@ -6,7 +6,7 @@
 import { compareBytes, toHex } from '../core/base/index.ts'
 import { checkBatch, checkKey, checkRange } from './checks.ts'
 import { StorageError } from './errors.ts'
-import type { Database, Operation, Range } from './types.ts'
+import type { Database, BatchOperation, DatabaseRange } from './types.ts'
 
 /** Creates an empty database in memory. */
 export function memoryDatabase(): Database {
@@ -24,7 +24,7 @@ class MemoryDatabase implements Database {
     return this.#values.get(toHex(key))?.slice()
   }
 
-  async write(batch: readonly Operation[]): Promise<void> {
+  async write(batch: readonly BatchOperation[]): Promise<void> {
     this.#assertOpen()
     checkBatch(batch)
     for (const operation of batch) {
@@ -33,7 +33,7 @@ class MemoryDatabase implements Database {
     }
   }
 
-  async *entries(range: Range): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
+  async *entries(range: DatabaseRange): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
     this.#assertOpen()
     checkRange(range)
     const keys = this.#keys.slice(this.#position(range.from), this.#position(range.to))

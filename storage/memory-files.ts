@@ -1,13 +1,13 @@
 /**
- * Implements the `Files` interface in memory, for tests that read, corrupt and copy files. Every write counts
+ * Implements the `DurableFiles` interface in memory, for tests that read, corrupt and copy files. Every write counts
  * as durable immediately.
  */
 import { assert } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
-import type { Files } from './types.ts'
+import type { DurableFiles } from './types.ts'
 
 /** Creates an empty set of files in memory. */
-export function memoryFiles(): Files {
+export function memoryFiles(): DurableFiles {
   const files = new Map<string, Uint8Array>()
   const bytesOf = (path: string): Uint8Array => {
     const bytes = files.get(path)

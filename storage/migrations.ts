@@ -11,22 +11,22 @@
 import { assert } from '../core/base/index.ts'
 import { BUCKET, fromUint32, fromUint64, keyIn, SCHEMA_VERSION, uint32, uint64 } from './buckets.ts'
 import { damaged } from './errors.ts'
-import { BLOCKS_A_PIECE } from './limits.ts'
+import { BLOCKS_PER_MIGRATION_CHUNK } from './limits.ts'
 import { unpack } from './packing.ts'
-import type { Database, Operation } from './types.ts'
+import type { Database, BatchOperation } from './types.ts'
 
 /**
  * The callbacks of a migration. The storage code cannot decode blocks, so the caller supplies a function that
  * does.
  */
-export interface Upgrade {
+export interface MigrationHooks {
   /** Returns the ids of a block's subjects, such as elections; undefined if the block cannot be read. */
   readonly subjectsOf: (block: Uint8Array) => readonly Uint8Array[] | undefined
-  readonly onProgress?: (progress: UpgradeProgress) => void
+  readonly onProgress?: (progress: MigrationProgress) => void
 }
 
 /** The progress of a step: `done` out of `total` heights have been converted to schema version `version`. */
-export interface UpgradeProgress {
+export interface MigrationProgress {
   readonly version: number
   readonly done: number
   readonly total: number
@@ -41,8 +41,8 @@ interface Step {
   readonly piece: (
     database: Database,
     heights: { readonly done: number; readonly upTo: number },
-    upgrade: Upgrade,
-  ) => Promise<readonly Operation[]>
+    upgrade: MigrationHooks,
+  ) => Promise<readonly BatchOperation[]>
 }
 
 /** The steps in order, without a gap; the last one leads to `SCHEMA_VERSION`. */
@@ -55,13 +55,13 @@ export const OLDEST_SCHEMA: number = STEPS[0]!.from
  * Upgrades a database from `version` to `SCHEMA_VERSION`. `version` must be at least `OLDEST_SCHEMA`. Rejects
  * with `damaged` if a block cannot be read.
  */
-export async function migrate(database: Database, version: number, upgrade: Upgrade): Promise<void> {
+export async function migrate(database: Database, version: number, upgrade: MigrationHooks): Promise<void> {
   assert(version >= OLDEST_SCHEMA && version <= SCHEMA_VERSION, 'there is a way from this version')
   const total = (await count(database, keyIn(BUCKET.lastHeight))) ?? 0
   for (const step of STEPS.slice(version - OLDEST_SCHEMA)) {
     let done = (await count(database, keyIn(BUCKET.migrated))) ?? 0
     while (done < total) {
-      const upTo = Math.min(total, done + BLOCKS_A_PIECE)
+      const upTo = Math.min(total, done + BLOCKS_PER_MIGRATION_CHUNK)
       const operations = await step.piece(database, { done, upTo }, upgrade)
       await database.write([...operations, { type: 'put', key: keyIn(BUCKET.migrated), value: uint64(upTo) }])
       done = upTo
@@ -83,9 +83,9 @@ export async function schemaOf(database: Database): Promise<number | undefined> 
 async function indexSubjects(
   database: Database,
   { done, upTo }: { readonly done: number; readonly upTo: number },
-  { subjectsOf }: Upgrade,
-): Promise<readonly Operation[]> {
-  const operations: Operation[] = []
+  { subjectsOf }: MigrationHooks,
+): Promise<readonly BatchOperation[]> {
+  const operations: BatchOperation[] = []
   for (let height = done + 1; height <= upTo; height++) {
     const stored = await database.get(keyIn(BUCKET.block, uint64(height)))
     const block = stored && unpack(stored)

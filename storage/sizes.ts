@@ -1,11 +1,11 @@
 /** Measures how much disk space each part of the chain database uses. */
-import { BUCKET, type Bucket, keyIn, rangeOf, uint64 } from './buckets.ts'
-import type { Upkeep } from './types.ts'
+import { BUCKET, type KeyBucket, keyIn, rangeOf, uint64 } from './buckets.ts'
+import type { DatabaseMaintenance } from './types.ts'
 
 /** The parts of the database, under the names shown to operators. */
 export type DataKind = 'blocks' | 'certificates' | 'transactionIndex' | 'electionIndex' | 'state'
 
-const KINDS: Readonly<Record<DataKind, Bucket>> = {
+const KINDS: Readonly<Record<DataKind, KeyBucket>> = {
   blocks: BUCKET.block,
   certificates: BUCKET.certificate,
   transactionIndex: BUCKET.transaction,
@@ -13,7 +13,7 @@ const KINDS: Readonly<Record<DataKind, Bucket>> = {
   state: BUCKET.state,
 }
 
-export async function sizesByKind(database: Upkeep): Promise<Readonly<Record<DataKind, number>>> {
+export async function sizesByKind(database: DatabaseMaintenance): Promise<Readonly<Record<DataKind, number>>> {
   const sizes = Object.entries(KINDS).map(
     async ([kind, bucket]) => [kind, await database.sizeOf(rangeOf(bucket))] as const,
   )
@@ -24,6 +24,6 @@ export async function sizesByKind(database: Upkeep): Promise<Readonly<Record<Dat
  * Returns the approximate number of bytes on disk used by the blocks from height `from` (inclusive) to `to`
  * (exclusive).
  */
-export function sizeOfHeights(database: Upkeep, from: number, to: number): Promise<number> {
+export function sizeOfHeights(database: DatabaseMaintenance, from: number, to: number): Promise<number> {
   return database.sizeOf({ from: keyIn(BUCKET.block, uint64(from)), to: keyIn(BUCKET.block, uint64(to)) })
 }

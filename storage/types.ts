@@ -1,15 +1,15 @@
 /**
  * Defines the storage interfaces. Their durable and in-memory implementations pass the same contract tests.
  */
-import type { Refusal, Result } from '../core/base/index.ts'
+import type { CodedError, Result } from '../core/base/index.ts'
 
 /** One operation of a batch. Removing an absent key does nothing. */
-export type Operation =
+export type BatchOperation =
   | { readonly type: 'put'; readonly key: Uint8Array; readonly value: Uint8Array }
   | { readonly type: 'remove'; readonly key: Uint8Array }
 
 /** The keys from `from` up to, but not including, `to`, in lexicographic order of their bytes. */
-export interface Range {
+export interface DatabaseRange {
   readonly from: Uint8Array
   /** Exclusive. */
   readonly to: Uint8Array
@@ -34,27 +34,27 @@ export interface Database {
    * Applies a batch atomically. Operations apply in order, so the last one on a key wins. The batch is
    * durable when the promise resolves.
    */
-  write(batch: readonly Operation[]): Promise<void>
+  write(batch: readonly BatchOperation[]): Promise<void>
   /** Iterates over the entries as they are when the iteration starts; later writes do not appear. */
-  entries(range: Range): AsyncIterable<readonly [Uint8Array, Uint8Array]>
+  entries(range: DatabaseRange): AsyncIterable<readonly [Uint8Array, Uint8Array]>
   /** Ends all running operations and closes the database. Closing it again does nothing. */
   close(): Promise<void>
 }
 
 /** Maintenance of a database on disk, for operators' commands. */
-export interface Upkeep {
+export interface DatabaseMaintenance {
   /**
    * Returns the approximate number of bytes on disk used by a range. The latest writes might not be counted
    * yet.
    */
-  sizeOf(range: Pick<Range, 'from' | 'to'>): Promise<number>
+  sizeOf(range: Pick<DatabaseRange, 'from' | 'to'>): Promise<number>
   /**
    * Removes overwritten and deleted entries from the files. This is slow, and temporarily needs as much free
    * space as the database uses.
    */
   compact(): Promise<void>
   /** Visits the entries of a range in order. For many entries, this is several times as fast as `entries`. */
-  scan(range: Pick<Range, 'from' | 'to'>, visit: (key: Uint8Array, value: Uint8Array) => void): Promise<void>
+  scan(range: Pick<DatabaseRange, 'from' | 'to'>, visit: (key: Uint8Array, value: Uint8Array) => void): Promise<void>
 }
 
 /**
@@ -85,7 +85,7 @@ export interface FinalisedHeight {
   readonly areProofsDeferred?: boolean
 }
 
-export interface Place {
+export interface TransactionLocation {
   readonly height: number
   readonly index: number
 }
@@ -121,7 +121,7 @@ export interface ChainStore {
    * one. The caller must check the full id of the transaction at each position, because the index stores only
    * a prefix of each id.
    */
-  places(id: Uint8Array): Promise<readonly Place[]>
+  locations(id: Uint8Array): Promise<readonly TransactionLocation[]>
   /**
    * Finds up to `limit` transactions whose ids begin with these bytes (8 at most), and returns their heights
    * in ascending order.
@@ -141,7 +141,7 @@ export interface ChainStore {
  * The file operations that the journal and the last-signed record need. On failure, they reject with the
  * operating system's error. `read` rejects with `damaged` if the file is larger than `maxBytes`.
  */
-export interface Files {
+export interface DurableFiles {
   /** Reads a whole file; undefined if it is missing. */
   read(path: string, maxBytes: number): Promise<Uint8Array | undefined>
   /**
@@ -173,14 +173,14 @@ export interface OpenFile {
  * A write-ahead journal that holds the records of one height. Opening the journal drops the last batch of
  * records if a power cut left that batch incomplete. Any other inconsistency causes a `damaged` error.
  */
-export interface Journal {
+export interface WriteAheadLog {
   /** Returns the height that the records belong to, or 0 for a new journal. */
   height(): number
   /** Returns all records of this height in order, including those from before the journal was opened. */
   records(): readonly Uint8Array[]
   /**
-   * Appends a record of at most `MAX_JOURNAL_RECORD_BYTES`. The record is not durable until `sync`. Rejects
-   * with `full` if the journal would exceed `MAX_JOURNAL_BYTES`.
+   * Appends a record of at most `MAX_WAL_RECORD_BYTES`. The record is not durable until `sync`. Rejects
+   * with `full` if the journal would exceed `MAX_WAL_BYTES`.
    */
   append(record: Uint8Array): Promise<void>
   /** Makes all appended records durable. */
@@ -215,7 +215,7 @@ export interface LastSigned {
     slot: SigningSlot,
     bytes: Uint8Array,
     sign: (bytes: Uint8Array) => Uint8Array,
-  ): Promise<Result<Uint8Array, Refusal<'slot-regression' | 'conflicting-statement'>>>
+  ): Promise<Result<Uint8Array, CodedError<'slot-regression' | 'conflicting-statement'>>>
   last(): SigningSlot | undefined
   /**
    * Returns whether these bytes might have been signed in this slot. The result is true for any slot below

@@ -1,11 +1,11 @@
 /** Every decoder is fuzzed (T32). */
 import { strict as assert } from 'node:assert'
 import { allTargets, EXCEPTIONS, READERS } from './fuzz/registry.ts'
-import type { Target } from './fuzz/types.ts'
+import type { FuzzTarget } from './fuzz/types.ts'
 import { SOURCE_FOLDERS, sourceFiles } from './support/source/source-files.ts'
 
 describe('T32 the list of decoders', () => {
-  let targets: readonly Target[] = []
+  let targets: readonly FuzzTarget[] = []
   before(async () => {
     targets = await allTargets()
   })

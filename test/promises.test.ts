@@ -10,7 +10,7 @@ import { openOwnBallots } from '../apps/pages/vote/receipts.ts'
 import { checkSettings, SETTING_NAMES } from '../node/home/settings.ts'
 import { LIBRARY_ENTRIES, type LibraryEntry, ROOT } from '../scripts/build/settings.ts'
 import { ADDED, namesIn } from './promises/exports.ts'
-import { RELEASES, type Released } from './promises/released.ts'
+import { RELEASES, type ReleasedSurface } from './promises/released.ts'
 import { inTemporaryDirectory } from './support/basics/temporary-directory.ts'
 import { releasedFiles } from './support/releases/old-database.ts'
 
@@ -35,7 +35,7 @@ function commandNamed(program: Command, name: string): Command | undefined {
 for (const [name, released] of Object.entries(RELEASES))
   describe(`what ${name} offered`, () => offers(released))
 
-function offers(released: Released): void {
+function offers(released: ReleasedSurface): void {
   const program = createProgram('1', () => assert.fail('no command runs'))
 
   for (const { command: name, arguments: taken, options, mandatory = [] } of released.commands)

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { parse } from 'yaml'
-import { KEPT_BACKUPS } from '../apps/cli/limits.ts'
+import { DAILY_BACKUPS_MAX } from '../apps/cli/limits.ts'
 import { GLIBC_TUNABLES } from '../apps/cli/memory.ts'
 import { writeBackupUnits } from '../apps/cli/setup/systemd.ts'
 import { inTemporaryDirectory } from './support/basics/temporary-directory.ts'
@@ -70,7 +70,7 @@ describe('the systemd unit', () => {
       assert.match(understood, /RequiresMountsFor: \/mnt\/100% of \$city /)
       assert.match(
         understood,
-        new RegExp(`backup --home \\S+/city --into "/mnt/100% of .*" --keep ${KEPT_BACKUPS} `),
+        new RegExp(`backup --home \\S+/city --into "/mnt/100% of .*" --keep ${DAILY_BACKUPS_MAX} `),
       )
       const limits = (path: string): readonly string[] =>
         read(path).match(/^(?:Pro|Pri|Restr|Sys|NoNew).*/gm)!

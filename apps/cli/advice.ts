@@ -3,17 +3,17 @@
  * placeholder in capitals stands for an option that the user did not give.
  */
 import { join } from 'node:path'
-import { optionWords, shell } from '../../core/base/index.ts'
-import type { NetworkOptions } from '../office/network.ts'
+import { optionArgs, shell } from '../../core/base/index.ts'
+import type { ConnectionOptions } from '../office/network.ts'
 
 /** The options that advice repeats. */
-export interface RepeatedOptions extends NetworkOptions {
+export interface RepeatedOptions extends ConnectionOptions {
   readonly key?: string
   readonly passphraseFile?: string
 }
 
 /** Options as words for the tag `shell`. Put them after the arguments, because `--peer` takes many values. */
-export interface Given {
+export interface GivenArgs {
   readonly network: readonly string[]
   /** The network for a command that works offline. */
   readonly genesis: readonly string[]
@@ -22,26 +22,26 @@ export interface Given {
 }
 
 /** Returns the words that repeat these options. */
-export function givenIn({ home, genesis, checkpoint, peer, key, passphraseFile }: RepeatedOptions): Given {
+export function givenIn({ home, genesis, checkpoint, peer, key, passphraseFile }: RepeatedOptions): GivenArgs {
   const file = genesis ?? (home === undefined ? 'FILE' : join(home, 'genesis.json'))
-  const source = genesis === undefined ? optionWords('--home', home ?? 'DIR') : optionWords('--genesis', file)
-  const changes = optionWords('--checkpoint', checkpoint)
+  const source = genesis === undefined ? optionArgs('--home', home ?? 'DIR') : optionArgs('--genesis', file)
+  const changes = optionArgs('--checkpoint', checkpoint)
   return {
-    network: [...source, ...changes, ...optionWords('--peer', peer)],
-    genesis: [...optionWords('--genesis', file), ...changes],
+    network: [...source, ...changes, ...optionArgs('--peer', peer)],
+    genesis: [...optionArgs('--genesis', file), ...changes],
     key: [
-      ...optionWords('--key', key ?? 'REGISTRAR.key'),
-      ...optionWords('--passphrase-file', passphraseFile === '-' ? 'FILE' : passphraseFile),
+      ...optionArgs('--key', key ?? 'REGISTRAR.key'),
+      ...optionArgs('--passphrase-file', passphraseFile === '-' ? 'FILE' : passphraseFile),
     ],
   }
 }
 
 /** Completes the commands in a text of the office, which knows no options and ends them with `--home DIR`. */
-export function completed(text: string, { network }: Given): string {
+export function completeCommands(text: string, { network }: GivenArgs): string {
   return text.replace(/--home DIR$(?<=psephos .*)/gm, () => shell`${network}`)
 }
 
 /** Returns the command with which the maker of a roll publishes it. */
-export function publishCommand(election: string, roll: string, { key, network }: Given): string {
+export function publishCommand(election: string, roll: string, { key, network }: GivenArgs): string {
   return shell`psephos roll publish ${election} ${roll} ${key} ${network}`
 }

@@ -3,7 +3,7 @@
  * `psephos` commands share.
  */
 import { Command as Base, InvalidArgumentError, Option } from 'commander'
-import type { Context } from './context.ts'
+import type { CommandContext } from './context.ts'
 import { FINALITY_TIMEOUT_S, TIMEOUT_S_MAX } from './limits.ts'
 import { listOptions } from './mapping-options.ts'
 
@@ -13,7 +13,7 @@ type Body = (...given: never[]) => unknown
 /** A command with its parsed arguments and options. */
 export interface Invocation {
   readonly command: Base
-  readonly run: (context: Context) => Promise<void>
+  readonly run: (context: CommandContext) => Promise<void>
 }
 
 /** Gives a command its context, and runs it. */
@@ -45,7 +45,7 @@ export class Command extends Base {
     return this.action(async (...given) => {
       const body = await load()
       const values = given.slice(0, -1) as never[]
-      const run = async (context: Context): Promise<void> => void (await body(...values, context as never))
+      const run = async (context: CommandContext): Promise<void> => void (await body(...values, context as never))
       await this.#invoke({ command: this, run })
     })
   }

@@ -1,7 +1,7 @@
 /** Shows a plan at the terminal, and gets the user's approval. */
 
 import { OfficeError } from '../office/error.ts'
-import { type Approved, approve, hashOfPlan, type Plan } from '../office/plan.ts'
+import { type ApprovedPlan, approve, hashOfPlan, type ActPlan } from '../office/plan.ts'
 import { isAboutCustody } from '../office/plans/drafts/custody.ts'
 import { problemLine } from '../office/problem.ts'
 import type { Prompter } from './prompter.ts'
@@ -9,7 +9,7 @@ import type { Prompter } from './prompter.ts'
 /** Prints a plan's problems and warnings, except those in the commands' text about who can decrypt. */
 export function warnOfProblems(
   prompter: Prompter,
-  { problems, warnings = [] }: Pick<Plan, 'problems' | 'warnings'>,
+  { problems, warnings = [] }: Pick<ActPlan, 'problems' | 'warnings'>,
 ): void {
   for (const problem of [...problems, ...warnings])
     if (!isAboutCustody(problem)) prompter.warn(problemLine(problem))
@@ -19,12 +19,12 @@ export function warnOfProblems(
  * Prints the plan's problems and `lines`, and asks. Returns undefined if the user declines. Without a terminal,
  * `confirms` counts as yes, and `agrees` needs `--yes`.
  */
-export async function confirmPlan<P extends Plan>(
+export async function confirmPlan<P extends ActPlan>(
   prompter: Prompter,
   plan: P,
   lines: readonly string[],
   question: 'agrees' | 'confirms' = 'confirms',
-): Promise<Approved<P> | undefined> {
+): Promise<ApprovedPlan<P> | undefined> {
   const shown = hashOfPlan(plan)
   warnOfProblems(prompter, plan)
   const isWanted = await (question === 'agrees'
@@ -34,23 +34,23 @@ export async function confirmPlan<P extends Plan>(
 }
 
 /** Like {@link confirmPlan}, but fails with the message `declined` if the user declines. */
-export async function requireApproval<P extends Plan>(
+export async function requireApproval<P extends ActPlan>(
   prompter: Prompter,
   plan: P,
   lines: readonly string[],
   declined = 'nothing was signed',
-): Promise<Approved<P>> {
+): Promise<ApprovedPlan<P>> {
   const approved = await confirmPlan(prompter, plan, lines)
   if (approved !== undefined) return approved
   throw new OfficeError('not-confirmed', declined)
 }
 
 /** Asks one question for each of an act's doubts. Fails with the `advice` of the first that the user declines. */
-export async function requireAnswers<P extends Plan>(
+export async function requireAnswers<P extends ActPlan>(
   prompter: Prompter,
   plan: P,
   questions: readonly { readonly text: string; readonly advice: string; readonly needsYes: boolean }[],
-): Promise<Approved<P>> {
+): Promise<ApprovedPlan<P>> {
   const shown = hashOfPlan(plan)
   for (const { text, advice, needsYes } of questions)
     if (!(await (needsYes ? prompter.agrees(text) : prompter.confirms([text]))))
@@ -59,6 +59,6 @@ export async function requireAnswers<P extends Plan>(
 }
 
 /** Approves a plan that was made again after the question. Fails if it differs from the approved one. */
-export function requireUnchanged<P extends Plan>(approved: Approved<P>, again: P): Approved<P> {
+export function requireUnchanged<P extends ActPlan>(approved: ApprovedPlan<P>, again: P): ApprovedPlan<P> {
   return approve(again, hashOfPlan(approved))
 }

@@ -1,24 +1,24 @@
 /** Connects a command to the network that its options name, and opens the key of its office. */
 
-import type { ClientDependencies, Trust } from '../../client/index.ts'
+import type { ClientDependencies, TrustRoot } from '../../client/index.ts'
 import { shell } from '../../core/base/index.ts'
 import { isWebSocket, withoutWebSockets } from '../../network/multiaddrs.ts'
 import { openHome, type PublicHome, readHome } from '../../node/home/home.ts'
 import { loadKey } from '../../node/keys/keys.ts'
 import { isFailure, OfficeError } from '../office/error.ts'
-import { type Connection, knownPeers, type NetworkOptions, trustOf, withClient } from '../office/network.ts'
-import { openSession, type Session, type SigningOffice } from '../office/offices.ts'
-import { completed, givenIn } from './advice.ts'
+import { type NetworkConnection, knownPeers, type ConnectionOptions, trustOf, withClient } from '../office/network.ts'
+import { openSession, type SigningSession, type SigningOffice } from '../office/offices.ts'
+import { completeCommands, givenIn } from './advice.ts'
 import type { Prompter } from './prompter.ts'
 /**
  * Reads the genesis file and the peers' addresses for the network that the options identify. If the options
  * give a node's home, that node's addresses come first in `peers`, and are also returned as `ownPeers`.
  */
 export async function networkOf(
-  options: NetworkOptions,
+  options: ConnectionOptions,
   prompter: Pick<Prompter, 'passphrase'>,
 ): Promise<{
-  readonly trust: Trust
+  readonly trust: TrustRoot
   readonly peers: readonly string[]
   readonly ownPeers: readonly string[]
 }> {
@@ -34,9 +34,9 @@ export async function networkOf(
 }
 
 export async function withNetwork<T>(
-  options: NetworkOptions,
+  options: ConnectionOptions,
   prompter: Prompter,
-  use: (connection: Connection) => Promise<T>,
+  use: (connection: NetworkConnection) => Promise<T>,
   more: Pick<ClientDependencies, 'shelf' | 'inLineMs'> = {},
 ): Promise<T> {
   const { trust, peers } = await networkOf(options, prompter)
@@ -46,7 +46,7 @@ export async function withNetwork<T>(
   try {
     return await withClient(trust, peers, prompter, use, { ...more, ...(canDial && { canDial }) })
   } catch (error) {
-    if (error instanceof OfficeError) error.message = completed(error.message, givenIn(options))
+    if (error instanceof OfficeError) error.message = completeCommands(error.message, givenIn(options))
     if (isFailure(error, 'unknown-election'))
       error.message += shell`. To see the ids: psephos election list ${givenIn(options).network}`
     throw error
@@ -68,7 +68,7 @@ async function ownAddresses(
     .map((address) => (address.includes('/p2p/') ? address : `${address}/p2p/${name}`))
 }
 
-export interface OfficeOptions extends NetworkOptions {
+export interface OfficeKeyOptions extends ConnectionOptions {
   readonly key: string
   /** How many seconds to wait until a transaction is final. */
   readonly timeout: number
@@ -77,9 +77,9 @@ export interface OfficeOptions extends NetworkOptions {
 /** Loads the key that the options specify, connects, and runs `use`. */
 export async function withOffice<T>(
   office: SigningOffice,
-  options: OfficeOptions,
+  options: OfficeKeyOptions,
   prompter: Prompter,
-  use: (session: Session) => Promise<T>,
+  use: (session: SigningSession) => Promise<T>,
 ): Promise<T> {
   // Decrypt the key first, so that a wrong passphrase is reported before any peer is contacted.
   const privateKey = await loadKey(options.key, office, prompter.passphrase(options.key))

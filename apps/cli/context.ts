@@ -1,11 +1,11 @@
 /** Defines the types of the context that every command receives from the process. */
 
-import type { Given, RepeatedOptions } from './advice.ts'
-import type { Screen } from './operating/screen.ts'
-import type { Output } from './output.ts'
+import type { GivenArgs, RepeatedOptions } from './advice.ts'
+import type { FullScreen } from './operating/screen.ts'
+import type { CommandOutput } from './output.ts'
 import type { Prompter } from './prompter.ts'
 
-export interface Terminal {
+export interface PromptTerminal {
   /**
    * Asks a question and returns the line that the user types. Rejects with `interrupted` if the input ends or
    * `signal` is aborted.
@@ -13,16 +13,16 @@ export interface Terminal {
   ask(question: string, typing: 'shown' | 'hidden', signal?: AbortSignal): Promise<string>
 }
 
-export interface Surroundings extends Pick<Prompter, 'signal'> {
+export interface CommandEnvironment extends Pick<Prompter, 'signal'> {
   /** Standard input. A command reads it only if an option says so. */
   readonly stdin: AsyncIterable<Uint8Array | string>
   /** The interactive terminal; undefined if no person can be asked, as in a script. */
-  readonly terminal?: Terminal
+  readonly terminal?: PromptTerminal
   /**
    * The screen for full-screen commands; undefined if standard output is not a terminal, or if there is no
    * keyboard.
    */
-  readonly screen?: Screen
+  readonly screen?: FullScreen
   /** Whether the streams that are terminals may show colours. */
   readonly hasColours?: boolean
   /** The scrypt cost parameter (n) for new keystores. Only tests set it, to override the default. */
@@ -39,15 +39,15 @@ export interface Surroundings extends Pick<Prompter, 'signal'> {
   readonly self: readonly string[]
 }
 
-export interface Context extends Surroundings, Output, Prompter {
+export interface CommandContext extends CommandEnvironment, CommandOutput, Prompter {
   /** The user's options, for the commands that this one advises. */
-  readonly given: Given
+  readonly given: GivenArgs
   /** Asks for a line of text. Undefined without a terminal, and with `--yes` or `--json`. */
   readonly ask?: (question: string) => Promise<string>
 }
 
 /** The command-line options that answer a command's prompts in advance. */
-export interface Answers extends RepeatedOptions {
+export interface PromptOptions extends RepeatedOptions {
   /** A file with the current passphrase of the keys, or `-` for standard input. */
   readonly passphraseFile?: string
   /** Whether to skip the confirmation prompt before an action. */

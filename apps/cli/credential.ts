@@ -2,7 +2,7 @@
 import { parseLetterLink } from '../../client/index.ts'
 import { seriesIdIn } from '../../core/ledger/index.ts'
 import { OfficeError } from '../office/error.ts'
-import type { Context } from './context.ts'
+import type { CommandContext } from './context.ts'
 import { readSecret } from './passphrase.ts'
 
 /**
@@ -12,7 +12,7 @@ import { readSecret } from './passphrase.ts'
 export async function readCredential(
   file: string,
   uuid: string,
-  sources: Pick<Context, 'stdin' | 'terminal' | 'warn'>,
+  sources: Pick<CommandContext, 'stdin' | 'terminal' | 'warn'>,
   isCopyOf?: (linked: string) => Promise<boolean>,
 ): Promise<string> {
   const text = await readSecret(file, sources)

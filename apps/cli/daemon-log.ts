@@ -1,14 +1,14 @@
 /** Chooses where the log of a daemon goes, and how it looks at a terminal. */
 import type { GenesisValidator } from '../../core/ledger/index.ts'
 import { type LogFormat, type LogStream, logStream } from '../../node/log.ts'
-import type { Context } from './context.ts'
+import type { CommandContext } from './context.ts'
 import { wrapLine } from './layout/wrap.ts'
 import { peerName } from './peer-names.ts'
 
 /** Opens the log. At a terminal, the nodes of `validators` appear by their names. */
 export async function daemonLog(
   format: LogFormat,
-  context: Context,
+  context: CommandContext,
   validators: readonly GenesisValidator[] = [],
 ): Promise<LogStream> {
   if (context.log !== undefined) return context.log

@@ -6,14 +6,14 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { close, openSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { jsonOf, type Refusal } from '../../core/base/index.ts'
+import { jsonOf, type CodedError } from '../../core/base/index.ts'
 import { type ClosedPort, closedPortText } from '../../node/web/closed-port.ts'
 import { OfficeError } from '../office/error.ts'
 import { unwritable } from '../office/files.ts'
 import { DAEMON_START_TIMEOUT_MS, DAEMON_STOP_TIMEOUT_MS } from './limits.ts'
 import { daemonEnvironment } from './memory.ts'
 
-export interface Daemons {
+export interface RunningDaemons {
   readonly pids: readonly number[]
   /** Resolves when all daemons have ended, or the signal is aborted. */
   readonly done: Promise<unknown>
@@ -58,7 +58,7 @@ export async function startDaemons(
   { nodes, passphrase, signal }: DaemonsOptions,
   self: readonly string[],
   onEnd: (name: string, how: string) => void,
-): Promise<Daemons> {
+): Promise<RunningDaemons> {
   const running: Running[] = []
   let isStopping = false
   const aborted = new Promise((resolve) => signal?.addEventListener('abort', resolve, { once: true }))
@@ -122,7 +122,7 @@ function openLog(path: string): number {
 /** What `psephos start --json` prints. */
 interface FirstLine {
   readonly ready?: true
-  readonly error?: Refusal
+  readonly error?: CodedError
   readonly closedPorts?: readonly ClosedPort[]
 }
 
@@ -151,7 +151,7 @@ async function awaitReady({ node, child, ended }: Running): Promise<void> {
   }
 }
 
-function refusalText(node: DaemonToStart, error: Refusal | undefined): string {
+function refusalText(node: DaemonToStart, error: CodedError | undefined): string {
   if (error === undefined) return `did not start; see ${logOf(node)}`
   if (error.code === 'home-in-use') return 'is already running. To stop it, press Ctrl+C in its terminal'
   const settings =

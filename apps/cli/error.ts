@@ -10,7 +10,7 @@ import { hasStableCode } from '../office/error.ts'
  */
 export type ExitCode = 1 | 2 | 75
 
-export interface Failure {
+export interface CommandFailure {
   readonly code: string
   /** The message, in one line. */
   readonly detail: string
@@ -34,7 +34,7 @@ const TRANSIENT: ReadonlySet<string> = new Set([
   'stopped',
 ])
 
-export function failureOf(error: unknown, isDaemon = false): Failure {
+export function failureOf(error: unknown, isDaemon = false): CommandFailure {
   const isKnown = hasStableCode(error)
   const code = isKnown ? error.code : 'internal'
   const detail = reasonOf(error)
@@ -56,7 +56,7 @@ export function failureOf(error: unknown, isDaemon = false): Failure {
  * hard to reproduce. The exit code asks the supervisor for a restart. If the cause is permanent, the
  * restarted daemon reports it.
  */
-export function crashOf(error: unknown): Failure {
+export function crashOf(error: unknown): CommandFailure {
   const [place = ''] = (error instanceof Error && /^ +at .*$/m.exec(error.stack ?? '')) || []
   const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error)
   const where = place === '' ? '' : ` (${place.trim()})`

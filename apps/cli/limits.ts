@@ -117,17 +117,17 @@ export const LOAD_REST_MAX_MS = 1000
  * How long a load test waits between two polls for the next block. Polling can add up to this delay to each
  * measured time, so the delay is kept shorter than the block interval.
  */
-export const LOAD_LOOK_MS = 40
+export const LOAD_POLL_MS = 40
 /**
  * How long a peer may go without reporting a new block before the load test switches to another peer. A
  * network under load makes a block at least every second.
  */
 export const LOAD_QUIET_MS = 3000
 /** How long a peer may take to send new blocks before the load test asks another peer. */
-export const LOAD_ANSWER_MS = 10_000
+export const LOAD_RESPONSE_MS = 10_000
 export const LOAD_PROGRESS_MS = 5000
 /** How often a load test of separate voters lets the next voters begin. */
-export const CROWD_LOOK_MS = 2
+export const CROWD_POLL_MS = 2
 /** How long `light watch` waits between two polls: half the default block interval of an idle network. */
 export const LIGHT_WATCH_MS = 500
 /** Maximum value of `--trusting-period`: ten years. Without that option, trust never expires. */
@@ -163,7 +163,7 @@ export const SETUP_BYTES_MAX = 4096
 /** Maximum length of the backups' folder, which `setup.json` holds. */
 export const BACKUP_FOLDER_BYTES_MAX: number = SETUP_BYTES_MAX / 4
 /** Maximum number of daily backups that stay: a week, so that a fault can be noticed after a holiday. */
-export const KEPT_BACKUPS = 7
+export const DAILY_BACKUPS_MAX = 7
 /** How long `setup` waits for a node that it has started. */
 export const SETUP_WAIT_MS = 60_000
 /** The notice of a network that begins alone: about a minute, because no other validator has to prepare. */

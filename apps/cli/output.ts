@@ -12,15 +12,15 @@
  */
 import { assert } from '../../core/base/index.ts'
 import { toJson } from '../office/text.ts'
-import { columnsOf, layOut, type Passage, plainText, type Sink } from './layout/layout.ts'
+import { columnsOf, layOut, type OutputPassage, plainText, type OutputSink } from './layout/layout.ts'
 import type { Prompter } from './prompter.ts'
 
-export interface Output extends Pick<Prompter, 'progress' | 'warn'> {
+export interface CommandOutput extends Pick<Prompter, 'progress' | 'warn'> {
   readonly isJson: boolean
   /** Returns the width of a stream's terminal, or undefined if the stream is no terminal. */
   columns(stream: 'stdout' | 'stderr'): number | undefined
   /** Prints lines for people; prints nothing with `--json`. */
-  say(...lines: readonly Passage[]): void
+  say(...lines: readonly OutputPassage[]): void
   /** Adds fields to the JSON object that the command ends with, even if it fails. */
   include(fields: object): void
   /**
@@ -35,8 +35,8 @@ export interface Output extends Pick<Prompter, 'progress' | 'warn'> {
   fail(code: string, detail: string): void
 }
 
-export function createOutput(isJson: boolean, stdout: Sink, stderr: Sink, hasColours = false): Output {
-  const print = (sink: Sink, passages: readonly Passage[]): void => {
+export function createOutput(isJson: boolean, stdout: OutputSink, stderr: OutputSink, hasColours = false): CommandOutput {
+  const print = (sink: OutputSink, passages: readonly OutputPassage[]): void => {
     const columns = columnsOf(sink)
     const text =
       columns === undefined ? plainText(passages) : layOut(passages, { columns, hasColours }).join('\n')

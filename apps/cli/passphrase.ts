@@ -5,10 +5,10 @@
  */
 import { stat } from 'node:fs/promises'
 import { shell, unicodeText } from '../../core/base/index.ts'
-import { faultOfPassphrase, normalisePassphrase, type Protection } from '../../node/keys/keystore.ts'
+import { passphraseError, normalisePassphrase, type KeyProtection } from '../../node/keys/keystore.ts'
 import { OfficeError, usageError } from '../office/error.ts'
 import { readAtMost, readInput } from '../office/files.ts'
-import type { Context } from './context.ts'
+import type { CommandContext } from './context.ts'
 import { PASSPHRASE_BYTES_MAX, SECRET_BYTES_MAX } from './limits.ts'
 
 export interface ProtectionOptions {
@@ -16,7 +16,7 @@ export interface ProtectionOptions {
   readonly unencrypted?: boolean
 }
 
-type Sources = Pick<Context, 'stdin' | 'terminal' | 'warn'>
+type Sources = Pick<CommandContext, 'stdin' | 'terminal' | 'warn'>
 
 /**
  * Reads the passphrase that protects existing keys. `of` describes the keys in the prompt, such as `the keys
@@ -40,9 +40,9 @@ export async function presentPassphrase(
 export async function newPassphrase(
   file: string | undefined,
   of: string,
-  context: Sources & Pick<Context, 'scryptN'>,
+  context: Sources & Pick<CommandContext, 'scryptN'>,
   option = '--passphrase-file',
-): Promise<Protection> {
+): Promise<KeyProtection> {
   const { scryptN } = context
   const passphrase =
     file === undefined
@@ -50,7 +50,7 @@ export async function newPassphrase(
       : await readPassphrase(file, context)
   if (file === undefined && (await typed('The same again: ', context, of, option)) !== passphrase)
     throw new OfficeError('passphrase-invalid', 'the two passphrases differ; nothing was written')
-  const fault = faultOfPassphrase(passphrase)
+  const fault = passphraseError(passphrase)
   if (fault !== undefined)
     throw new OfficeError('passphrase-invalid', `${file ?? 'what was typed'}: ${fault}; nothing was written`)
   return { passphrase, ...(scryptN === undefined ? {} : { scryptN }) }
@@ -70,9 +70,9 @@ async function typed(question: string, { terminal }: Sources, of: string, option
  */
 export async function chosenProtection(
   { passphraseFile, unencrypted }: ProtectionOptions,
-  context: Sources & Pick<Context, 'scryptN'>,
+  context: Sources & Pick<CommandContext, 'scryptN'>,
   directory: string,
-): Promise<Protection | undefined> {
+): Promise<KeyProtection | undefined> {
   if (unencrypted === true) {
     if (passphraseFile !== undefined) throw usageError('give --passphrase-file or --unencrypted, not both')
     context.warn(`the keys in ${directory} are unencrypted: anybody who can read the files has the keys`)

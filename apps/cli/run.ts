@@ -6,16 +6,16 @@ import { type Command, CommanderError } from 'commander'
 import { OfficeError } from '../office/error.ts'
 import { givenIn } from './advice.ts'
 import type { Invocation } from './command.ts'
-import type { Answers, Context, Surroundings } from './context.ts'
+import type { PromptOptions, CommandContext, CommandEnvironment } from './context.ts'
 import { crashOf, type ExitCode, failureOf } from './error.ts'
 import { layOutHelp } from './layout/help.ts'
-import { COLUMNS_USUAL, columnsOf, type Sink } from './layout/layout.ts'
-import { createOutput, type Output } from './output.ts'
+import { COLUMNS_USUAL, columnsOf, type OutputSink } from './layout/layout.ts'
+import { createOutput, type CommandOutput } from './output.ts'
 import { createProgram } from './program.ts'
 
-export interface Process extends Surroundings {
-  readonly stdout: Sink
-  readonly stderr: Sink
+export interface ProcessEnvironment extends CommandEnvironment {
+  readonly stdout: OutputSink
+  readonly stderr: OutputSink
   /** Rejects with the first uncaught error of this process. */
   readonly uncaught?: Promise<never>
 }
@@ -67,13 +67,13 @@ function isAmong(commands: readonly string[], command: string): boolean {
  * Runs the command in `args`, which does not include the paths of the executable and the script. Resolves to
  * the exit code and never rejects.
  */
-export async function runCommandLine(args: readonly string[], around: Process): Promise<0 | ExitCode> {
-  const { stdout, stderr, uncaught, ...surroundings } = around
+export async function runCommandLine(args: readonly string[], around: ProcessEnvironment): Promise<0 | ExitCode> {
+  const { stdout, stderr, uncaught, ...environment } = around
   // Look for --json before parsing, so that parse errors are printed as JSON too.
   const output = createOutput(args.includes('--json'), stdout, stderr, around.hasColours)
   const program = createProgram(
     around.version,
-    (invocation) => invoke(invocation, createContext(surroundings, output, invocation.command.opts())),
+    (invocation) => invoke(invocation, createContext(environment, output, invocation.command.opts())),
     args.find((arg) => !arg.startsWith('-')),
   )
   const columns = columnsOf(stdout)
@@ -110,22 +110,22 @@ export async function runCommandLine(args: readonly string[], around: Process): 
   }
 }
 
-async function invoke(invocation: Invocation, context: Context): Promise<void> {
+async function invoke(invocation: Invocation, context: CommandContext): Promise<void> {
   const name = fullName(invocation.command)
   if (!isAmong(CHANGING_HOMES, name)) return invocation.run(context)
   return (await import('./service.ts')).runInHome(name, invocation, context)
 }
 
-function createContext(surroundings: Surroundings, output: Output, answers: Answers): Context {
-  const { terminal } = surroundings
+function createContext(environment: CommandEnvironment, output: CommandOutput, answers: PromptOptions): CommandContext {
+  const { terminal } = environment
   const { passphraseFile, yes } = answers
   return {
-    ...surroundings,
+    ...environment,
     ...output,
     given: givenIn(answers),
     passphrase: (of) => async () => {
       const { presentPassphrase } = await import('./passphrase.ts')
-      return presentPassphrase(passphraseFile, of, { ...surroundings, ...output })
+      return presentPassphrase(passphraseFile, of, { ...environment, ...output })
     },
     ...(terminal && !yes && !output.isJson && { ask: (question: string) => terminal.ask(question, 'shown') }),
     confirms: async (understood) => {
@@ -167,7 +167,7 @@ function ofCommander(
   error: CommanderError,
   args: readonly string[],
   program: Command,
-  output: Output,
+  output: CommandOutput,
 ): 0 | 2 {
   if (error.exitCode === 0) return 0
   const command = commandOf(args, program)

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process'
 import { NodeError } from '../../node/error.ts'
 import { hasUnit, serviceCommands } from '../../node/home/service.ts'
 import type { Invocation } from './command.ts'
-import type { Context } from './context.ts'
+import type { CommandContext } from './context.ts'
 import { asHomeOwner, otherOwner } from './operating/owner.ts'
 import { hasSystemd, startUnit } from './setup/systemd.ts'
 
@@ -11,7 +11,7 @@ import { hasSystemd, startUnit } from './setup/systemd.ts'
 const OWN_RUN = ['observe', 'logLevel', 'stopWithStdin', 'peer', 'genesis']
 
 /** Runs a daemon, or another command that writes into a home. */
-export async function runInHome(name: string, { command, run }: Invocation, given: Context): Promise<void> {
+export async function runInHome(name: string, { command, run }: Invocation, given: CommandContext): Promise<void> {
   const options = command.opts()
   const context = notifying(given)
   const home: string | undefined = options.home
@@ -39,7 +39,7 @@ export async function runInHome(name: string, { command, run }: Invocation, give
 }
 
 /** Passes a daemon's word that it is ready on to systemd. Node.js has no sockets of the needed kind. */
-function notifying(context: Context): Context {
+function notifying(context: CommandContext): CommandContext {
   if (!process.env.NOTIFY_SOCKET) return context
   return {
     ...context,

@@ -2,7 +2,7 @@
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
 import { OfficeError } from '../office/error.ts'
-import type { Terminal } from './context.ts'
+import type { PromptTerminal } from './context.ts'
 import { COLUMNS_USUAL, columnsOf, layOut, plainText } from './layout/layout.ts'
 
 /** Minimum number of columns that a question leaves for its answer. */
@@ -12,7 +12,7 @@ const ANSWER_COLUMNS_MIN = 8
  * Creates a terminal from two streams. If `input` supports raw mode, raw mode is on while a question waits
  * for its answer.
  */
-export function createTerminal(input: NodeJS.ReadableStream, output: NodeJS.WritableStream): Terminal {
+export function createTerminal(input: NodeJS.ReadableStream, output: NodeJS.WritableStream): PromptTerminal {
   return {
     ask: (question, typing, signal) =>
       ask(question, typing === 'shown' ? output : nowhere(), input, output, signal),

@@ -8,12 +8,12 @@ import { VOTERS_BYTES_MAX } from '../office/limits.ts'
 import { textOf, warn } from '../office/message.ts'
 import { problemLine } from '../office/problem.ts'
 import { saveMapping } from '../office/reading/tables/mapping-file.ts'
-import { accountOf, layoutLines } from '../office/reading/voters/account.ts'
-import { cellDoubtsOf, doubtsOf, postalDoubtsOf } from '../office/reading/voters/doubts.ts'
-import type { Layout } from '../office/reading/voters/layout.ts'
+import { listSummary, layoutLines } from '../office/reading/voters/account.ts'
+import { cellWarnings, listWarnings, postalWarnings } from '../office/reading/voters/doubts.ts'
+import type { VoterListLayout } from '../office/reading/voters/layout.ts'
 import type { MappingOptions } from '../office/reading/voters/mapping.ts'
-import { openColumnDoubt, openColumns } from '../office/reading/voters/open-columns.ts'
-import type { MappingDoubt } from '../office/reading/voters/proposal/doubt.ts'
+import { openColumnWarning, openColumns } from '../office/reading/voters/open-columns.ts'
+import type { MappingWarning } from '../office/reading/voters/proposal/doubt.ts'
 import { listAtScale } from '../office/reading/voters/scale.ts'
 import { mapVoters } from '../office/reading/voters/voter-list.ts'
 import { type VoterFileOptions, type VotersFile, withMapping } from '../office/reading/voters/voters-in.ts'
@@ -27,12 +27,12 @@ import {
 } from '../office/register/rolls/series/allot.ts'
 import { readForRegisters } from '../office/register/turnout/registered-list.ts'
 import { indent, oneLine, table } from '../office/text.ts'
-import type { Context } from './context.ts'
+import type { CommandContext } from './context.ts'
 import type { Prompter } from './prompter.ts'
 import { settleRows } from './roll/marked-list.ts'
 
 /** The options of a command that can take a list of voters. */
-export interface ListOption extends VoterFileOptions {
+export interface VoterListOption extends VoterFileOptions {
   readonly voters?: string | undefined
   readonly register?: readonly string[]
   readonly saveMapping?: string
@@ -41,10 +41,10 @@ export interface ListOption extends VoterFileOptions {
   readonly series?: PaperSeries | undefined
 }
 
-export type ListPrompter = Pick<Context, 'ask' | 'confirms' | 'warn' | 'progress' | 'include'>
+export type ListPrompter = Pick<CommandContext, 'ask' | 'confirms' | 'warn' | 'progress' | 'include'>
 
 /** The options whose doubts matter in a station's list. It gives no voter a code, votes or a letter. */
-const PAPER_DOUBTS: readonly MappingDoubt['option'][] = [
+const PAPER_DOUBTS: readonly MappingWarning['option'][] = [
   'nameColumn',
   'separator',
   'headingRow',
@@ -53,14 +53,14 @@ const PAPER_DOUBTS: readonly MappingDoubt['option'][] = [
 ]
 
 function doubtsAbout(
-  layout: Layout,
-  { mapping, series }: MappingOptions & Pick<ListOption, 'series'>,
+  layout: VoterListLayout,
+  { mapping, series }: MappingOptions & Pick<VoterListOption, 'series'>,
   isPaper: boolean,
-): readonly MappingDoubt[] {
+): readonly MappingWarning[] {
   // The mapping of a list of voters settles the columns that its own file had.
   const known = mapping && !isPaper ? (mapping.headings ?? layout.headings) : []
   const open = openColumns(layout, [...known, ...audienceColumns(series)])
-  const all = [...layout.doubts, ...open.map((one) => openColumnDoubt(one, layout))]
+  const all = [...layout.doubts, ...open.map((one) => openColumnWarning(one, layout))]
   // A heading that is taken for a paper voter is in no register, and so causes an error of its own.
   return all.filter(
     ({ code, option, isBlocking }) =>
@@ -71,7 +71,7 @@ function doubtsAbout(
 /** Returns the voters in a file. Throws if the file is ambiguous, or if the user says that it was misread. */
 export async function confirmVoters(
   path: string,
-  given: ListOption,
+  given: VoterListOption,
   prompter: ListPrompter,
   kind: 'voters' | 'paper' = 'voters',
 ): Promise<VotersFile> {
@@ -80,7 +80,7 @@ export async function confirmVoters(
   const isPaper = kind === 'paper'
   const options = { ...stated, ...(isPaper && (await settleRows(path, bytes, stated, prompter))) }
   const read = await readForRegisters(bytes, options, given.register ?? [])
-  const show = (lines: readonly string[], layout: Layout): void => {
+  const show = (lines: readonly string[], layout: VoterListLayout): void => {
     const doubts = doubtsAbout(layout, { ...options, series: given.series }, isPaper)
     // A terminal lays out a table only if it gets all lines together.
     prompter.progress([`${path}:`, ...lines.map(indent)].join('\n'))
@@ -97,8 +97,8 @@ export async function confirmVoters(
     if (layout.ok) show(layoutLines(layout.value), layout.value)
   }
   const list = listAtScale(ofFile(path, read), given.weightScale)
-  show([...layoutLines(list.layout), ...accountOf(list)], list.layout)
-  for (const doubt of isPaper ? cellDoubtsOf(list) : doubtsOf(list)) warn(prompter, doubt)
+  show([...layoutLines(list.layout), ...listSummary(list)], list.layout)
+  for (const doubt of isPaper ? cellWarnings(list) : listWarnings(list)) warn(prompter, doubt)
   if (!(await prompter.confirms([])))
     throw new OfficeError(
       'not-confirmed',
@@ -110,7 +110,7 @@ export async function confirmVoters(
 
 /** Returns the list from which codes or entries have been made, if the options name one. */
 export async function listInUse(
-  options: ListOption,
+  options: VoterListOption,
   prompter: ListPrompter,
 ): Promise<VotersFile | undefined> {
   return options.voters === undefined
@@ -120,11 +120,11 @@ export async function listInUse(
 
 /** Returns the voters who are to get letters, and warns of their postal addresses. */
 export async function votersForLetters(
-  options: CredentialsOptions & Pick<ListOption, 'series'>,
+  options: CredentialsOptions & Pick<VoterListOption, 'series'>,
   prompter: ListPrompter,
 ): Promise<VoterTable> {
   const list = await confirmVoters(options.voters, options, prompter)
-  for (const doubt of postalDoubtsOf(list)) warn(prompter, doubt)
+  for (const doubt of postalWarnings(list)) warn(prompter, doubt)
   return tableOf(list)
 }
 
@@ -135,8 +135,8 @@ export async function confirmAllotment(
   prompter: Prompter,
 ): Promise<void> {
   for (const doubt of allot(series, list).doubts) warn(prompter, doubt)
-  const places = requireAllotment(series, list)
-  const rows = series.papers.map((name, i) => [name, audienceText(audienceOf(series, i)), places[i]!.length])
+  const indexes = requireAllotment(series, list)
+  const rows = series.papers.map((name, i) => [name, audienceText(audienceOf(series, i)), indexes[i]!.length])
   if (await prompter.confirms(table([['ballot paper', 'for', 'voters'], ...rows]).split('\n'))) return
   throw new OfficeError(
     'not-confirmed',

@@ -22,9 +22,9 @@ export function isAsset(name: string): boolean {
 
 /** Reads an asset from the installed package or, when the desk runs from source, from `dist/desk`. */
 export async function readAsset(name: string): Promise<{ readonly content: Buffer; readonly type: string }> {
-  const places = ['../desk', '../../dist/desk'].map((place) => fileURLToPath(new URL(place, import.meta.url)))
-  const directory = places.find((place) => existsSync(join(place, 'script.js')))
+  const folders = ['../desk', '../../dist/desk'].map((folder) => fileURLToPath(new URL(folder, import.meta.url)))
+  const directory = folders.find((folder) => existsSync(join(folder, 'script.js')))
   if (directory === undefined)
-    throw new Error(`there is no ${join(places[0]!, name)}: run npm run build, or install psephos again`)
+    throw new Error(`there is no ${join(folders[0]!, name)}: run npm run build, or install psephos again`)
   return { content: await readFile(join(directory, name)), type: TYPES[name]! }
 }

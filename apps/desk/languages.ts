@@ -7,7 +7,7 @@ import { loadTexts, type Texts } from '../locales/compiled/desk.ts'
 import { bestLanguage, LANGUAGES } from '../locales/index.ts'
 import { type Html, html } from '../office/html.ts'
 import type { LocalTexts } from './pages/frame/format.ts'
-import type { PageRequest } from './pages/page.ts'
+import type { DeskPageRequest } from './pages/page.ts'
 import type { LetterSettings } from './store/election.ts'
 
 /**
@@ -24,14 +24,14 @@ export function textsFor(chosen: string, accepted = ''): Promise<Texts> {
  * language of the voters' letters, and then to the clerk's language.
  */
 export async function votersTexts(
-  { texts, query }: Pick<PageRequest, 'texts' | 'query'>,
+  { texts, query }: Pick<DeskPageRequest, 'texts' | 'query'>,
   letters?: Pick<LetterSettings, 'language'>,
 ): Promise<LocalTexts> {
   return { ...(await textsFor(query.language ?? letters?.language ?? texts.tag)), timeZone: texts.timeZone }
 }
 
 /** Returns a text that the clerk copies for the public. In a practice, its first line says so. */
-export function publicText({ network }: PageRequest, { practice }: Texts, text: string): string {
+export function publicText({ network }: DeskPageRequest, { practice }: Texts, text: string): string {
   return network?.trust.genesis.practice ? `${practice.notice}\n\n${text}` : text
 }
 

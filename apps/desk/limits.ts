@@ -40,11 +40,11 @@ export const LOCK_WRITING_MS = 500
  * How long the desk keeps its peers after it has dropped some, unless they fall silent. Each new list takes a
  * new connection, which does not know which peers have lied.
  */
-export const PEERS_KEPT_MS: number = 10 * 60_000
+export const PEERS_RETAINED_MS: number = 10 * 60_000
 /** How long an answer about a meeting is used. It is short, because the whole hall waits for each step. */
 export const MEETING_FRESH_MS = 200
 /** Maximum number of elections whose logo and booklet stay in memory. Each has up to 2 MB. */
-export const LOOKS_KEPT_MAX = 128
+export const CACHED_APPEARANCES_MAX = 128
 /** How long a passphrase unlocks the keys: for a few steps in a row, but not for a lunch break. */
 export const KEYS_OPEN_MS: number = 15 * 60_000
 /** How long keys stay unlocked for a meeting. */
@@ -66,7 +66,7 @@ export const KNOWN_LISTS_MAX = 50
 export const RELEASE_WITHIN = '72h'
 
 /** Minimum number of electronic ballots for a count. With two, each voter could work out the other's vote. */
-export const LEAST_BALLOTS = 3
+export const BALLOTS_MIN = 3
 
 /** How long before its opening a corrected copy must be published to keep that opening. */
 export const COPY_LEAD_MIN_MS: number = 2 * 60_000

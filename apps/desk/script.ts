@@ -3,10 +3,10 @@
  * "Save" and "Check again" by hand.
  */
 
-import { Turns } from '../../core/base/index.ts'
+import { Mutex } from '../../core/base/index.ts'
 import { connectPicker, sendChosenFiles } from './pages/appearance/upload.ts'
 import { leftText } from './pages/frame/time-left.ts'
-import { hasChanges, keepTyped } from './pages/frame/typed.ts'
+import { hasChanges, preserveFields } from './pages/frame/typed.ts'
 import { followForm } from './pages/trial/follow.ts'
 
 /** How often the countdown is updated. It shows whole minutes. */
@@ -40,7 +40,7 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-uploads
   sendChosenFiles(form, say)
 for (const picker of document.querySelectorAll<HTMLInputElement>('[data-picks]')) connectPicker(picker)
 
-for (const form of document.querySelectorAll<HTMLFormElement>('header form.language')) keepTyped(form)
+for (const form of document.querySelectorAll<HTMLFormElement>('header form.language')) preserveFields(form)
 
 // Let the browser ask before the clerk leaves a form with unsaved changes.
 for (const form of document.querySelectorAll('form[data-warns]')) {
@@ -77,7 +77,7 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]'
     if (shown === null) return
     shown.textContent = hasUpload() ? '' : ((isSaved ? shown.dataset.saved : shown.dataset.unsaved) ?? '')
   }
-  const saves = new Turns()
+  const saves = new Mutex()
   const save = async (): Promise<boolean> => {
     const fields = new FormData(form)
     for (const [name, value] of [...fields]) if (value instanceof File) fields.delete(name)
@@ -97,7 +97,7 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]'
   const saveNow = (): void => {
     isEdited = true
     clearTimeout(typing)
-    saves.take(save).catch(() => show(false))
+    saves.runExclusive(save).catch(() => show(false))
   }
   form.addEventListener('change', saveNow)
   form.addEventListener('input', () => {
@@ -113,7 +113,7 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]'
       clearTimeout(typing)
       const leave = (isSaved: boolean): void =>
         isSaved && !hasUpload() ? location.assign(step.href) : form.requestSubmit()
-      saves.take(save).then(leave, () => show(false))
+      saves.runExclusive(save).then(leave, () => show(false))
     })
   followForm(form)
   // The clerk can type before this script has loaded.

@@ -23,19 +23,19 @@ import { FORM_BYTES_MAX } from './limits.ts'
 import { Keyring } from './model/keyring.ts'
 import { NetworkCache } from './model/network-cache.ts'
 import { PRACTICE, Practice } from './model/practice/practice.ts'
-import { Work } from './model/work.ts'
+import { BackgroundWork } from './model/work.ts'
 import { readForm } from './pages/forms.ts'
 import { linkButton, paragraph } from './pages/frame/components.ts'
-import { documentOf, type Layout } from './pages/frame/document.ts'
+import { documentOf, type PageLayout } from './pages/frame/document.ts'
 import { showUnlocked, submitUnlocked } from './pages/frame/locked.ts'
-import { problemHtml, problemText } from './pages/frame/problem.ts'
+import { errorHtml, errorText } from './pages/frame/problem.ts'
 import { PLAN_FIELD } from './pages/frame/signing.ts'
 import { workNotice } from './pages/frame/working.ts'
 import { PAGES } from './pages/index.ts'
 import { networkNotices } from './pages/invitation/notices.ts'
-import type { Page, PageRequest, PageResponse, Screen } from './pages/page.ts'
+import type { DeskPage, DeskPageRequest, PageResponse, DeskScreen } from './pages/page.ts'
 import { PRACTICE_PAGES, practiceTexts } from './pages/practice/pages.ts'
-import { cookieOf, createSession, isAllowed, isForHost, isSecret, type Session } from './session.ts'
+import { cookieOf, createSession, isAllowed, isForHost, isSecret, type DeskSession } from './session.ts'
 import { DeskFolder } from './store/folder.ts'
 import { heldOffices } from './store/keys.ts'
 
@@ -69,7 +69,7 @@ export function defaultFolder(): string {
 export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promise<RunningDesk> {
   const folder = await realFolder(path ?? defaultFolder())
   const session = createSession(systemRandom)
-  const work = new Work()
+  const work = new BackgroundWork()
   const keyring = new Keyring(folder)
   const connection = networkOf(folder)
   const practice = new Practice(folder)
@@ -87,7 +87,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   server.setErrorHandler<Error & { readonly statusCode?: number }>(async (error, http, reply) => {
     const { statusCode = 500 } = error
     const texts = await textsOf(folder, http)
-    const story = statusCode === 413 ? texts.errors['file-too-large'] : problemText(texts, error)
+    const story = statusCode === 413 ? texts.errors['file-too-large'] : errorText(texts, error)
     await notice(reply.code(statusCode), texts, texts.problem, story)
   })
   let host = ''
@@ -182,7 +182,7 @@ const HEADERS = {
  * did not start on one of the desk's pages.
  */
 async function open(
-  session: Session,
+  session: DeskSession,
   texts: Texts,
   http: FastifyRequest,
   reply: FastifyReply,
@@ -254,11 +254,11 @@ function networkOf(folder: DeskFolder): OpenNetwork {
 
 interface Service {
   readonly folder: DeskFolder
-  readonly work: Work
+  readonly work: BackgroundWork
   readonly keyring: Keyring
   readonly connection: OpenNetwork
   readonly practice: Practice
-  readonly session: Session
+  readonly session: DeskSession
   readonly close: () => void
 }
 
@@ -284,13 +284,13 @@ function handlerOf(service: Service): (http: FastifyRequest, reply: FastifyReply
     const pages = isReal ? PAGES : PRACTICE_PAGES
     const page = place === session.place ? pages.find((one) => one.path === path) : undefined
     const texts = await textsOf(folder, http)
-    const request: PageRequest = {
+    const request: DeskPageRequest = {
       ...desk,
       texts: isReal ? texts : practiceTexts(texts),
       practice,
       now: Date.now(),
       address: `http://${http.headers.host}${base}`,
-      query: http.query as PageRequest['query'],
+      query: http.query as DeskPageRequest['query'],
       close: () => void reply.raw.once('close', close),
     }
     const answer = await answerOf(page, request, http, http.url.slice(base.length)).catch((error: unknown) =>
@@ -329,14 +329,14 @@ async function textsOf({ settings }: DeskFolder, http?: FastifyRequest): Promise
  * Returns the HTTP status of a page. Status 202 tells the browser script that background work is still
  * running.
  */
-function statusOf({ errors = {}, isWaiting = false }: Screen): number {
+function statusOf({ errors = {}, isWaiting = false }: DeskScreen): number {
   if (isWaiting) return 202
   return Object.keys(errors).length > 0 ? 422 : 200
 }
 
 async function answerOf(
-  page: Page | undefined,
-  request: PageRequest,
+  page: DeskPage | undefined,
+  request: DeskPageRequest,
   http: FastifyRequest,
   place: string,
 ): Promise<PageResponse> {
@@ -356,18 +356,18 @@ async function answerOf(
 }
 
 /** Returns the page for an unexpected error. */
-function failure({ texts }: PageRequest, error: unknown): Screen {
+function failure({ texts }: DeskPageRequest, error: unknown): DeskScreen {
   return {
     title: texts.problem,
-    body: [problemHtml(texts, error), paragraph(linkButton('elections', texts.elections.title))],
+    body: [errorHtml(texts, error), paragraph(linkButton('elections', texts.elections.title))],
   }
 }
 
 async function layoutOf(
-  { texts, network, folder, keyring, now }: PageRequest,
+  { texts, network, folder, keyring, now }: DeskPageRequest,
   path: string,
   place: string,
-): Promise<Layout> {
+): Promise<PageLayout> {
   return {
     texts,
     path,

@@ -18,7 +18,7 @@ import { type Random, sha256 } from '../../core/crypto/index.ts'
 
 const COOKIE = 'psephos-desk'
 
-export interface Session {
+export interface DeskSession {
   /**
    * The secret that gives access to the desk. The browser gets it from the URL printed at start-up, and keeps
    * it in the cookie.
@@ -29,18 +29,18 @@ export interface Session {
 }
 
 /** Creates a new secret and a new random path for one run of the desk. */
-export function createSession(random: Random): Session {
+export function createSession(random: Random): DeskSession {
   const text = (bytes: number): string => Buffer.from(random(bytes)).toString('base64url')
   return { secret: text(24), place: text(6) }
 }
 
 /** Returns the value of the `Set-Cookie` header that gives the browser its session cookie. */
-export function cookieOf({ secret, place }: Session): string {
+export function cookieOf({ secret, place }: DeskSession): string {
   return `${COOKIE}=${secret}; Path=/${place}/; HttpOnly; SameSite=Strict`
 }
 
 /** Whether `given` is the session's secret. Compares in constant time. */
-export function isSecret({ secret }: Session, given: string): boolean {
+export function isSecret({ secret }: DeskSession, given: string): boolean {
   return timingSafeEqual(sha256(utf8(given)), sha256(utf8(secret)))
 }
 
@@ -54,7 +54,7 @@ export function isForHost({ host }: IncomingHttpHeaders, own: string): boolean {
  * address bar or from one of the desk's own pages.
  */
 export function isAllowed(
-  session: Session,
+  session: DeskSession,
   { method, headers }: { readonly method: string; readonly headers: IncomingHttpHeaders },
   host: string,
 ): boolean {

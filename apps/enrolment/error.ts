@@ -1,9 +1,9 @@
 /** Why an enrolment server refuses an entry or a log-in. */
 
 import type { DeskRefusal, DeskRefusalCode } from '../../client/index.ts'
-import type { Refusal } from '../../core/base/index.ts'
+import type { CodedError } from '../../core/base/index.ts'
 
-export class RefusedEntry extends Error {
+export class RejectedEntryError extends Error {
   override readonly name: string = 'RefusedEntry'
   readonly code: DeskRefusalCode
   constructor(code: DeskRefusalCode, message: string) {
@@ -11,8 +11,8 @@ export class RefusedEntry extends Error {
     this.code = code
   }
 
-  static of({ code, detail }: Refusal<DeskRefusalCode>): RefusedEntry {
-    return new RefusedEntry(code, detail)
+  static of({ code, detail }: CodedError<DeskRefusalCode>): RejectedEntryError {
+    return new RejectedEntryError(code, detail)
   }
 
   get body(): DeskRefusal {

@@ -21,7 +21,7 @@ import { OfficeError, usageError } from '../office/error.ts'
 import { writeNewFile } from '../office/files.ts'
 import { textOf } from '../office/message.ts'
 import { nameOf } from '../office/names.ts'
-import type { Session } from '../office/offices.ts'
+import type { SigningSession } from '../office/offices.ts'
 import type { EnrolmentSigner } from './serving/enrolment-server.ts'
 
 const HEX = (bytes: number): z.ZodString => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
@@ -43,7 +43,7 @@ const FILE = z.object({
 export async function createEnrolmentKey(
   election: string,
   { out, wanted }: { readonly out: string; readonly wanted: number | undefined },
-  { client, trust, key: signingKey, genesis }: Session,
+  { client, trust, key: signingKey, genesis }: SigningSession,
 ): Promise<{ readonly registrar: string; readonly until: number; readonly electionName: string }> {
   const { record } = await client.election(election)
   if (provisionsOf(record).returnCodes)

@@ -60,7 +60,7 @@ export const LOG_INS_MAX = 500
 export const PERSON_BURST = 10
 export const PERSON_PER_HOUR = 10
 /** Maximum number of people whose recent entries are remembered for the rate limit. */
-export const PERSONS_REMEMBERED = 100_000
+export const RATE_LIMITED_PERSONS_MAX = 100_000
 /** How long to wait for the identity provider's answer. The timeout is short because a voter is waiting. */
 export const PROVIDER_TIMEOUT_MS = 10_000
 /** How long to wait before the next request after the provider has failed to answer. */

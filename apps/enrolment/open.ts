@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Trust } from '../../client/index.ts'
+import type { TrustRoot } from '../../client/index.ts'
 import { toHex, unicodeText } from '../../core/base/index.ts'
 import { isVoid } from '../../core/ledger/index.ts'
 import { readKeyFile } from '../../node/keys/keys.ts'
@@ -13,7 +13,7 @@ import { openLevelDatabase } from '../../storage/index.ts'
 import { interrupted, isFailure, OfficeError } from '../office/error.ts'
 import { makePrivateDirectory } from '../office/files.ts'
 import type { VoterList } from '../office/index.ts'
-import { type Connection, knownPeers, readTrust, withClient } from '../office/network.ts'
+import { type NetworkConnection, knownPeers, readTrust, withClient } from '../office/network.ts'
 import { unclearText } from '../office/reading/tables/table.ts'
 import { listAtScale } from '../office/reading/voters/scale.ts'
 import { readVoters } from '../office/reading/voters/voters-in.ts'
@@ -24,14 +24,14 @@ import { FACTS_PAUSE_MS } from './limits.ts'
 import { importClientKey } from './log-in/authentication.ts'
 import type { SubmitterOptions } from './serving/ballot-submitter.ts'
 import type { EnrolmentSigner } from './serving/enrolment-server.ts'
-import { type ElectionFacts, keptFacts, readFacts, refusesMisread, saveFacts } from './serving/facts.ts'
+import { type ElectionFacts, loadFacts, readFacts, refusesMisread, saveFacts } from './serving/facts.ts'
 import type { EnrolmentSettings } from './settings.ts'
 import { type EnrolmentOptions, type RunningEnrolmentServer, startEnrolmentServer } from './start.ts'
 
 /** The validated contents of all files named in the settings. */
 export interface ServerFiles
   extends Pick<EnrolmentOptions, 'network' | 'key' | 'voters' | 'clientSecret' | 'mailPassword'> {
-  readonly trust: Trust
+  readonly trust: TrustRoot
 }
 
 /** Reads all files named in the settings. If there are errors, throws the first one. */
@@ -131,9 +131,9 @@ export async function openEnrolmentServer(
   }
   const database = await openLevelDatabase(join(settings.data, 'entries'))
   const withNetwork: SubmitterOptions['withNetwork'] = (use) =>
-    askNetwork(settings, files, reporter, ({ client }) => use(client))
+    withConnection(settings, files, reporter, ({ client }) => use(client))
   const ask = async (): Promise<boolean> => {
-    const read = await askNetwork(settings, files, reporter, ({ client }) =>
+    const read = await withConnection(settings, files, reporter, ({ client }) =>
       client.election(settings.election),
     )
     return isVoid(read.record)
@@ -147,11 +147,11 @@ export async function openEnrolmentServer(
 }
 
 /** Connects to the nodes named in the settings, and calls `use` with the connection. */
-export function askNetwork<T>(
+export function withConnection<T>(
   { peers }: Pick<EnrolmentSettings, 'peers'>,
   { trust }: Pick<ServerFiles, 'trust'>,
   { signal }: Pick<Reporter, 'signal'>,
-  use: (connection: Connection) => Promise<T>,
+  use: (connection: NetworkConnection) => Promise<T>,
 ): Promise<T> {
   return withClient(trust, peers ?? knownPeers(trust), { signal, warn: () => {} }, use)
 }
@@ -178,8 +178,8 @@ async function factsFor(
 ): Promise<ElectionFacts> {
   const { data, election } = settings
   const ask = (): Promise<ElectionFacts | undefined> =>
-    askNetwork(settings, files, reporter, ({ client }) => readFacts(client, election))
-  const kept = await keptFacts(data, election)
+    withConnection(settings, files, reporter, ({ client }) => readFacts(client, election))
+  const kept = await loadFacts(data, election)
   for (let isTold = false; ; isTold = true) {
     const facts = await ask().catch((error: unknown) => {
       const isOver = isFailure(error, 'election-cancelled') || isFailure(error, 'election-abandoned')

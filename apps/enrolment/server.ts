@@ -15,12 +15,12 @@ import {
   guardHttp,
   type HttpAddress,
   hostOfIp,
-  type KeptCertificate,
-  Room,
+  type WatchedCertificate,
+  MemoryQuota,
   watchCertificate,
 } from '../../node/web/index.ts'
 import { OfficeError } from '../office/error.ts'
-import { RefusedEntry, STATUS } from './error.ts'
+import { RejectedEntryError, STATUS } from './error.ts'
 import {
   CONNECTIONS_MAX,
   ENTRY_BYTES_MAX,
@@ -111,7 +111,7 @@ function defineAddresses(
   count: DayCount,
   logger: Logger,
 ): void {
-  const refuse = (reply: FastifyReply, refused: RefusedEntry): FastifyReply => {
+  const refuse = (reply: FastifyReply, refused: RejectedEntryError): FastifyReply => {
     const { code, message } = refused
     count.add(code)
     if (STATUS[code] === 503) reply.header('retry-after', '30')
@@ -127,16 +127,16 @@ function defineAddresses(
   app.addHook('onRequest', async (_request, reply) => void reply.headers(HEADERS))
   app.setNotFoundHandler((_request, reply) => reply.code(404).send({ error: 'there is no such address' }))
   app.setErrorHandler((error: Error & { readonly statusCode?: number }, _request, reply) => {
-    if (error instanceof RefusedEntry) return refuse(reply, error)
+    if (error instanceof RejectedEntryError) return refuse(reply, error)
     const { statusCode = 500 } = error
     if (statusCode < 500)
-      return refuse(reply, new RefusedEntry('malformed', 'the request is malformed or too long'))
+      return refuse(reply, new RejectedEntryError('malformed', 'the request is malformed or too long'))
     // Log only the first failure in a series, because a line for each request would show when people enrol.
     // Never log the error's message, because it could quote what a person sent.
     if (Date.now() - count.failedAt > FAILURE_LOG_MS)
       logger.error('requests fail', { error: error.name, code: (error as NodeJS.ErrnoException).code })
     count.failedAt = Date.now()
-    return refuse(reply, new RefusedEntry('busy', 'the server cannot store this now; try again later'))
+    return refuse(reply, new RejectedEntryError('busy', 'the server cannot store this now; try again later'))
   })
   app.options('*', (_request, reply) =>
     reply
@@ -160,11 +160,11 @@ function defineAddresses(
     const { nonce = '', return: to = '', by } = request.query as Readonly<Record<string, unknown>>
     const returnTo = enrolment.returnAddress(String(to))
     if (returnTo === undefined)
-      throw new RefusedEntry('malformed', 'a log-in returns to a page that the settings of this server name')
+      throw new RejectedEntryError('malformed', 'a log-in returns to a page that the settings of this server name')
     const address = await enrolment
       .logIn(String(nonce), returnTo, by === 'reference')
       .catch((error: unknown) => {
-        if (!(error instanceof RefusedEntry)) throw error
+        if (!(error instanceof RejectedEntryError)) throw error
         count.add(error.code)
         return `${returnTo}#log-in-refused=${error.code}`
       })
@@ -197,7 +197,7 @@ function hostOf({ socket }: FastifyRequest): string {
  * Returns a parser for JSON request bodies. All bodies that are still being received share one memory limit.
  */
 function jsonParser(): (request: FastifyRequest, body: Readable) => Promise<unknown> {
-  const room = new Room(UNFINISHED_BYTES_MAX, UNFINISHED_BYTES_MAX)
+  const room = new MemoryQuota(UNFINISHED_BYTES_MAX, UNFINISHED_BYTES_MAX)
   return (request, body) => {
     const held = { host: hostOf(request), end: () => void body.destroy() }
     return readJson(body, isFormType(request.headers['content-type']), (bytes) =>
@@ -218,30 +218,30 @@ async function readJson(body: Readable, isForm: boolean, take: (bytes: number) =
   try {
     for await (const part of body.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
       const end = length + part.length
-      if (end > maxBytes) throw new RefusedEntry('malformed', 'the request is malformed or too long')
+      if (end > maxBytes) throw new RejectedEntryError('malformed', 'the request is malformed or too long')
       if (end > bytes.length) bytes = Buffer.concat([bytes], Math.min(2 * end, maxBytes))
       if (end > SMALL_REQUEST_BYTES && bytes.length > taken) {
-        if (!take(bytes.length - taken)) throw new RefusedEntry('busy', 'the server is busy; try again later')
+        if (!take(bytes.length - taken)) throw new RejectedEntryError('busy', 'the server is busy; try again later')
         taken = bytes.length
       }
       length += part.copy(bytes, length)
     }
     const json = isForm ? decodeForm(bytes.subarray(0, length)) : bytes.subarray(0, length)
     if (json === undefined || json.length > ENTRY_BYTES_MAX)
-      throw new RefusedEntry('malformed', 'the request is malformed or too long')
+      throw new RejectedEntryError('malformed', 'the request is malformed or too long')
     const text = new TextDecoder().decode(json)
     if (valuesIn(text) > ENTRY_VALUES_MAX)
-      throw new RefusedEntry('malformed', 'the request has too many values')
+      throw new RejectedEntryError('malformed', 'the request has too many values')
     return JSON.parse(text)
   } catch (error) {
-    throw error instanceof RefusedEntry ? error : new RefusedEntry('malformed', 'the body is no JSON')
+    throw error instanceof RejectedEntryError ? error : new RejectedEntryError('malformed', 'the body is no JSON')
   }
 }
 
 async function keepCertificate(
   { address, certificate, certificateKey: key }: ServerOptions,
   logger: Logger,
-): Promise<KeptCertificate | undefined> {
+): Promise<WatchedCertificate | undefined> {
   const kept = await watchCertificate(
     '.',
     { certificate, key, address },
@@ -256,7 +256,7 @@ async function keepCertificate(
 }
 
 /** Creates a TLS server that picks up a renewed certificate without a restart. */
-function serveTls(certificate: KeptCertificate, handler: RequestListener): Server {
+function serveTls(certificate: WatchedCertificate, handler: RequestListener): Server {
   const { cert, key } = certificate.current
   const server = createTlsServer({ cert, key }, handler)
   certificate.onRenewal((next) => server.setSecureContext({ cert: next.cert, key: next.key }))

@@ -9,7 +9,7 @@ import { isUuid } from '../../core/election/index.ts'
 import { webAddress } from '../../network/index.ts'
 import { parseYaml } from '../../node/home/yaml-file.ts'
 import { LOG_FORMATS } from '../../node/log.ts'
-import { pagesFaults, parseHttpListen } from '../../node/web/index.ts'
+import { pagesSettingErrors, parseHttpListen } from '../../node/web/index.ts'
 import { OfficeError } from '../office/error.ts'
 import { readText } from '../office/files.ts'
 import { isThisMachine } from '../office/output/mail/server.ts'
@@ -210,8 +210,8 @@ export function parseSettings(text: string, path: string): EnrolmentSettings {
   if (secretFile === undefined && (authentication !== undefined || omit?.includes('pkce')))
     throw wrong('provider.secretFile: is missing, but this kind, authentication or omit needs it')
   const { listen, address, certificate, certificateKey: key } = settings
-  for (const [place, reason] of pagesFaults({ listen, address, certificate, key })) {
-    const setting = place[0] === 'key' ? 'certificateKey' : place.join('.')
+  for (const [fieldPath, reason] of pagesSettingErrors({ listen, address, certificate, key })) {
+    const setting = fieldPath[0] === 'key' ? 'certificateKey' : fieldPath.join('.')
     throw wrong(`${setting}: ${reason}`)
   }
   return placed({ ...settings, provider, opensAt, closesAt }, dirname(resolve(path)))
@@ -226,14 +226,14 @@ function yamlValue(document: Document, refused: () => OfficeError): unknown {
 }
 
 function faultText(issue: z.core.$ZodIssue, written: unknown): string {
-  const place = issue.path.join('.')
+  const fieldPath = issue.path.join('.')
   if (issue.code === 'unrecognized_keys')
     return issue.keys.map((key) => `${[...issue.path, key].join('.')}: there is no such setting`).join('; ')
-  if (issue.code === 'invalid_union' && place === 'confirmation') {
+  if (issue.code === 'invalid_union' && fieldPath === 'confirmation') {
     const faults = issue.errors
       .at(-1)!
-      .map((one) => faultText({ ...one, path: [place, ...one.path] }, written))
-    return [`${place}: expected post, or the settings of a mail server`, ...faults].join('; ')
+      .map((one) => faultText({ ...one, path: [fieldPath, ...one.path] }, written))
+    return [`${fieldPath}: expected post, or the settings of a mail server`, ...faults].join('; ')
   }
   const value = issue.path.reduce(
     (at: unknown, step) => (at as Readonly<Record<PropertyKey, unknown>> | undefined)?.[step],
@@ -241,7 +241,7 @@ function faultText(issue: z.core.$ZodIssue, written: unknown): string {
   )
   const isMissing = issue.code === 'invalid_type' && value === undefined
   const reason = isMissing ? 'is missing' : issue.message.replace(/^Invalid \w+: /, '')
-  return `${place}: ${reason}`
+  return `${fieldPath}: ${reason}`
 }
 
 function placed(settings: EnrolmentSettings, directory: string): EnrolmentSettings {

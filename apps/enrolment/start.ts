@@ -4,23 +4,23 @@ import type { Logger } from '../../node/log.ts'
 import { parseHttpListen } from '../../node/web/index.ts'
 import type { Database } from '../../storage/index.ts'
 import type { VoterList } from '../office/index.ts'
-import { Book } from './entries/book.ts'
+import { EntryStore } from './entries/book.ts'
 import { EntryCheck } from './entries/entry.ts'
-import { People } from './entries/people.ts'
-import { exchangesOf, type Terms, termsOf } from './entries/terms.ts'
+import { VoterIndex } from './entries/people.ts'
+import { exchangesOf, type EnrolmentTerms, termsOf } from './entries/terms.ts'
 import { STATE_LENGTH_MAX } from './limits.ts'
-import { FaultLog } from './log-in/faults.ts'
-import { KeyWatch } from './log-in/key-watch.ts'
+import { ProviderFailureLog } from './log-in/faults.ts'
+import { ProviderKeyCache } from './log-in/key-watch.ts'
 import { impostureOf } from './log-in/kinds.ts'
 import { LogInStates } from './log-in/log-in-state.ts'
-import { Provider } from './log-in/provider.ts'
+import { OidcProvider } from './log-in/provider.ts'
 import { logInTime, unverifiedClaims, unverifiedParts } from './log-in/token.ts'
 import { type RunningServer, startServer } from './server.ts'
 import { BallotSubmitter, type SubmitterOptions } from './serving/ballot-submitter.ts'
 import { type CancellationOptions, untilCancelled } from './serving/cancellation.ts'
 import { DayCount } from './serving/day-count.ts'
 import { EnrolmentServer, type EnrolmentSigner } from './serving/enrolment-server.ts'
-import { type Addressee, Messenger } from './serving/messenger.ts'
+import { type AddresseeLookup, ConfirmationMailer } from './serving/messenger.ts'
 import { type MeteredServer, serveMetrics } from './serving/metrics.ts'
 import { messagesOf } from './serving/notice-text.ts'
 import type { EnrolmentSettings } from './settings.ts'
@@ -66,8 +66,8 @@ export interface EnrolmentDependencies {
 export interface RunningEnrolmentServer {
   readonly address: string
   readonly port: number
-  readonly terms: Terms
-  readonly book: Book
+  readonly terms: EnrolmentTerms
+  readonly book: EntryStore
   /** The number of voters on the list. */
   readonly eligible: number
   /** Stops accepting entries, and waits until all accepted entries are on the disk. */
@@ -82,29 +82,29 @@ export async function startEnrolmentServer(
   const { settings, key } = options
   const { address, provider: idp } = settings
   const terms = termsOf(settings, options)
-  const people = new People(options.voters, terms.person, terms.assignsAddresses)
+  const people = new VoterIndex(options.voters, terms.person, terms.assignsAddresses)
   const book = await openBook(database, people, terms, logger)
   const imposture = impostureOf(idp, Object.keys(terms.person))
   // The server cannot see whether the provider has locked the names, so it still starts.
   if (imposture !== undefined) logger.warn('users may choose their names', { reason: imposture })
-  const provider = new Provider({
+  const provider = new OidcProvider({
     ...idp,
     claims: Object.keys(terms.person),
     clientSecret: options.clientSecret,
   })
-  const keys = await KeyWatch.start(book, provider, logger)
+  const keys = await ProviderKeyCache.start(book, provider, logger)
   const { electionName, registrar, mailPassword: password } = options
   const { contact, confirmation } = settings
   const { acceptsSessions } = terms
   const messages = messagesOf(confirmation, { electionName, registrar, contact, password, acceptsSessions })
-  const addressee: Addressee = async (id) => {
+  const addressee: AddresseeLookup = async (id) => {
     const kept = await book.get(id)
-    const place = kept && placeOf(people, kept.entry)
-    return place === undefined ? undefined : { ...people.all[place]!, hasReplaced: book.hasReplaced(place) }
+    const index = kept && voterIndexOf(people, kept.entry)
+    return index === undefined ? undefined : { ...people.all[index]!, hasReplaced: book.hasReplaced(index) }
   }
-  const messenger = messages && new Messenger(messages, book, addressee, logger)
+  const messenger = messages && new ConfirmationMailer(messages, book, addressee, logger)
   const count = new DayCount(logger, now)
-  const faults = new FaultLog(count, logger, now)
+  const faults = new ProviderFailureLog(count, logger, now)
   const stateLengthMax = idp.kind === 'digital-authentication-app' ? STATE_LENGTH_MAX : undefined
   const enrolment = new EnrolmentServer({
     notice: {
@@ -176,14 +176,14 @@ export async function startEnrolmentServer(
 }
 
 /** Opens the stored entries, and logs how many no longer count because the list or a setting has changed. */
-async function openBook(database: Database, people: People, terms: Terms, logger: Logger): Promise<Book> {
+async function openBook(database: Database, people: VoterIndex, terms: EnrolmentTerms, logger: Logger): Promise<EntryStore> {
   let unfit = 0
   let unverified = 0
-  const { book, strangers } = await Book.open(database, (entry) => {
+  const { book, strangers } = await EntryStore.open(database, (entry) => {
     const parts = unverifiedParts(entry.token)
     if (parts.length !== (terms.signedUserinfo ? 2 : 1) || !logInTime(parts[0]!, terms).ok) unfit++
     if (people.isUnverified(parts.at(-1)!)) unverified++
-    return placeOf(people, entry)
+    return voterIndexOf(people, entry)
   })
   const unlisted = strangers - unverified
   if (unlisted > 0)
@@ -226,7 +226,7 @@ async function serve(
  * Finds the person to whom an entry belongs, and returns their index in the list of voters. The entry's token
  * must already be verified.
  */
-export function placeOf(people: People, { token }: Pick<Entry, 'token'>): number | undefined {
+export function voterIndexOf(people: VoterIndex, { token }: Pick<Entry, 'token'>): number | undefined {
   const person = people.find(unverifiedClaims(token))
   return person === undefined || person === 'several' ? undefined : person.place
 }

@@ -4,26 +4,26 @@
  * and no browser on this machine. Its nonce is random and fits no ticket, so its token cannot enrol anybody.
  */
 import { randomBytes } from 'node:crypto'
-import { listText, type Refusal, type Result, refuse } from '../../core/base/index.ts'
+import { listText, type CodedError, type Result, refuse } from '../../core/base/index.ts'
 import { ownVotes } from '../office/reading/voters/scale.ts'
 import { personOf } from './entries/entry.ts'
-import { type Claims, type Listed, People } from './entries/people.ts'
+import { type IdentityClaims, type IndexedVoter, VoterIndex } from './entries/people.ts'
 import { termsOf } from './entries/terms.ts'
 import { QUOTE_LENGTH_MAX } from './limits.ts'
 import { TRIAL_STATE } from './log-in/log-in-state.ts'
-import { Provider, ProviderError } from './log-in/provider.ts'
-import { ageProblem, ProviderKeys, unverifiedParts, verifyToken } from './log-in/token.ts'
+import { OidcProvider, ProviderError } from './log-in/provider.ts'
+import { ageError, ProviderKeys, unverifiedParts, verifyToken } from './log-in/token.ts'
 import type { ServerFiles } from './open.ts'
-import { keptFacts, refusesMisread } from './serving/facts.ts'
+import { loadFacts, refusesMisread } from './serving/facts.ts'
 import type { EnrolmentSettings } from './settings.ts'
-import type { Finding } from './trial.ts'
+import type { SettingsCheck } from './trial.ts'
 
 export interface TrialLogIn {
-  readonly verdict: Finding
+  readonly verdict: SettingsCheck
   /** The claims of the ID token, if the provider gave one. */
-  readonly claims?: Claims | undefined
+  readonly claims?: IdentityClaims | undefined
   /** The claims of the signed userinfo answer, if the settings ask for one. */
-  readonly userinfo?: Claims | undefined
+  readonly userinfo?: IdentityClaims | undefined
 }
 
 type Files = Pick<ServerFiles, 'network' | 'voters' | 'clientSecret'>
@@ -35,7 +35,7 @@ export async function tryLogIn(
   visit: (address: string, redirect: string) => Promise<string>,
 ): Promise<TrialLogIn> {
   const { clientSecret } = files
-  const provider = new Provider({ ...settings.provider, claims: Object.keys(settings.person), clientSecret })
+  const provider = new OidcProvider({ ...settings.provider, claims: Object.keys(settings.person), clientSecret })
   const redirect = new URL('logged-in', settings.address).href
   const random = (): string => randomBytes(32).toString('hex')
   const request = { redirect, nonce: random(), state: TRIAL_STATE + random(), verifier: random() }
@@ -63,18 +63,18 @@ async function judge(
   keys: ProviderKeys,
   settings: EnrolmentSettings,
   files: Files,
-): Promise<Result<Listed, Refusal<string>>> {
+): Promise<Result<IndexedVoter, CodedError<string>>> {
   const terms = termsOf(settings, files)
   const logIn = await verifyToken(token, nonce, keys, terms)
   if (!logIn.ok) return logIn
-  const problem = ageProblem(logIn.value.at, Date.now())
+  const problem = ageError(logIn.value.at, Date.now())
   if (problem !== undefined) return refuse('token-invalid', problem)
   const { claims } = logIn.value
   const missing = Object.keys(terms.person).filter((claim) => claims[claim] === undefined)
   if (missing.length > 0)
     return refuse('not-on-list', `the provider has not signed ${listText(missing)}, which person names`)
-  const people = new People(files.voters, terms.person, terms.assignsAddresses)
-  return personOf(people, claims, refusesMisread(await keptFacts(settings.data, settings.election)))
+  const people = new VoterIndex(files.voters, terms.person, terms.assignsAddresses)
+  return personOf(people, claims, refusesMisread(await loadFacts(settings.data, settings.election)))
 }
 
 function failed(text: string): TrialLogIn {
@@ -83,7 +83,7 @@ function failed(text: string): TrialLogIn {
 
 /** Quotes the provider's own error. A running server must not log it, but here it is about the registrar. */
 function providerWords({ cause }: ProviderError): string {
-  const { error, error_description: description } = (cause ?? {}) as Claims
+  const { error, error_description: description } = (cause ?? {}) as IdentityClaims
   const words = [error, description].filter((text) => typeof text === 'string').join(': ')
   return words === '' ? '' : `. The provider says ${JSON.stringify(words.slice(0, QUOTE_LENGTH_MAX))}`
 }

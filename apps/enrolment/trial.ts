@@ -6,42 +6,42 @@
 import type { DeskNotice } from '../../client/index.ts'
 import { listText, reasonOf } from '../../core/base/index.ts'
 import { readCertificate } from '../../node/web/index.ts'
-import { accountOf, type VoterList } from '../office/index.ts'
+import { listSummary, type VoterList } from '../office/index.ts'
 import { keyGapWarnings } from '../office/key-gap.ts'
 import { textOf } from '../office/message.ts'
-import { fetchOutside } from '../office/outgoing.ts'
+import { fetchThroughProxy } from '../office/outgoing.ts'
 import { MailConnection } from '../office/output/mail/server.ts'
 import { addressIn } from '../office/reading/voters/addresses/mail-addresses.ts'
-import { cellDoubtsOf } from '../office/reading/voters/doubts.ts'
+import { cellWarnings } from '../office/reading/voters/doubts.ts'
 import { weightsWithoutExchange } from '../office/register/rolls/exchange/weights.ts'
 import type { Reporter } from '../office/reporter.ts'
-import { linesWithOtherDates, People, type Unfindable } from './entries/people.ts'
+import { linesWithOtherDates, VoterIndex, type UnmatchedPeople } from './entries/people.ts'
 import { exchangesOf } from './entries/terms.ts'
 import { PROVIDER_TIMEOUT_MS, UNFINDABLE_MAX } from './limits.ts'
 import { impostureOf, obstacleOf, SESSIONS_RISK } from './log-in/kinds.ts'
-import { Provider } from './log-in/provider.ts'
-import { askNetwork, registrarOf, type ServerFiles, tryServerFiles, votersFor } from './open.ts'
+import { OidcProvider } from './log-in/provider.ts'
+import { withConnection, registrarOf, type ServerFiles, tryServerFiles, votersFor } from './open.ts'
 import { readFacts } from './serving/facts.ts'
 import { messagesOf } from './serving/notice-text.ts'
 import type { EnrolmentSettings } from './settings.ts'
 
 /** The result of one check of the settings. A `warning` does not stop the enrolment server from working. */
-export interface Finding {
+export interface SettingsCheck {
   readonly about: 'files' | 'network' | 'provider' | 'voters' | 'certificate' | 'mail' | 'desks' | 'log-in'
   readonly result: 'ok' | 'warning' | 'problem'
   readonly text: string
 }
 
-type TrialResult = Omit<Finding, 'about'>
+type TrialResult = Omit<SettingsCheck, 'about'>
 
 /** Runs all checks, and returns their results. */
 export async function trySettings(
   settings: EnrolmentSettings,
   reporter: Pick<Reporter, 'signal'>,
-): Promise<readonly Finding[]> {
+): Promise<readonly SettingsCheck[]> {
   const files = await tryServerFiles(settings)
   if ('faults' in files) return files.faults.map((fault) => ({ about: 'files', ...problem(fault) }))
-  const trials: readonly (readonly [Finding['about'], () => Promise<readonly TrialResult[]>])[] = [
+  const trials: readonly (readonly [SettingsCheck['about'], () => Promise<readonly TrialResult[]>])[] = [
     ['voters', async () => votersOutcome(settings, files)],
     ['network', () => tryNetwork(settings, files, reporter)],
     ['provider', () => tryProvider(settings, files)],
@@ -73,14 +73,14 @@ function votersOutcome(
   { voters: { file }, person, confirmation }: EnrolmentSettings,
   { voters }: ServerFiles,
 ): readonly TrialResult[] {
-  const groups = new People(voters, person).unfindable()
+  const groups = new VoterIndex(voters, person).unfindable()
   const dates = linesWithOtherDates(voters, person)
   return [
-    fine(`${file}: ${accountOf(voters).join('; ')}`),
+    fine(`${file}: ${listSummary(voters).join('; ')}`),
     ...voters.layout.doubts.map(({ message }) =>
       warning(`${textOf(message)}; settle this with the setting voters.mapping`),
     ),
-    ...cellDoubtsOf(voters).map((doubt) => warning(textOf(doubt))),
+    ...cellWarnings(voters).map((doubt) => warning(textOf(doubt))),
     ...(dates.length === 0
       ? []
       : [
@@ -99,7 +99,7 @@ function votersOutcome(
 
 /** Warns if voters have no valid e-mail address, because they then get no confirmation. */
 function addressWarning({ voters, lines }: VoterList): readonly TrialResult[] {
-  const without = lines.filter((_, place) => addressIn(voters[place]!.email ?? '') === undefined)
+  const without = lines.filter((_, index) => addressIn(voters[index]!.email ?? '') === undefined)
   if (without.length === 0) return []
   return [
     warning(
@@ -110,7 +110,7 @@ function addressWarning({ voters, lines }: VoterList): readonly TrialResult[] {
   ]
 }
 
-function unfindableText({ lines, names, reason }: Unfindable, columns: readonly string[]): string {
+function unfindableText({ lines, names, reason }: UnmatchedPeople, columns: readonly string[]): string {
   const who = `${listText(names.map((name) => `"${name}"`))} (line ${listText(lines.map(String))})`
   const what = listText(columns.map((column) => `"${column}"`))
   return reason === 'same'
@@ -126,7 +126,7 @@ async function tryNetwork(
   reporter: Pick<Reporter, 'signal'>,
 ): Promise<readonly TrialResult[]> {
   const { election, closesAt } = settings
-  const facts = await askNetwork(settings, files, reporter, ({ client }) => readFacts(client, election))
+  const facts = await withConnection(settings, files, reporter, ({ client }) => readFacts(client, election))
   if (facts === undefined)
     return [warning('the trustees are still making the keys of the exchange; the server waits for them')]
   const { electionName, exchanges, opensAt } = facts
@@ -167,7 +167,7 @@ async function tryProvider(
   const { issuer, clientId } = provider
   const obstacle = obstacleOf(provider, claims)
   if (obstacle !== undefined) return [problem(obstacle)]
-  const asked = new Provider({ ...provider, claims, clientSecret })
+  const asked = new OidcProvider({ ...provider, claims, clientSecret })
   const known = await asked.describe()
   const redirect = new URL('logged-in', address).href
   const refusals = await asked.trySecret(redirect).then(
@@ -254,7 +254,7 @@ async function tryOtherServers(
   return Promise.all(
     servers.map(async ({ address }) => {
       try {
-        const answer = await fetchOutside(new URL('enrolment.json', address), {
+        const answer = await fetchThroughProxy(new URL('enrolment.json', address), {
           signal: AbortSignal.timeout(PROVIDER_TIMEOUT_MS),
         })
         const notice = (await answer.json()) as Partial<DeskNotice>

@@ -1,6 +1,6 @@
 /** Defines the error class for the tools that clerks, registrars and auditors use. */
 import type { PsephosErrorCode } from '../../client/index.ts'
-import type { Refusal, Result } from '../../core/base/index.ts'
+import type { CodedError, Result } from '../../core/base/index.ts'
 
 /** The codes of `psephos/office`. The ledger's refusals and later releases can bring further ones. */
 export type OfficeErrorCode =
@@ -60,13 +60,13 @@ export function usageError(message: string): OfficeError {
 }
 
 /** Returns the value of a result, or throws its refusal as an `OfficeError`. */
-export function orFail<T>(result: Result<T, Refusal>): T {
+export function orFail<T>(result: Result<T, CodedError>): T {
   if (result.ok) return result.value
   throw new OfficeError(result.error.code, result.error.detail)
 }
 
 /** Like {@link orFail}, for the result of reading a file. The error names the file. */
-export function ofFile<T>(file: string, read: Result<T, Refusal>): T {
+export function ofFile<T>(file: string, read: Result<T, CodedError>): T {
   if (read.ok) return read.value
   throw new OfficeError(read.error.code, `${file}: ${read.error.detail}`)
 }

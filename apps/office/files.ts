@@ -5,8 +5,8 @@
  */
 import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
 import { join, parse } from 'node:path'
-import { concatAll, type Refusal, type Result, utf8 } from '../../core/base/index.ts'
-import { type Draft, writeAtomically, writeInPlace } from '../../node/file-system.ts'
+import { concatAll, type CodedError, type Result, utf8 } from '../../core/base/index.ts'
+import { type PendingFile, writeAtomically, writeDirectly } from '../../node/file-system.ts'
 import { asCaller } from '../../node/home/owner.ts'
 import { readTextBytes } from './encodings/decode-text.ts'
 import { type FileChunks, plainBytes, storedChunks } from './encryption.ts'
@@ -66,15 +66,15 @@ export async function readAtMost(
   stream: AsyncIterable<Uint8Array | string> | Iterable<Uint8Array>,
   bytesMax: number,
 ): Promise<Uint8Array | undefined> {
-  const pieces: Uint8Array[] = []
+  const chunks: Uint8Array[] = []
   let length = 0
   for await (const chunk of stream) {
     const piece = typeof chunk === 'string' ? utf8(chunk) : chunk
     length += piece.length
     if (length > bytesMax) return undefined
-    pieces.push(piece)
+    chunks.push(piece)
   }
-  return concatAll(pieces)
+  return concatAll(chunks)
 }
 
 /** Reads a text file and detects its encoding. */
@@ -85,7 +85,7 @@ export async function readText(path: string, bytesMax: number): Promise<string> 
 export async function readBytesAs<T>(
   path: string,
   bytesMax: number,
-  parse: (bytes: Uint8Array) => Result<T, Refusal>,
+  parse: (bytes: Uint8Array) => Result<T, CodedError>,
 ): Promise<T> {
   return ofFile(path, parse(await readInput(path, bytesMax)))
 }
@@ -93,7 +93,7 @@ export async function readBytesAs<T>(
 export async function readAs<T>(
   path: string,
   bytesMax: number,
-  parse: (text: string) => Result<T, Refusal>,
+  parse: (text: string) => Result<T, CodedError>,
 ): Promise<T> {
   return ofFile(path, parse(await readText(path, bytesMax)))
 }
@@ -118,7 +118,7 @@ export async function replaceFile(path: string, content: Uint8Array | string, mo
   await replaceFileBy(path, fillWith(storedChunks(path, [content])), mode)
 }
 
-function fillWith(chunks: FileChunks): (draft: Draft) => Promise<void> {
+function fillWith(chunks: FileChunks): (draft: PendingFile) => Promise<void> {
   return async (draft) => {
     for await (const chunk of chunks) await draft.write(chunk)
   }
@@ -130,7 +130,7 @@ function fillWith(chunks: FileChunks): (draft: Draft) => Promise<void> {
  */
 export async function replaceFileBy<T>(
   path: string,
-  write: (draft: Draft) => Promise<T>,
+  write: (draft: PendingFile) => Promise<T>,
   mode = 0o644,
 ): Promise<T> {
   return writeAtomically(path, { mode, failed: unwritable(path) }, write)
@@ -146,8 +146,8 @@ export async function writeNewFile(path: string, content: Uint8Array | string, m
 }
 
 /** Writes a new file piece by piece. Deletes the file if producing or writing a piece fails. */
-export async function writeNewFileOf(path: string, pieces: FileChunks, mode: number): Promise<void> {
-  await writeInPlace(path, { mode, failed: unwritable(path) }, fillWith(storedChunks(path, pieces)))
+export async function writeNewFileOf(path: string, chunks: FileChunks, mode: number): Promise<void> {
+  await writeDirectly(path, { mode, failed: unwritable(path) }, fillWith(storedChunks(path, chunks)))
 }
 
 /**

@@ -44,7 +44,7 @@ const HEADER = z.object({
 })
 
 /** The step that a file belongs to. */
-export interface Handover {
+export interface HandoverStep {
   readonly networkId: Uint8Array
   /** The uuid of the election, or the id of its series. */
   readonly election: string
@@ -55,14 +55,14 @@ export interface Handover {
 }
 
 /** Files by their names. */
-export type Parts = Readonly<Record<string, Uint8Array>>
+export type HandoverFiles = Readonly<Record<string, Uint8Array>>
 
 export function isHandover(file: Uint8Array): boolean {
   return equalBytes(file.subarray(0, FIRST_LINE.length), FIRST_LINE)
 }
 
 /** Returns what a file says about itself. Nothing of it is verified until {@link openHandover} succeeds. */
-export function claimsOf(file: Uint8Array): Omit<Handover, 'registrars'> & { readonly sender: Uint8Array } {
+export function claimsOf(file: Uint8Array): Omit<HandoverStep, 'registrars'> & { readonly sender: Uint8Array } {
   const { network, election, step, sender } = headerIn(headOf(file))
   return { networkId: fromHex(network)!, election, step, sender: fromHex(sender)! }
 }
@@ -77,8 +77,8 @@ function headerIn(head: Uint8Array): z.infer<typeof HEADER> {
 
 /** Fails with `file-too-large` if no desk could open the file. */
 export function sealHandover(
-  parts: Parts,
-  handover: Handover,
+  parts: HandoverFiles,
+  handover: HandoverStep,
   sender: SigningKey,
   random: Random = systemRandom,
 ): Uint8Array {
@@ -113,7 +113,7 @@ export function sealHandover(
  * Returns the parts of a file. Fails with `handover-damaged` unless a registrar has signed it as it is, and with
  * `handover-misplaced` if it is for another election, step or person.
  */
-export function openHandover(file: Uint8Array, handover: Handover, own: SigningKey): Parts {
+export function openHandover(file: Uint8Array, handover: HandoverStep, own: SigningKey): HandoverFiles {
   const body = file.subarray(0, -SIGNATURE_BYTES)
   const head = headOf(body)
   const header = headerIn(head)

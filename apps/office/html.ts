@@ -12,14 +12,14 @@ export class Html {
   }
 }
 
-export type Part = Html | string | number | bigint | undefined | readonly Part[]
+export type HtmlPart = Html | string | number | bigint | undefined | readonly HtmlPart[]
 
 /** Builds HTML from a template. Lists are joined, and undefined becomes an empty string. */
-export function html(strings: TemplateStringsArray, ...parts: readonly Part[]): Html {
+export function html(strings: TemplateStringsArray, ...parts: readonly HtmlPart[]): Html {
   return new Html(strings.map((text, i) => text + (i < parts.length ? written(parts[i]) : '')).join(''))
 }
 
-function written(part: Part): string {
+function written(part: HtmlPart): string {
   if (part === undefined) return ''
   if (part instanceof Html) return part.text
   if (typeof part === 'object') return part.map(written).join('')
@@ -72,7 +72,7 @@ export function listed(names: readonly string[]): Html {
   return html`${names.map((name, i) => html`${i > 0 ? ', ' : ''}${userText(name)}`)}`
 }
 
-export interface Head {
+export interface HtmlHead {
   /** A language tag (BCP 47). */
   readonly language: string
   readonly direction: 'ltr' | 'rtl'
@@ -83,7 +83,7 @@ export interface Head {
   readonly hasPictures?: boolean
 }
 
-export function pageHead({ language, direction, title, style, hasPictures }: Head): Html {
+export function pageHead({ language, direction, title, style, hasPictures }: HtmlHead): Html {
   return html`<!DOCTYPE html>
 <html lang="${language}" dir="${direction}">
 <head>

@@ -3,5 +3,5 @@
  * on the user interface, whether terminal or web pages.
  */
 
-export { accountOf } from './reading/voters/account.ts'
-export { readVoterList, type Voter, type VoterList, type VoterOptions } from './reading/voters/voter-list.ts'
+export { listSummary } from './reading/voters/account.ts'
+export { readVoterList, type ListedVoter, type VoterList, type VoterOptions } from './reading/voters/voter-list.ts'

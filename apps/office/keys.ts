@@ -6,7 +6,7 @@ import { toHex } from '../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES, publicKeyOf } from '../../core/crypto/index.ts'
 import { encodeCard, type OfficeCard, signCard } from '../../node/home/card.ts'
 import { saveKey } from '../../node/keys/keys.ts'
-import type { Protection } from '../../node/keys/keystore.ts'
+import type { KeyProtection } from '../../node/keys/keystore.ts'
 import { systemRandom } from '../../node/random.ts'
 import { writeNewFile } from './files.ts'
 
@@ -17,7 +17,7 @@ export type OfficeHolder = Pick<OfficeCard, 'office' | 'name'>
 export async function createOfficeKey(
   path: string,
   holder: OfficeHolder,
-  protection?: Protection,
+  protection?: KeyProtection,
 ): Promise<OfficeCard> {
   return saveOfficeKey(path, systemRandom(PRIVATE_KEY_BYTES), holder, protection)
 }
@@ -27,7 +27,7 @@ export async function saveOfficeKey(
   path: string,
   key: Uint8Array,
   { office, name }: OfficeHolder,
-  protection?: Protection,
+  protection?: KeyProtection,
 ): Promise<OfficeCard> {
   const fields = { office, name, publicKey: toHex(publicKeyOf(key)), made: new Date().toISOString() }
   const card = signCard(fields, [key])

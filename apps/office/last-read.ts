@@ -5,7 +5,7 @@
 import { stat } from 'node:fs/promises'
 import { requireUnlocked } from './encryption.ts'
 
-export interface LastRead<T> {
+export interface ReadCache<T> {
   /**
    * Returns the result of `work`, which reads these files. Calls `work` again only if a file has changed, the
    * options differ, or the last call failed. A file that disappears or appears counts as changed.
@@ -14,16 +14,16 @@ export interface LastRead<T> {
   forget(): void
 }
 
-const caches: Pick<LastRead<unknown>, 'forget'>[] = []
+const caches: Pick<ReadCache<unknown>, 'forget'>[] = []
 
 /** Clears every cache, so that no decrypted content stays in memory. */
-export function forgetReads(): void {
+export function clearReadCaches(): void {
   for (const cache of caches) cache.forget()
 }
 
-export function lastRead<T>(): LastRead<T> {
+export function createReadCache<T>(): ReadCache<T> {
   let last: { readonly version: string; readonly result: Promise<T> } | undefined
-  const cache: LastRead<T> = {
+  const cache: ReadCache<T> = {
     read: async (files, work, options) => {
       for (const file of files) await requireUnlocked(file)
       const found = await Promise.all(files.map((file) => stat(file).catch(() => undefined)))

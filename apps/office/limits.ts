@@ -34,7 +34,7 @@ export const ROLL_BYTES_MAX: number = 128 * 1024 * 1024
 /** Maximum size of the file with the secret of return codes: a uuid and a scalar. */
 export const RETURN_SECRET_BYTES_MAX = 1024
 /** Maximum number of names or faulty lines that one error message lists. */
-export const PAPER_FAULTS_MAX = 10
+export const PAPER_ERRORS_MAX = 10
 /** Maximum number of differences that are shown between two counts of the paper ballots. */
 export const PAPER_DIFFERENCES_MAX = 100
 /** Maximum size of a file with the totals of paper ballots: 512 answers with ten digits each. */
@@ -91,7 +91,7 @@ export const REGISTERS_BYTES_MAX: number = 1024 * 1024 * 1024
  */
 export const ENROLMENTS_BYTES_MAX: number = 512 * 1024 * 1024
 /** Maximum number of faulty entries that one run lists. Further faulty entries are only counted. */
-export const ENROLMENT_FAULTS_MAX = 100
+export const ENROLMENT_ERRORS_MAX = 100
 /** Maximum size of an unpacked workbook: a list of a million voters with three columns. */
 export const UNPACKED_BYTES_MAX: number = 160 << 20
 /** Maximum number of rows in a sheet, as in Excel and LibreOffice. */
@@ -118,7 +118,7 @@ export const INVITATION_PEERS_MAX = 16
 export const REPLY_CARDS_MAX = 2
 /** Maximum size of a reply, far above that of its cards. */
 export const REPLY_BYTES_MAX = 65_536
-export const LOOK_INTERVAL_MS = 300
+export const POLL_INTERVAL_MS = 300
 /**
  * How long a final transaction may take to reach the peers that a command queries. This is enough time for a
  * few blocks.
@@ -140,7 +140,7 @@ export const PAGE_FILE_TIMEOUT_MS = 30_000
  */
 export const PAGE_FILES_AT_ONCE = 6
 /** Maximum number of redirects from one web site to another that `checkServer` follows. */
-export const SITES_IN_TURN_MAX = 5
+export const SITE_REDIRECTS_MAX = 5
 /** Maximum total size of the files in a zip. Above 4 GiB, zips need a format that not every program opens. */
 export const ZIP_BYTES_MAX: number = 4 * 1024 * 1024 * 1024 - 1024 * 1024
 

@@ -3,7 +3,7 @@
  * `Date` know only the data of Node.js, so commands, desk and letters write all local times with this file.
  */
 
-import { createFormat, type Format } from '../../client/format/index.ts'
+import { createFormat, type LocaleFormat } from '../../client/format/index.ts'
 import { calendarTime, isoTime } from '../../core/base/index.ts'
 import { builtInOffsetAt, zoneData } from '../../node/zone-data.ts'
 
@@ -110,7 +110,7 @@ export function briefTime(ms: number, timeZone: string): string {
 }
 
 /** Returns the client's formatter for a language, with times by the newest data. Each names its zone. */
-export function localFormat(tag: string): Format {
+export function localFormat(tag: string): LocaleFormat {
   const format = createFormat(tag)
   const inZone = (ms: number, timeZone: string, write: (zone: string) => string): string => {
     const zone = zoneForIntl(ms, timeZone)
@@ -129,7 +129,7 @@ export function localFormat(tag: string): Format {
 }
 
 /** Like {@link localFormat}, but a time with a zone also has its offset, so that an officer can check it. */
-export function previewFormat(tag: string): Format {
+export function previewFormat(tag: string): LocaleFormat {
   const format = localFormat(tag)
   return {
     ...format,

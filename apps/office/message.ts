@@ -7,14 +7,14 @@ import { NAMED_IN_WARNING_MAX } from './limits.ts'
  * A message from `apps/locales/LANGUAGE/warnings.json`, as a function that fills in its values in the given
  * language.
  */
-export type Message = (texts: Texts) => string
+export type TranslatableMessage = (texts: Texts) => string
 
-export function textOf(message: Message, language: Language = 'en'): string {
+export function textOf(message: TranslatableMessage, language: Language = 'en'): string {
   return message(ALL_TEXTS[language])
 }
 
 /** Passes a warning to a reporter, both as English text and as a translatable message. */
-export function warn(reporter: { warn(line: string, message: Message): void }, message: Message): void {
+export function warn(reporter: { warn(line: string, message: TranslatableMessage): void }, message: TranslatableMessage): void {
   reporter.warn(textOf(message), message)
 }
 

@@ -1,6 +1,6 @@
 /** Finds the names of institutions and offices, so that output can show names instead of public keys. */
 
-import { type CertifiedGenesis, certifiedGenesis, type Trust } from '../../client/index.ts'
+import { type CertifiedGenesis, certifiedGenesis, type TrustRoot } from '../../client/index.ts'
 import { toHex } from '../../core/base/index.ts'
 import type { Office } from '../../core/ledger/index.ts'
 
@@ -8,7 +8,7 @@ import type { Office } from '../../core/ledger/index.ts'
  * Returns the network's founding members from the genesis file, for commands that work offline. Members that
  * joined later are not included.
  */
-export function foundersOf({ genesis }: Pick<Trust, 'genesis'>): CertifiedGenesis {
+export function foundersOf({ genesis }: Pick<TrustRoot, 'genesis'>): CertifiedGenesis {
   return certifiedGenesis(genesis, { amendments: [], height: 0, time: genesis.time })
 }
 

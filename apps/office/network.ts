@@ -5,11 +5,11 @@ import {
   type Client,
   type ClientDependencies,
   type ClientOptions,
-  clientOf,
+  wrapReader,
   connect,
   createClientTransport,
   knownValidators,
-  type Trust,
+  type TrustRoot,
   validatorAddresses,
 } from '../../client/index.ts'
 import type { GenesisValidator } from '../../core/ledger/index.ts'
@@ -23,7 +23,7 @@ import { readInput } from './files.ts'
 import { GENESIS_BYTES_MAX } from './limits.ts'
 import type { Reporter } from './reporter.ts'
 
-export interface NetworkOptions {
+export interface ConnectionOptions {
   readonly home?: string
   readonly genesis?: string
   /** A checkpoint's file. Default: the one in the home, or beside the genesis file. */
@@ -31,13 +31,13 @@ export interface NetworkOptions {
   readonly peer?: readonly string[]
 }
 
-export interface Connection {
-  readonly trust: Trust
+export interface NetworkConnection {
+  readonly trust: TrustRoot
   readonly client: Client
   readonly transport: Transport
 }
 
-export async function trustOf({ home, genesis, checkpoint }: NetworkOptions): Promise<Trust> {
+export async function trustOf({ home, genesis, checkpoint }: ConnectionOptions): Promise<TrustRoot> {
   if (home !== undefined && genesis !== undefined) throw usageError('give --home or --genesis, not both')
   if (genesis !== undefined) return readTrust(genesis, checkpoint)
   if (home === undefined) throw usageError('name the network: --home DIR, or --genesis FILE')
@@ -47,16 +47,16 @@ export async function trustOf({ home, genesis, checkpoint }: NetworkOptions): Pr
 /**
  * Reads a genesis file with this checkpoint, or else with the `checkpoint.json` beside it if there is one.
  */
-export async function readTrust(path: string, checkpoint?: string): Promise<Trust> {
+export async function readTrust(path: string, checkpoint?: string): Promise<TrustRoot> {
   const trust = requireGenesis(await readInput(path, GENESIS_BYTES_MAX), path)
   return asCaller(path, () => withCheckpoint(trust, dirname(path), checkpoint))
 }
 
 async function withCheckpoint(
-  { genesis, networkId }: Trust,
+  { genesis, networkId }: TrustRoot,
   directory: string,
   named?: string,
-): Promise<Trust> {
+): Promise<TrustRoot> {
   const trust = { genesis, networkId }
   return named === undefined
     ? trustIn(directory, trust)
@@ -70,10 +70,10 @@ type MoreOptions = Partial<
 
 /** Connects, runs `use`, and closes the connection. */
 export async function withClient<T>(
-  trust: Trust,
+  trust: TrustRoot,
   peers: readonly string[],
   reporter: Pick<Reporter, 'signal' | 'warn'>,
-  use: (connection: Connection) => Promise<T>,
+  use: (connection: NetworkConnection) => Promise<T>,
   more: MoreOptions = {},
 ): Promise<T> {
   const connection = await openClient(trust, peers, reporter, more)
@@ -86,11 +86,11 @@ export async function withClient<T>(
 
 /** Connects like {@link withClient}. The caller closes the connection. */
 export async function openClient(
-  trust: Trust,
+  trust: TrustRoot,
   peers: readonly string[],
   reporter: Pick<Reporter, 'signal' | 'warn'>,
   more: MoreOptions = {},
-): Promise<Connection & { close(): Promise<void> }> {
+): Promise<NetworkConnection & { close(): Promise<void> }> {
   if (peers.length === 0)
     throw new OfficeError('no-peer', 'the genesis file has no address of a peer; give one with --peer')
   const signal = reporter.signal()
@@ -104,7 +104,7 @@ export async function openClient(
       onWarning: reporter.warn,
     },
   )
-  return { trust, client: clientOf(reader), transport, close }
+  return { trust, client: wrapReader(reader), transport, close }
 }
 
 /** Lists the validators' addresses that commands can dial, in the order in which to try them. */
@@ -117,6 +117,6 @@ export function genesisPeers({
 }
 
 /** Like {@link genesisPeers}, for the validators of the checkpoint, or else the founders. */
-export function knownPeers(trust: Trust): readonly string[] {
+export function knownPeers(trust: TrustRoot): readonly string[] {
   return genesisPeers({ validators: knownValidators(trust) })
 }

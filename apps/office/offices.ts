@@ -7,7 +7,7 @@ import { holdersOf, type Party } from '../../core/ledger/index.ts'
 import { loadKey } from '../../node/keys/keys.ts'
 import { refusePracticeKey } from '../../node/keys/practice.ts'
 import { OfficeError } from './error.ts'
-import type { Connection } from './network.ts'
+import type { NetworkConnection } from './network.ts'
 import type { Reporter } from './reporter.ts'
 
 export interface SigningKey {
@@ -18,7 +18,7 @@ export interface SigningKey {
 export type SigningOffice = 'administrator' | 'registrar'
 
 /** What the office needs to sign a plan, and to wait until it is final. */
-export interface Session extends Connection {
+export interface SigningSession extends NetworkConnection {
   readonly key: SigningKey
   /** The path of the key, beside which a registrar's notes are kept. */
   readonly keyFile?: string
@@ -39,10 +39,10 @@ interface OfficeKey {
  * version 5, but the office never gives one.
  */
 export async function openSession(
-  connection: Connection,
+  connection: NetworkConnection,
   { office, privateKey, path }: OfficeKey,
-  waiting: Pick<Session, 'timeoutS' | 'reporter'>,
-): Promise<Session> {
+  waiting: Pick<SigningSession, 'timeoutS' | 'reporter'>,
+): Promise<SigningSession> {
   if (!connection.trust.genesis.practice) refusePracticeKey(privateKey)
   const genesis = await connection.client.genesis()
   const { name, publicKey } = holderOf(privateKey, path, genesis.everyone(office), office)

@@ -35,7 +35,7 @@ function proxyAddress(text: string): string {
 }
 
 /** Fetches like `fetch`. Only HTTPS goes through the proxy, which could read the secrets of other requests. */
-export async function fetchOutside(address: string | URL, init: RequestInit = {}): Promise<Response> {
+export async function fetchThroughProxy(address: string | URL, init: RequestInit = {}): Promise<Response> {
   const proxy = (process.env.https_proxy || process.env.HTTPS_PROXY)?.trim()
   if (!proxy || new URL(address).protocol !== 'https:') return fetch(address, init)
   try {

@@ -5,11 +5,11 @@
 import { toHex } from '../../core/base/index.ts'
 import { sha256Hex } from '../../core/crypto/index.ts'
 import { OfficeError } from './error.ts'
-import type { Session, SigningOffice } from './offices.ts'
+import type { SigningSession, SigningOffice } from './offices.ts'
 import type { Problem } from './problem.ts'
 
 /** The plan of an act. An act can add fields that only inform, which the hash does not cover. */
-export interface Plan<Content = unknown> {
+export interface ActPlan<Content = unknown> {
   /** Names the act, such as `strike`. */
   readonly act: string
   readonly office: SigningOffice
@@ -26,10 +26,10 @@ export interface Plan<Content = unknown> {
 declare const APPROVED: unique symbol
 
 /** A plan that its officer has seen and agreed to. */
-export type Approved<P extends Plan> = P & { readonly [APPROVED]: true }
+export type ApprovedPlan<P extends ActPlan> = P & { readonly [APPROVED]: true }
 
 /** Hashes a plan. The hash is not shortened, because another registrar can write much of the content. */
-export function hashOfPlan({ act, office, elections, content, problems }: Plan): string {
+export function hashOfPlan({ act, office, elections, content, problems }: ActPlan): string {
   const doubts = problems.map(({ code, field }) => [code, field])
   return sha256Hex(JSON.stringify([act, office, elections, content, doubts], plain))
 }
@@ -42,8 +42,8 @@ function plain(_key: string, value: unknown): unknown {
 }
 
 /** Approves a plan. Fails with `plan-changed` unless `shown` is its hash. */
-export function approve<P extends Plan>(plan: P, shown: string): Approved<P> {
-  if (hashOfPlan(plan) === shown) return plan as Approved<P>
+export function approve<P extends ActPlan>(plan: P, shown: string): ApprovedPlan<P> {
+  if (hashOfPlan(plan) === shown) return plan as ApprovedPlan<P>
   throw new OfficeError('plan-changed', 'nothing was signed, because the plan changed after it was shown')
 }
 
@@ -51,11 +51,11 @@ export function approve<P extends Plan>(plan: P, shown: string): Approved<P> {
  * Approves a plan that follows from an approved one alone, such as the roll of an approved list. Only the
  * frames that show plans call {@link approve}.
  */
-export function coveredBy<P extends Plan>(_approved: Approved<Plan>, plan: P): Approved<P> {
-  return plan as Approved<P>
+export function coveredBy<P extends ActPlan>(_approved: ApprovedPlan<ActPlan>, plan: P): ApprovedPlan<P> {
+  return plan as ApprovedPlan<P>
 }
 
 /** A session in which the officer signs one approved plan, and the plans that follow from it. */
-export interface ApprovedSession extends Session {
-  readonly approved: Approved<Plan>
+export interface ApprovedSession extends SigningSession {
+  readonly approved: ApprovedPlan<ActPlan>
 }

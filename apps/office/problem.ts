@@ -1,17 +1,17 @@
 /** A fault in a clerk's input, or a doubt about it, as data. Commands and desk show the same problems. */
 import { groupBy } from '../../core/base/index.ts'
-import { type Message, quotedList, textOf } from './message.ts'
+import { type TranslatableMessage, quotedList, textOf } from './message.ts'
 
 export interface Problem {
   /** Stable, such as `closes-before-opening`. Tests compare this. */
   readonly code: string
   /** The path of the value in its file, such as `['questions', 0, 'answers', 2]`. */
   readonly field?: readonly (string | number)[]
-  readonly message: Message
+  readonly message: TranslatableMessage
   /** What a command adds to the message, such as the option that settles the problem. */
   readonly advice?: string
   /** The name of the ballot paper, and the message for several papers that have a problem with this code. */
-  readonly shared?: { readonly name: string; readonly message: (names: string) => Message }
+  readonly shared?: { readonly name: string; readonly message: (names: string) => TranslatableMessage }
 }
 
 /** Returns the English line that a command prints for a problem. */

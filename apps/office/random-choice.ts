@@ -7,14 +7,14 @@ import { type ListsQuestion, type NumbersQuestion, statedMethod } from '../../co
  * The content of one ballot. For each question, it has a number for each answer: 0 or 1, a rank, a grade or
  * points.
  */
-export type Choice = readonly (readonly number[])[]
+export type RandomChoice = readonly (readonly number[])[]
 
 /**
  * If a question allows a blank vote, a simulated voter votes blank with a probability of 1 / `BLANK_ONE_IN`.
  */
 const BLANK_ONE_IN = 8
 
-export function randomChoice(questions: readonly AnyQuestion[], random: Random): Choice {
+export function randomChoice(questions: readonly AnyQuestion[], random: Random): RandomChoice {
   return questions.map((question) => {
     if (isLists(question)) return randomList(question, random)
     return isNumbers(question) ? randomNumbers(question, random) : randomAnswers(question, random)

@@ -1,7 +1,7 @@
 /** Passes the progress and the warnings of long work to a terminal or a page. The office asks no question. */
 
 import { PROGRESS_INTERVAL_MS } from '../../node/chain/limits.ts'
-import type { Message } from './message.ts'
+import type { TranslatableMessage } from './message.ts'
 
 export interface Reporter {
   /** Reports progress. `share` is the fraction of the work that is done, from 0 to 1, if it is known. */
@@ -9,7 +9,7 @@ export interface Reporter {
   /**
    * Shows a warning. `line` is in English, and the optional `message` gives the same warning in any language.
    */
-  warn(line: string, message?: Message): void
+  warn(line: string, message?: TranslatableMessage): void
   /** Returns a signal that is aborted when the user cancels the work. */
   signal(): AbortSignal
 }

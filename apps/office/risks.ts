@@ -6,10 +6,10 @@
 import type { CertifiedGovernance } from '../../client/index.ts'
 import { applies, NEWEST_VERSION, type ProtocolRule } from '../../core/ledger/index.ts'
 
-export type Risk = 'decryption' | 'replays' | 'paperTotals' | 'limits'
+export type ProtocolRisk = 'decryption' | 'replays' | 'paperTotals' | 'limits'
 
 /** A description of each risk, and the rule of the protocol that removes the risk. */
-const RISKS: Readonly<Record<Risk, { readonly endsWith: ProtocolRule; readonly text: string }>> = {
+const RISKS: Readonly<Record<ProtocolRisk, { readonly endsWith: ProtocolRule; readonly text: string }>> = {
   decryption: {
     endsWith: 'factorProofs',
     text:
@@ -33,8 +33,8 @@ const RISKS: Readonly<Record<Risk, { readonly endsWith: ProtocolRule; readonly t
 }
 
 /** Returns the risks of a protocol version, the most serious first. */
-export function risksOf(version: number): readonly Risk[] {
-  return (Object.keys(RISKS) as Risk[]).filter((risk) => !applies(RISKS[risk].endsWith, version))
+export function risksOf(version: number): readonly ProtocolRisk[] {
+  return (Object.keys(RISKS) as ProtocolRisk[]).filter((risk) => !applies(RISKS[risk].endsWith, version))
 }
 
 /**

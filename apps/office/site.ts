@@ -5,7 +5,7 @@
 import { parsePageAddress } from '../../client/index.ts'
 import { jsonOf } from '../../core/base/index.ts'
 import { isWebAddress } from '../../network/index.ts'
-import { GENESIS_FILE, parseSite, SITE_FILE, type Site } from '../../node/web/index.ts'
+import { GENESIS_FILE, parseSite, SITE_FILE, type SiteSettings } from '../../node/web/index.ts'
 import { isFailure, OfficeError, orFail } from './error.ts'
 import { readAtMost } from './files.ts'
 import { GENESIS_BYTES_MAX, SITE_BYTES_MAX, SITE_TIMEOUT_MS } from './limits.ts'
@@ -19,7 +19,7 @@ export interface FoundSite {
   readonly peers: readonly string[]
   /** Web addresses of the nodes that the site's pages ask. */
   readonly hosts: readonly string[]
-  readonly office?: Site['office']
+  readonly office?: SiteSettings['office']
 }
 
 /** Reads the site at an address that a person typed. The default is HTTPS, or HTTP on this machine. */

@@ -17,7 +17,7 @@ export interface SheetRow {
 }
 
 /** A sheet for people to read. */
-export interface Sheet {
+export interface CoverSheet {
   readonly name: string
   readonly rows: readonly SheetRow[]
   /** Whether the sheet follows the table, for programs that expect the table on the first sheet. */
@@ -30,10 +30,10 @@ export async function writeTable(
   heading: Cells,
   rows: Iterable<Cells>,
   mode: number,
-  cover?: Sheet,
+  cover?: CoverSheet,
 ): Promise<void> {
-  const pieces = tableFormatOf(path) === 'csv' ? csv(heading, rows) : [await workbook(heading, rows, cover)]
-  await writeNewFileOf(path, pieces, mode)
+  const chunks = tableFormatOf(path) === 'csv' ? csv(heading, rows) : [await workbook(heading, rows, cover)]
+  await writeNewFileOf(path, chunks, mode)
 }
 
 /** The number of characters that are written at a time. */
@@ -41,21 +41,21 @@ const PIECE_LENGTH = 1 << 16
 
 function* csv(heading: Cells, rows: Iterable<Cells>): Generator<string> {
   // Without a byte-order mark, Excel reads the text in the local code page.
-  let piece = `\ufeff${csvLine(heading)}\n`
+  let chunk = `\ufeff${csvLine(heading)}\n`
   for (const row of rows) {
-    piece += `${csvLine(row)}\n`
-    if (piece.length < PIECE_LENGTH) continue
-    yield piece
-    piece = ''
+    chunk += `${csvLine(row)}\n`
+    if (chunk.length < PIECE_LENGTH) continue
+    yield chunk
+    chunk = ''
   }
-  yield piece
+  yield chunk
 }
 
 /** Returns an .xlsx file, with any `cover` as a further sheet. Numbers stay numbers, and texts stay texts. */
 export async function workbook(
   heading: Cells,
   rows: Iterable<SheetRow['cells']>,
-  cover?: Sheet,
+  cover?: CoverSheet,
 ): Promise<Uint8Array> {
   const all = [heading, ...rows].map((cells) => ({ cells }))
   const table = { sheet: 'Sheet1', data: all.map(typedCells), columns: columnsOf(all), stickyRowsCount: 1 }

@@ -1,10 +1,10 @@
 /** Sends transactions and waits until they are final. */
 import { setTimeout as wait } from 'node:timers/promises'
-import { asResult, type CertifiedElection, fateOf } from '../../client/index.ts'
+import { asResult, type CertifiedElection, summariseSubmission } from '../../client/index.ts'
 import type { ElectionRecord, Transaction } from '../../core/ledger/index.ts'
 import { OfficeError, orFail } from './error.ts'
-import { LOOK_INTERVAL_MS, PROPAGATION_MS } from './limits.ts'
-import type { Connection } from './network.ts'
+import { POLL_INTERVAL_MS, PROPAGATION_MS } from './limits.ts'
+import type { NetworkConnection } from './network.ts'
 
 /**
  * Maximum number of attempts to send transactions while a peer is busy, and how long to wait between
@@ -22,7 +22,7 @@ const DOUBT_ATTEMPTS = 4
  * Thrown when a transaction is refused, but at most half of the peers give the same reason. Those peers may
  * be lying.
  */
-export class DoubtfulRefusal extends OfficeError {}
+export class UnconfirmedRejectionError extends OfficeError {}
 
 /**
  * Submits transactions. A single peer may lie about accepting a transaction. So while any peer is busy, the
@@ -32,7 +32,7 @@ export class DoubtfulRefusal extends OfficeError {}
  * The peers' answers prove nothing, so callers must read the outcome from the chain.
  */
 export async function send(
-  { client }: Pick<Connection, 'client'>,
+  { client }: Pick<NetworkConnection, 'client'>,
   transactions: readonly Transaction[],
 ): Promise<void> {
   let waiting = transactions.map((transaction) => ({ transaction, takers: new Set<string>() }))
@@ -41,7 +41,7 @@ export async function send(
     if (!submitted.ok && waiting.every(({ takers }) => takers.size > 0)) return
     const submissions = orFail(submitted)
     waiting = waiting.filter(({ takers }, i) => {
-      const fate = fateOf(submissions, i)
+      const fate = summariseSubmission(submissions, i)
       for (const peer of fate.takenBy) takers.add(peer)
       const attempts = fate.isAnyBusy ? BUSY_ATTEMPTS : fate.isAgreed ? 1 : DOUBT_ATTEMPTS
       if (takers.size > 0) return takers.size === 1 && fate.isAnyBusy && attempt < attempts
@@ -53,18 +53,18 @@ export async function send(
   }
 }
 
-function failureOf({ reason, isAgreed, isAnyBusy }: ReturnType<typeof fateOf>): OfficeError {
+function failureOf({ reason, isAgreed, isAnyBusy }: ReturnType<typeof summariseSubmission>): OfficeError {
   if (reason === undefined) return new OfficeError('busy', 'all peers are too busy; try again later')
   if (isAgreed) return new OfficeError(reason.code, reason.detail)
   const said = `peer ${reason.peer} says: ${reason.detail}. Too few other peers confirm this`
   return isAnyBusy
     ? new OfficeError('busy', `peers are too busy; try again later (${said})`)
-    : new DoubtfulRefusal(reason.code, `${said}; try again with more peers`)
+    : new UnconfirmedRejectionError(reason.code, `${said}; try again with more peers`)
 }
 
 /** Submits transactions and waits until the election's record satisfies `isDone`. */
 export async function sendAndWait(
-  connection: Pick<Connection, 'client'>,
+  connection: Pick<NetworkConnection, 'client'>,
   uuid: string,
   transactions: readonly Transaction[],
   isDone: (record: ElectionRecord) => boolean,
@@ -79,11 +79,11 @@ export async function sendAndWait(
  * needed because peers can lag behind. Another user's transaction may already be final before the peers that
  * this command asks have seen it.
  */
-export async function lookUntil<T>(read: () => Promise<T>, isThere: (value: T) => boolean): Promise<T> {
+export async function pollUntil<T>(read: () => Promise<T>, isThere: (value: T) => boolean): Promise<T> {
   const until = performance.now() + PROPAGATION_MS
   let last = await read()
   while (!isThere(last) && performance.now() < until) {
-    await wait(LOOK_INTERVAL_MS)
+    await wait(POLL_INTERVAL_MS)
     last = await read()
   }
   return last

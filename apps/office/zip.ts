@@ -11,20 +11,20 @@ export interface ZippedFile {
 /** Yields the bytes of the zip. The files' total size must not exceed `ZIP_BYTES_MAX`. */
 export async function* zipOf(files: Iterable<ZippedFile>): AsyncGenerator<Uint8Array> {
   let ready: Uint8Array[] = []
-  const zip = new Zip((error, piece) => {
+  const zip = new Zip((error, chunk) => {
     if (error !== null) throw error
-    ready.push(piece)
+    ready.push(chunk)
   })
   const taken = (): readonly Uint8Array[] => {
-    const pieces = ready
+    const chunks = ready
     ready = []
-    return pieces
+    return chunks
   }
   for (const { name, content } of files) {
     const entry = new ZipPassThrough(name)
     zip.add(entry)
-    for await (const piece of content) {
-      entry.push(piece)
+    for await (const chunk of content) {
+      entry.push(chunk)
       yield* taken()
     }
     entry.push(new Uint8Array(0), true)

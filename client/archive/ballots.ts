@@ -1,5 +1,5 @@
 /** Reads the id and the public credential of each ballot, and the roll, in a verified archive. */
-import { fromUtf8, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { fromUtf8, ok, type CodedError, type Result, refuse, toHex } from '../../core/base/index.ts'
 import {
   archiveParts,
   type ByteSource,
@@ -23,7 +23,7 @@ const CREDENTIAL_WITHIN_BYTES = 512
 /** Yields the ballots in board order. If a part of the archive is malformed, yields an error and stops. */
 export function* archivedBallots(
   archive: ByteSource,
-): Generator<Result<ArchivedBallot, Refusal<'archive-malformed'>>, void> {
+): Generator<Result<ArchivedBallot, CodedError<'archive-malformed'>>, void> {
   let credential = ''
   for (const part of archiveParts(archive)) {
     if (!part.ok) {
@@ -41,7 +41,7 @@ export function* archivedBallots(
 }
 
 /** Returns the roll that the archive's first event names. */
-export function archivedRoll(archive: ByteSource): Result<readonly RollEntry[], Refusal> {
+export function archivedRoll(archive: ByteSource): Result<readonly RollEntry[], CodedError> {
   const data = new Map<string, string>()
   const textOf = (hash: Uint8Array | undefined): string => (hash && data.get(toHex(hash))) ?? ''
   for (const part of archiveParts(archive)) {

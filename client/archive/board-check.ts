@@ -11,7 +11,7 @@ import {
   fromUtf8,
   jsonOf,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   toHex,
@@ -25,16 +25,16 @@ import {
 } from '../../core/election/index.ts'
 import { EVENT_DATA_BYTES_MAX, EVENT_DATA_MAX } from '../limits.ts'
 
-type Fault = Refusal<'archive-malformed' | 'other-board'>
+type BoardError = CodedError<'archive-malformed' | 'other-board'>
 
 /** Checks one archive, file by file. */
 export interface BoardCheck {
   /** Checks the next file. */
-  take(part: ArchivePart): Result<void, Fault>
+  take(part: ArchivePart): Result<void, BoardError>
   /** The number of events so far. */
   events(): number
   /** Checks that the archive ends where it should. Call it after the last file. */
-  end(): Result<void, Fault>
+  end(): Result<void, BoardError>
 }
 
 /**
@@ -51,7 +51,7 @@ export function createBoardCheck(certified: BoardHead, timestamp?: number): Boar
    */
   const waiting = new Map<string, string | undefined>()
   let head: BoardHead | undefined
-  const takeEvent = (content: Uint8Array): Result<void, Fault> => {
+  const takeEvent = (content: Uint8Array): Result<void, BoardError> => {
     const json = fromUtf8(content) ?? ''
     const next = followingEvent(head, json)
     if (!next.ok) return next
@@ -67,7 +67,7 @@ export function createBoardCheck(certified: BoardHead, timestamp?: number): Boar
     if (isInOrder || waiting.size > 0) return noneLeft()
     return refuse('other-board', `the data of event ${head.height} are in another order`)
   }
-  const noneLeft = (): Result<void, Fault> => {
+  const noneLeft = (): Result<void, BoardError> => {
     const [surplus] = waiting.keys()
     return surplus === undefined ? ok(undefined) : refuse('other-board', `no event names the data ${surplus}`)
   }

@@ -29,36 +29,36 @@ import {
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { readGovernance } from '../questions/offices.ts'
-import { type Reader, readTransaction } from '../reads.ts'
+import { type ChainReader, readTransaction } from '../reads.ts'
 import {
-  type Agreement,
+  type RegistrarAgreement,
   agreementsIn,
   isChange,
-  type Signature,
+  type RegistrarSignature,
   type SignatureTransaction,
   seatOfAuthor,
   signatureIn,
   withSuccessions,
 } from '../records/registrars.ts'
-import type { Act } from '../records/types.ts'
+import type { RecordedAct } from '../records/types.ts'
 
 /** For each spare in hexadecimal, the number of ballots before it was given out; infinite if it is unused. */
-export type Spares = ReadonlyMap<string, number>
+export type SpareIssues = ReadonlyMap<string, number>
 
-export function wrongUrn(detail: string): PsephosError {
+export function urnError(detail: string): PsephosError {
   return new PsephosError('urn-wrong', detail)
 }
 
 /**
  * Fetches the transaction of a registrar's act, and verifies that one of the election's registrars signed it.
  */
-export async function signedAct(reader: Reader, record: ElectionRecord, act: Act): Promise<Transaction> {
+export async function signedAct(reader: ChainReader, record: ElectionRecord, act: RecordedAct): Promise<Transaction> {
   const found = await transactionOf(reader, act)
   if (seatOfAuthor(record, act) < 0) throw unsigned(act)
   return found
 }
 
-async function transactionOf(reader: Reader, act: Act): Promise<Transaction> {
+async function transactionOf(reader: ChainReader, act: RecordedAct): Promise<Transaction> {
   // The transaction's id is its hash, so the transaction is the one from which the act was made.
   const found = await readTransaction(reader, fromHex(act.transaction ?? '', 32) ?? new Uint8Array(32))
   if (found === undefined || !('registrar' in found))
@@ -67,10 +67,10 @@ async function transactionOf(reader: Reader, act: Act): Promise<Transaction> {
   return found
 }
 
-const actName = ({ kind, height }: Act): string => `${NAMES[kind] ?? 'request'} in block ${height}`
-const unsigned = (act: Act): PsephosError => wrongUrn(`the ${actName(act)} is not signed by its registrar`)
+const actName = ({ kind, height }: RecordedAct): string => `${NAMES[kind] ?? 'request'} in block ${height}`
+const unsigned = (act: RecordedAct): PsephosError => urnError(`the ${actName(act)} is not signed by its registrar`)
 
-const NAMES: Readonly<Partial<Record<Act['kind'], string>>> = {
+const NAMES: Readonly<Partial<Record<RecordedAct['kind'], string>>> = {
   rollStrike: 'list of struck-off voters',
   rollSignature: 'signature under the roll',
   change: 'request for a change',
@@ -78,13 +78,13 @@ const NAMES: Readonly<Partial<Record<Act['kind'], string>>> = {
 
 /** Verifies all that registrars have agreed in an election that has opened. Fails with `urn-wrong`. */
 export async function verifyChanges(
-  reader: Reader,
+  reader: ChainReader,
   record: ElectionRecord,
-  acts: readonly Act[],
+  acts: readonly RecordedAct[],
 ): Promise<void> {
   for (const [i, made] of madeChanges(record).entries()) {
     const name = `change ${i + 1} (${made.request.change.kind})`
-    if (!isProvidedFor(made, record)) throw wrongUrn(`the draft does not allow ${name}`)
+    if (!isProvidedFor(made, record)) throw urnError(`the draft does not allow ${name}`)
   }
   const used = new Set<number>()
   let successions = 0
@@ -101,18 +101,18 @@ export async function verifyChanges(
     )
   }
   if (closingOf(record) !== madeChanges(record).reduce(closingAfter, record.draft.closesAt))
-    throw wrongUrn('the closing in the record does not follow from the draft and the signed changes')
+    throw urnError('the closing in the record does not follow from the draft and the signed changes')
   const cancel = madeChanges(record).find(({ request }) => request.change.kind === 'cancel')
   const isGivenUp = record.ending?.cause?.code === 'countGivenUp'
   if (isGivenUp ? cancel === undefined : record.course?.cancelledAt !== cancel?.time)
-    throw wrongUrn('the record and the signed changes disagree on whether the election is cancelled')
+    throw urnError('the record and the signed changes disagree on whether the election is cancelled')
   const isCounted = record.result !== undefined
   if (isCounted && provisionsOf(record).reconcile && !(record.ending?.release && record.ending.totals))
-    throw wrongUrn('the ballots were counted without the paper totals and the release that the draft demands')
+    throw urnError('the ballots were counted without the paper totals and the release that the draft demands')
   if (isCounted && tooFewBallots(record) !== undefined)
-    throw wrongUrn('fewer ballots were decrypted than the draft allows')
+    throw urnError('fewer ballots were decrypted than the draft allows')
   if (provisionsOf(record).paper === false && agreedTotals(record) !== undefined)
-    throw wrongUrn('the record has paper totals, but the draft allows no paper ballots')
+    throw urnError('the record has paper totals, but the draft allows no paper ballots')
 }
 
 /**
@@ -120,14 +120,14 @@ export async function verifyChanges(
  * From protocol version 6 on it needs none of a vacant seat, and the administrator's if all seats are vacant.
  */
 async function verifyAgreement(
-  reader: Reader,
+  reader: ChainReader,
   { record, then }: { readonly record: ElectionRecord; readonly then: ElectionRecord },
-  { name, act, terms, time }: Agreement,
-  acts: readonly Act[],
+  { name, act, terms, time }: RegistrarAgreement,
+  acts: readonly RecordedAct[],
 ): Promise<void> {
   const expiresAt = terms.expiresAt ?? acts[0]?.request?.expiresAt ?? Number.POSITIVE_INFINITY
-  if (time >= expiresAt) throw wrongUrn(`${name} was made after its request had expired`)
-  const supporters = new Map<number, Signature>()
+  if (time >= expiresAt) throw urnError(`${name} was made after its request had expired`)
+  const supporters = new Map<number, RegistrarSignature>()
   // A poll's request can also have the signatures of registrars who sit only in other electorates.
   for (const one of acts.filter((own) => seatOfAuthor(record, own) >= 0)) {
     const transaction = (await signedAct(reader, record, one)) as SignatureTransaction
@@ -156,7 +156,7 @@ async function verifyAgreement(
       isSameAct(act, signatureIn(found, record.draft.uuid).act)
     if (isAlike && isStandIn(then, act, vacant, found.registrar)) return
   }
-  throw wrongUrn(`too few registrars have signed ${name}`)
+  throw urnError(`too few registrars have signed ${name}`)
 }
 
 function isProvidedFor({ request: { change }, time }: MadeChange, record: ElectionRecord): boolean {
@@ -189,18 +189,18 @@ function closingAfter(closing: number, { request: { change }, time }: MadeChange
  * maker's register. Fails with `urn-wrong`.
  */
 export async function verifySpares(
-  reader: Reader,
+  reader: ChainReader,
   record: ElectionRecord,
-  acts: readonly Act[],
+  acts: readonly RecordedAct[],
   roll: readonly RollEntry[],
-): Promise<Spares> {
+): Promise<SpareIssues> {
   const credentials = roll.map(({ credential }) => toHex(credential))
   const unused = record.changes?.unusedSpares ?? []
   const spares = new Map(unused.map((place) => [credentials[place] ?? '', Number.POSITIVE_INFINITY]))
   for (const { request, ballots } of madeChanges(record))
     if ('spare' in request.change) spares.set(toHex(request.change.spare), ballots)
   if (spares.size > (provisionsOf(record).spares ?? 0))
-    throw wrongUrn('the record has more spare codes than the draft allows')
+    throw urnError('the record has more spare codes than the draft allows')
   const places = credentials.flatMap((credential, place) => (spares.has(credential) ? [place] : [])).join()
   const hash = record.roll && toHex(record.roll.hash)
   const signers = new Map<number, string | undefined>()
@@ -212,7 +212,7 @@ export async function verifySpares(
       signers.set(seatOfAuthor(record, act), signature.fingerprint && toHex(signature.fingerprint))
   }
   if (signers.size < record.draft.registrarThreshold)
-    throw wrongUrn('too few registrars have signed the spare codes that the record names')
+    throw urnError('too few registrars have signed the spare codes that the record names')
   if (provisionsOf(record).maker) verifyRegister(record, signers)
   const weights = credentials.map((credential, place) => [credential, roll[place]!.weight] as const)
   verifyEligible(
@@ -228,7 +228,7 @@ function verifyRegister({ draft }: ElectionRecord, signers: ReadonlyMap<number, 
   const register = signers.get(MAKER_SEAT)
   const agreeing = [...signers.values()].filter((one) => one !== undefined && one === register)
   if (agreeing.length < draft.registrarThreshold)
-    throw wrongUrn('too few registrars have signed the register that the maker of the codes has signed')
+    throw urnError('too few registrars have signed the register that the maker of the codes has signed')
 }
 
 /** Applies the changes to the weights of the first voters and spares, and compares them with the record. */
@@ -242,7 +242,7 @@ function verifyEligible(
     if (!isVoterChange(change)) continue
     const take = (from: Map<string, bigint>, credential: Uint8Array): string => {
       const key = toHex(credential)
-      if (from.get(key) !== weight) throw wrongUrn(`change ${i + 1} (${change.kind}) does not fit the roll`)
+      if (from.get(key) !== weight) throw urnError(`change ${i + 1} (${change.kind}) does not fit the roll`)
       from.delete(key)
       return key
     }
@@ -252,7 +252,7 @@ function verifyEligible(
   const total = [...voters.values()].reduce((sum, weight) => sum + weight, 0n)
   const stated = eligibleOf(record)
   if (stated?.voters !== voters.size || stated.totalWeight !== total)
-    throw wrongUrn(
+    throw urnError(
       `${voters.size} voters with the weight ${total} are eligible, ` +
         `but the record counts ${stated?.voters} with the weight ${stated?.totalWeight}`,
     )

@@ -7,7 +7,7 @@ import type { AuditReport } from '../../core/election/audit/index.ts'
 import { type Companion, decodeCompanion, splitDescription } from '../../core/election/rules/index.ts'
 import type { ElectionDraft, ElectionRecord } from '../../core/ledger/index.ts'
 import { readDescription } from '../questions/translations.ts'
-import type { Figures } from '../result/index.ts'
+import type { ElectionFigures } from '../result/index.ts'
 import { claimedResult, ruleFigures, splitVotes } from './figures.ts'
 
 export interface CheckedCompanion {
@@ -37,7 +37,7 @@ export function checkCompanion(
  * Returns the figures of an audited archive. `companion` must come from {@link checkCompanion}. The figures
  * give no verdict if a check has failed, or if the companion is named but not given.
  */
-export function auditFigures(report: AuditReport, companion: Companion | undefined): Figures {
+export function auditFigures(report: AuditReport, companion: Companion | undefined): ElectionFigures {
   const { election: uuid, name, description = '', roll, ballots, counted, countedWeight } = report
   const questions = report.outcomes.map(({ question }) => question)
   return {

@@ -20,7 +20,7 @@ import {
   equalBytes,
   fromHex,
   fromUtf8,
-  type Refusal,
+  type CodedError,
   type Result,
   toHex,
 } from '../../core/base/index.ts'
@@ -62,7 +62,7 @@ import type { ElectionWithCeremony } from '../types.ts'
  * - `later`: the check could not be completed, and might succeed if it is repeated later.
  * - `wrong-tally`: a quorum certified a wrong tally or an invalid shuffle.
  */
-export type TallyCheck = Result<FlatRows, Refusal<'later' | 'wrong-tally'>>
+export type TallyCheck = Result<FlatRows, CodedError<'later' | 'wrong-tally'>>
 
 interface BallotToVerify {
   readonly election: AnyElection
@@ -78,14 +78,14 @@ export interface CountVerifier {
   verify(
     ballots: readonly BallotToVerify[],
     urgency: 'normal',
-  ): Promise<readonly { readonly verdict: Result<void, Refusal<string>> }[] | 'busy'>
+  ): Promise<readonly { readonly verdict: Result<void, CodedError<string>> }[] | 'busy'>
 }
 
 /**
  * Verifies a shuffle that is given as JSON or in compact form. Returns the compact form, or an empty array if
  * the shuffle is invalid.
  */
-export type CheckShuffle = (
+export type ShuffleVerifier = (
   election: AnyElection,
   before: FlatRows,
   shuffle: string | Uint8Array,
@@ -95,7 +95,7 @@ export type CheckShuffle = (
 interface Dependencies {
   readonly networkId: Uint8Array
   readonly verifier: CountVerifier
-  readonly checkShuffle: CheckShuffle
+  readonly checkShuffle: ShuffleVerifier
   readonly clock: { pause(): Promise<void> }
   readonly signal: AbortSignal
   readonly onProgress: (ballots: number) => void
@@ -109,7 +109,7 @@ interface Weighed {
 /** Maximum number of data files that may precede one event in the archive. */
 const UNNAMED_FILES = 4
 
-export class Count {
+export class BoardCounter {
   readonly #record: ElectionWithCeremony['record']
   readonly #ceremony: ElectionWithCeremony['ceremony']
   readonly #election: AnyElection

@@ -28,21 +28,21 @@ import type { SignedHead } from '../light/block.ts'
 import { DECLARATION_PARTS_MAX } from '../limits.ts'
 import { certifiedGenesis } from '../questions/offices.ts'
 import {
-  askProved,
+  queryProved,
   electionCheck,
-  existing,
-  type Reader,
+  requireElection,
+  type ChainReader,
   readTransaction,
   votesPiecesOf,
   withPieces,
 } from '../reads.ts'
 import { provingBlock } from '../records/proving.ts'
 import type { ProvingBlock } from '../records/types.ts'
-import type { CertifiedGenesis, Trust } from '../types.ts'
+import type { CertifiedGenesis, TrustRoot } from '../types.ts'
 import {
   CERTIFIED_PART,
   type CertifiedPart,
-  type CertifiedRefusal,
+  type CertifiedPartRejection,
   partWith,
   verifyHeadOf,
 } from '../voting/certified-part.ts'
@@ -73,20 +73,20 @@ export interface ProvedElections {
   readonly genesis: CertifiedGenesis
 }
 
-type Verified<T> = Result<T, CertifiedRefusal<'declaration-malformed'>>
+type Verified<T> = Result<T, CertifiedPartRejection<'declaration-malformed'>>
 
 /** Reads these elections with all that is needed to verify them offline. */
 export async function readDeclarationProof(
-  reader: Reader,
+  reader: ChainReader,
   uuids: readonly string[],
 ): Promise<DeclarationProof> {
   const certified = async (proof: Uint8Array, head: SignedHead): Promise<CertifiedPart> =>
-    partWith(proof, head, orThrow(await reader.light.verifiedWay(head)), reader.trust)
+    partWith(proof, head, orThrow(await reader.light.verifiedHeaderProof(head)), reader.trust)
   const elections: CertifiedPart[] = []
   const votes: Uint8Array[] = []
   for (const uuid of uuids) {
-    const proved = await askProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
-    const { record } = existing(uuid, proved)
+    const proved = await queryProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
+    const { record } = requireElection(uuid, proved)
     elections.push(await certified(encodeElectionProof({ record: proved.proof.record! }), proved.head))
     for (const id of votesPiecesOf(record)) {
       const piece = await readTransaction(reader, id)
@@ -95,7 +95,7 @@ export async function readDeclarationProof(
       votes.push(encodeTransaction(piece))
     }
   }
-  const { head, proof } = await askProved(reader, 'governance', new Uint8Array(0), {
+  const { head, proof } = await queryProved(reader, 'governance', new Uint8Array(0), {
     decode: decodeGovernanceProof,
     verify: ({ header }, given: GovernanceProof) => verifyGovernance(header, given),
   })
@@ -103,7 +103,7 @@ export async function readDeclarationProof(
 }
 
 /** Verifies a proof offline, and returns its elections. Safe to call with hostile input. */
-export function verifyDeclarationProof(proof: DeclarationProof, trust: Trust): Verified<ProvedElections> {
+export function verifyDeclarationProof(proof: DeclarationProof, trust: TrustRoot): Verified<ProvedElections> {
   const genesis = verifyOffices(proof.offices, trust)
   if (!genesis.ok) return genesis
   const elections: ProvedElection[] = []
@@ -125,7 +125,7 @@ export function verifyDeclarationProof(proof: DeclarationProof, trust: Trust): V
     : refuse('bad-proof', 'a part of it is older than the declaration')
 }
 
-function verifyOffices(part: CertifiedPart, trust: Trust): Verified<CertifiedGenesis> {
+function verifyOffices(part: CertifiedPart, trust: TrustRoot): Verified<CertifiedGenesis> {
   const head = verifyHeadOf(part, trust, 'declaration-malformed')
   if (!head.ok) return head
   const { header } = head.value

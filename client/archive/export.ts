@@ -15,19 +15,19 @@ import type { ReadAt } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import {
   ARCHIVE_BYTES_MAX,
-  ARCHIVE_PATIENCE_MS,
+  ARCHIVE_BUSY_TIMEOUT_MS,
   BUSY_WAIT_MS,
   EXPORT_BYTES_PER_MS,
   READ_PEERS,
   SLOWEST_BYTES_PER_MS,
 } from '../limits.ts'
-import type { Answers, LongQuestion } from '../peers.ts'
+import type { PeerResponses, StreamingQuery } from '../peers.ts'
 import {
   checkProof,
-  credible,
+  credibleResponses,
   electionCheck,
-  type Proved,
-  type Reader,
+  type ProvedValue,
+  type ChainReader,
   readElection,
   withVotes,
 } from '../reads.ts'
@@ -49,12 +49,12 @@ export interface CertifiedExport extends ReadAt {
  */
 export interface ArchiveSink {
   /** Writes the next bytes. The export waits for this write before it passes more bytes. */
-  write(piece: Uint8Array): Promise<void> | void
+  write(chunk: Uint8Array): Promise<void> | void
   /** Discards everything written so far, because the download starts over from another peer. */
   restart(): Promise<void> | void
 }
 
-export interface ExportOptions {
+export interface ExportArchiveOptions {
   /** Aborts the export, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal
   /** Called after each piece with the number of events so far. */
@@ -69,27 +69,27 @@ export interface ExportOptions {
 
 /** Exports the whole archive into memory. Use it only for archives that are small enough to fit. */
 export async function exportArchive(
-  reader: Reader,
+  reader: ChainReader,
   uuid: string,
 ): Promise<CertifiedExport & { readonly archive: Uint8Array }> {
-  let pieces: Uint8Array[] = []
+  let chunks: Uint8Array[] = []
   let bytes = 0
   const exported = await exportArchiveTo(reader, uuid, {
-    write: (piece) => {
-      bytes += piece.length
+    write: (chunk) => {
+      bytes += chunk.length
       if (bytes > ARCHIVE_BYTES_MAX)
         throw new PsephosError(
           'refused',
           `the archive of ${uuid} is too large for memory (more than ${ARCHIVE_BYTES_MAX} bytes); export it to a file`,
         )
-      pieces.push(piece)
+      chunks.push(chunk)
     },
     restart: () => {
-      pieces = []
+      chunks = []
       bytes = 0
     },
   })
-  return { ...exported, archive: concatAll(pieces) }
+  return { ...exported, archive: concatAll(chunks) }
 }
 
 /**
@@ -101,10 +101,10 @@ export async function exportArchive(
  * that error.
  */
 export async function exportArchiveTo(
-  reader: Reader,
+  reader: ChainReader,
   uuid: string,
   sink: ArchiveSink,
-  options: ExportOptions = {},
+  options: ExportArchiveOptions = {},
 ): Promise<CertifiedExport> {
   const known = await readElection(reader, uuid)
   const { board } = known.record
@@ -125,10 +125,10 @@ export async function exportArchiveTo(
     least: () => (slow < READ_PEERS ? EXPORT_BYTES_PER_MS : SLOWEST_BYTES_PER_MS),
     onSlow: () => void slow++,
   }
-  const question = archiveQuestion(reader, uuid, { ...known, board }, sink, { ...options, ...speed }, stop)
-  const until = reader.now() + ARCHIVE_PATIENCE_MS
+  const query = archiveQuery(reader, uuid, { ...known, board }, sink, { ...options, ...speed }, stop)
+  const until = reader.now() + ARCHIVE_BUSY_TIMEOUT_MS
   for (;;) {
-    const found = await reader.peers.ask(question, 1)
+    const found = await reader.peers.query(query, 1)
     stop.signal.throwIfAborted()
     if (found.answers.length === 0 && slow > 0 && mayRetry) {
       mayRetry = false
@@ -141,7 +141,7 @@ export async function exportArchiveTo(
           'untrusted-answer',
           `the board of ${uuid} has ${board.height + 1} events, but the peers send archives with fewer; try again, or name other peers`,
         )
-      const { head, value } = credible(reader, found)[0]!
+      const { head, value } = credibleResponses(reader, found)[0]!
       // Return the newer of the two records. Both have the same board, but if the peer is at a lower block
       // height than `known`, its record might lack struck-off voters and paper totals.
       const { record, height, time } =
@@ -179,7 +179,7 @@ const BUSY = /(?:^|: )busy\b/
 const OLDER = /has an older board than others/
 
 /** Whether any peer's request failed with an error that matches `reason`. */
-function says({ silent, unknownVersion }: Answers<unknown>, reason: RegExp): boolean {
+function says({ silent, unknownVersion }: PeerResponses<unknown>, reason: RegExp): boolean {
   return unknownVersion === undefined && silent.some(({ detail }) => reason.test(detail))
 }
 
@@ -187,14 +187,14 @@ function says({ silent, unknownVersion }: Answers<unknown>, reason: RegExp): boo
  * Builds the request for an archive. The request reads from the first peer that has the whole board. As the
  * archive arrives, it is checked and written to the sink.
  */
-function archiveQuestion(
-  reader: Reader,
+function archiveQuery(
+  reader: ChainReader,
   uuid: string,
   known: { readonly height: number; readonly board: BoardHead },
   sink: ArchiveSink,
-  { onProgress, least, onSlow }: ExportOptions & Speed,
+  { onProgress, least, onSlow }: ExportArchiveOptions & Speed,
   stop: AbortController,
-): LongQuestion<Proved<Pick<CertifiedExport, 'record' | 'bytes'>>> {
+): StreamingQuery<ProvedValue<Pick<CertifiedExport, 'record' | 'bytes'>>> {
   let isBegun = false
   const toSink = async (act: () => Promise<void> | void): Promise<void> => {
     try {
@@ -226,9 +226,9 @@ function archiveQuestion(
       const check = createBoardCheck(board, archiveTimestamp(value.record))
       let bytes = 0
       const pace = { record: value.record, bytesPerMs: least(), now: reader.now, onSlow }
-      const parts = pacedParts(chunks, pace, async (piece) => {
-        await toSink(() => sink.write(piece))
-        bytes += piece.length
+      const parts = pacedParts(chunks, pace, async (chunk) => {
+        await toSink(() => sink.write(chunk))
+        bytes += chunk.length
         onProgress?.({ events: check.events(), of: board.height + 1, bytes })
       })
       for await (const part of parts) {

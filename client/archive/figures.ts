@@ -4,14 +4,14 @@ import type { AuditReport } from '../../core/election/audit/index.ts'
 import { type AnyQuestion, type AnyResult, isNumbers } from '../../core/election/internal.ts'
 import { type Companion, splitDescription } from '../../core/election/rules/index.ts'
 import { pollIdIn } from '../../core/ledger/record/poll-id.ts'
-import type { Figures } from '../result/figures.ts'
+import type { ElectionFigures } from '../result/figures.ts'
 import { dependsOnEligible } from '../rules/index.ts'
 
 /** Returns the rules for an archive's figures, and any reason why they give no verdict. */
 export function ruleFigures(
-  election: Pick<Figures, 'uuid' | 'description'>,
+  election: Pick<ElectionFigures, 'uuid' | 'description'>,
   companion: Companion | undefined,
-): Pick<Figures, 'rules' | 'gap' | 'isPart'> {
+): Pick<ElectionFigures, 'rules' | 'gap' | 'isPart'> {
   const { provisions = {}, rules, corrects = '' } = companion ?? {}
   const needsVoters = provisions.spares !== undefined && rules !== undefined && dependsOnEligible(rules)
   const stated = statedRules(
@@ -24,10 +24,10 @@ export function ruleFigures(
 
 /** Returns the rules that a companion states, and any reason why they give no verdict. */
 export function statedRules(
-  { description }: Pick<Figures, 'description'>,
+  { description }: Pick<ElectionFigures, 'description'>,
   companion: Companion | undefined,
   isPart: boolean,
-): Pick<Figures, 'rules' | 'gap' | 'isPart'> {
+): Pick<ElectionFigures, 'rules' | 'gap' | 'isPart'> {
   if (companion === undefined) return splitDescription(description).hash === undefined ? {} : { gap: 'rules' }
   const { rules } = companion
   if (rules === undefined) return {}
@@ -38,7 +38,7 @@ export function statedRules(
 export function splitVotes(
   questions: readonly AnyQuestion[],
   result: AnyResult | undefined,
-): Pick<Figures, 'result' | 'numbers'> {
+): Pick<ElectionFigures, 'result' | 'numbers'> {
   if (result === undefined) return {}
   const hasNumbers = questions.some(isNumbers)
   return {

@@ -4,7 +4,7 @@
  */
 import { arrivingParts, choiceCount } from '../../core/election/index.ts'
 import { type ElectionRecord, leftOutCount } from '../../core/ledger/index.ts'
-import { ARCHIVE_PART_BYTES, RECOUNT_PATIENCE_MS } from '../limits.ts'
+import { ARCHIVE_PART_BYTES, RECOUNT_TIMEOUT_MS } from '../limits.ts'
 
 interface Pace {
   readonly record: ElectionRecord
@@ -36,21 +36,21 @@ export function archiveBounds(record: ElectionRecord): { readonly file: number; 
  * caller spends processing a part does not count against the peer.
  */
 export async function* pacedParts(
-  pieces: AsyncIterator<Uint8Array>,
+  chunks: AsyncIterator<Uint8Array>,
   { record, bytesPerMs, now, onSlow }: Pace,
-  onPiece?: (piece: Uint8Array) => Promise<void>,
+  onPiece?: (chunk: Uint8Array) => Promise<void>,
 ): ReturnType<typeof arrivingParts> {
   const bounds = archiveBounds(record)
   let ofFile = 0
   async function* paced(): AsyncGenerator<Uint8Array> {
     for (let [bytes, waited] = [0, 0]; ; ) {
       const since = now()
-      const { done, value } = await pieces.next()
+      const { done, value } = await chunks.next()
       if (done === true) return
       waited += now() - since
       bytes += value.length
       ofFile += value.length
-      if (waited > RECOUNT_PATIENCE_MS + bytes / bytesPerMs) {
+      if (waited > RECOUNT_TIMEOUT_MS + bytes / bytesPerMs) {
         onSlow?.()
         throw new Error('a peer sends the archive too slowly')
       }

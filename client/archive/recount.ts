@@ -15,15 +15,15 @@ import { encodeIds, encodeUuid, type PeerName, type Transport } from '../../netw
 import type { Client } from '../client.ts'
 import { asResult } from '../error.ts'
 import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS, REPLACED_BATCH_MS, REPLACED_TRIES } from '../limits.ts'
-import { collect } from '../request.ts'
+import { collectResponse } from '../request.ts'
 import type { ElectionWithCeremony } from '../types.ts'
-import { type CheckShuffle, Count, type CountVerifier, type TallyCheck } from './count.ts'
+import { type ShuffleVerifier, BoardCounter, type CountVerifier, type TallyCheck } from './count.ts'
 import { pacedParts } from './pace.ts'
 import { ReviewedShuffles } from './reviewed.ts'
 
 export type { TallyCheck }
 
-export interface CheckOptions {
+export interface TallyCheckOptions {
   readonly signal: AbortSignal
   /** Called from time to time with the number of verified ballots. */
   readonly onProgress: (ballots: number) => void
@@ -45,18 +45,18 @@ interface RecountSource {
   readonly clock: RecountClock
   /** Starts a ballot verifier for one recount. The recount stops the verifier when it ends. */
   readonly startVerifier: () => CountVerifier & { stop(): Promise<void> }
-  readonly checkShuffle: CheckShuffle
+  readonly checkShuffle: ShuffleVerifier
 }
 
 /** Maximum number of requests for one piece. Each goes to two peers, and a peer may be behind. */
-const PIECE_QUESTIONS = 4
+const PIECE_REQUESTS_MAX = 4
 
-type Recount = (election: ElectionWithCeremony, options: CheckOptions) => Promise<TallyCheck>
+type Recount = (election: ElectionWithCeremony, options: TallyCheckOptions) => Promise<TallyCheck>
 
 export function createRecount(source: RecountSource): Recount {
   const recount = recountOfArchives(source)
   const piece = async (id: Uint8Array): Promise<Uint8Array> => {
-    for (let asked = 0; asked < PIECE_QUESTIONS; asked++) {
+    for (let asked = 0; asked < PIECE_REQUESTS_MAX; asked++) {
       const found = await asResult(source.client.transaction(id))
       if (found.ok && found.value?.kind === 'mixingPiece') return found.value.content
     }
@@ -117,12 +117,12 @@ async function recountFrom(
   election: ElectionWithCeremony,
   source: RecountSource,
   verifier: CountVerifier,
-  { signal, onProgress, onFlaw }: CheckOptions & { readonly onFlaw: (flaw: string) => void },
+  { signal, onProgress, onFlaw }: TallyCheckOptions & { readonly onFlaw: (flaw: string) => void },
 ): Promise<TallyCheck> {
   const { transport, clock, networkId, checkShuffle } = source
-  const count = new Count(election, { networkId, verifier, checkShuffle, clock, signal, onProgress })
-  const answer = transport.request(peer, 'archive', encodeUuid(election.record.draft.uuid), signal)
-  const chunks = answer[Symbol.asyncIterator]()
+  const count = new BoardCounter(election, { networkId, verifier, checkShuffle, clock, signal, onProgress })
+  const response = transport.request(peer, 'archive', encodeUuid(election.record.draft.uuid), signal)
+  const chunks = response[Symbol.asyncIterator]()
   const pace = { record: election.record, bytesPerMs: RECOUNT_BYTES_PER_MS, now: () => clock.monotonic() }
   let isWhole = false
   try {
@@ -169,7 +169,7 @@ async function fetchReplaced(
   ids: readonly Uint8Array[],
   signal: AbortSignal,
 ): Promise<readonly AnyBallot[] | undefined> {
-  const chunks = await collect(transport, peer, {
+  const chunks = await collectResponse(transport, peer, {
     protocol: 'transactions',
     request: encodeIds(ids),
     chunksMax: ids.length,

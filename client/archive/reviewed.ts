@@ -3,7 +3,7 @@
  * their pieces, not from the archive. So a later check of the same election continues after the last verified
  * shuffle, and reads no ballot again.
  */
-import { ok, RecentMap, refuse, toHex } from '../../core/base/index.ts'
+import { ok, LruMap, refuse, toHex } from '../../core/base/index.ts'
 import {
   electionOf,
   type FlatRows,
@@ -13,14 +13,14 @@ import {
   rowsAfter,
 } from '../../core/ledger/index.ts'
 import type { ElectionWithCeremony } from '../types.ts'
-import { type CheckShuffle, lackOfShufflers, type TallyCheck } from './count.ts'
+import { type ShuffleVerifier, lackOfShufflers, type TallyCheck } from './count.ts'
 
 /** Maximum number of elections whose verified ciphertexts are kept. */
-const MAX_KEPT = 4
+const MAX_CACHED = 4
 
 interface Source {
   readonly networkId: Uint8Array
-  readonly checkShuffle: CheckShuffle
+  readonly checkShuffle: ShuffleVerifier
   readonly piece: LoadPiece
 }
 
@@ -32,7 +32,7 @@ interface Verified {
 
 export class ReviewedShuffles {
   readonly #source: Source
-  readonly #kept = new RecentMap<Verified>(MAX_KEPT)
+  readonly #kept = new LruMap<Verified>(MAX_CACHED)
 
   constructor(source: Source) {
     this.#source = source

@@ -9,7 +9,7 @@
  * - The registrars' signed lists of struck-off voters. The signatures are verified here.
  * - The tickets that trustees have opened. These are verified in `records/opened.ts`.
  */
-import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../core/base/index.ts'
 import { type ByteSource, ballotId, type RollEntry, sourceOf, tracker } from '../../core/election/index.ts'
 import {
   ballotsRootOf,
@@ -20,22 +20,22 @@ import {
   madeChanges,
   provisionsOf,
 } from '../../core/ledger/index.ts'
-import { decodePlacedBallot, encodeLeftOutRequest } from '../../network/index.ts'
+import { decodeIndexedBallot, encodeLeftOutRequest } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { LEFT_OUT_BYTES_MAX, LEFT_OUT_CHUNKS_MAX } from '../limits.ts'
-import type { Question } from '../peers.ts'
-import { credible, type Reader, whenLoaded } from '../reads.ts'
+import type { PeerQuery } from '../peers.ts'
+import { credibleResponses, type ChainReader, retryWhileLoading } from '../reads.ts'
 import { needsUrn } from '../records/audited.ts'
 import { readActs } from '../records/read.ts'
 import { namedByEnough } from '../records/strikes.ts'
-import type { Act, ElectionRecords } from '../records/types.ts'
-import type { ShortQuestion } from '../request.ts'
+import type { RecordedAct, ElectionRecords } from '../records/types.ts'
+import type { BufferedQuery } from '../request.ts'
 import { type ArchivedBallot, archivedBallots, archivedRoll } from './ballots.ts'
-import { type Spares, signedAct, verifyChanges, verifySpares, wrongUrn } from './changes.ts'
+import { type SpareIssues, signedAct, verifyChanges, verifySpares, urnError } from './changes.ts'
 import type { CertifiedExport } from './export.ts'
 
 /** How many ballots and struck-off voters a closed election has. */
-export interface Urn {
+export interface UrnCounts {
   readonly ballots: number
   /** Number of ballots that are not in the archive because of a strike or a revocation. */
   readonly leftOut: number
@@ -59,9 +59,9 @@ interface Exported extends Pick<CertifiedExport, 'record'>, Partial<Pick<Certifi
  * Returns undefined if no ballot was left out of a tally.
  */
 export async function readUrn(
-  reader: Reader,
+  reader: ChainReader,
   { archive, record, height }: Exported,
-): Promise<Urn | undefined> {
+): Promise<UrnCounts | undefined> {
   if (!needsUrn(record)) return undefined
   const source = archive instanceof Uint8Array ? sourceOf(archive) : archive
   // Older acts would lack signatures, so that one peer could make an honest record look forged.
@@ -82,11 +82,11 @@ export async function readUrn(
   )
   const sealed = sealedVoters(record, others)
   if (isFinal) verifyWeights(record, source, struck, sealed)
-  verifyAdmission(record, spares, placedBallots(source, leftOut))
+  verifyAdmission(record, spares, positionedBallots(source, leftOut))
   const ofRevoked = [...leftOut.values()].filter(({ credential }) => revoked.has(credential)).length
   const stated = record.changes?.leftOut ?? 0
   if (ofRevoked !== stated)
-    throw wrongUrn(`${ofRevoked} ballots of revoked codes were left out, but the record counts ${stated}`)
+    throw urnError(`${ofRevoked} ballots of revoked codes were left out, but the record counts ${stated}`)
   if (!hasLeftOut) return undefined
   const urn = { ballots: record.ballots, leftOut: leftOut.size - others.length, struck: struck.size }
   return {
@@ -103,14 +103,14 @@ function sealedVoters(record: ElectionRecord, ballots: readonly ArchivedBallot[]
   if (stated === undefined) {
     const [first] = ballots
     if (first === undefined) return voters
-    throw wrongUrn(
+    throw urnError(
       `ballot ${tracker(first.id)} was left out, although too few registrars have struck off its voter`,
     )
   }
   if (voters.size !== stated)
-    throw wrongUrn(`${voters.size} ballots stayed sealed, but the record counts ${stated}`)
+    throw urnError(`${voters.size} ballots stayed sealed, but the record counts ${stated}`)
   if (stated < (provisionsOf(record).leastBallots ?? 0)) return voters
-  throw wrongUrn(`${stated} ballots stayed sealed, although they are enough for a count`)
+  throw urnError(`${stated} ballots stayed sealed, although they are enough for a count`)
 }
 
 /** Verifies the weights of the struck-off and the sealed credentials, on which a verdict can depend. */
@@ -126,25 +126,25 @@ function verifyWeights(
     entries?.reduce((sum, one) => (voters.has(toHex(one.credential)) ? sum + one.weight : sum), 0n) ??
     BigInt(voters.size)
   if (weightOf(sealed) !== (reconciliation.sealed?.weight ?? 0n))
-    throw wrongUrn('the sealed ballots have another weight than the record states')
+    throw urnError('the sealed ballots have another weight than the record states')
   // Tickets without a credential are not on the roll, so their weight rests on the validators' word.
   const offRoll = reconciliation.struckWeight - weightOf(struck)
   if (tickets?.absent ? offRoll < BigInt(tickets.absent) : offRoll !== 0n)
-    throw wrongUrn('the struck-off voters have another weight than the record states')
+    throw urnError('the struck-off voters have another weight than the record states')
 }
 
 function rollIn(archive: ByteSource): readonly RollEntry[] {
   const found = archivedRoll(archive)
   if (found.ok) return found.value
-  throw wrongUrn(found.error.detail)
+  throw urnError(found.error.detail)
 }
 
 async function sparesOf(
-  reader: Reader,
+  reader: ChainReader,
   record: ElectionRecord,
-  acts: readonly Act[],
+  acts: readonly RecordedAct[],
   archive: ByteSource,
-): Promise<Spares> {
+): Promise<SpareIssues> {
   const { spares, maker } = provisionsOf(record)
   if ((spares ?? maker ?? record.course?.eligible) === undefined) return new Map()
   return verifySpares(reader, record, acts, rollIn(archive))
@@ -158,7 +158,7 @@ function revokedCredentials(record: ElectionRecord): readonly string[] {
 
 /** Returns the current credentials, in hexadecimal, of the voters whom enough registrars have struck off. */
 async function verifiedStrikes(
-  reader: Reader,
+  reader: ChainReader,
   record: ElectionRecord,
   history: Pick<ElectionRecords, 'read' | 'genesis' | 'acts'>,
 ): Promise<ReadonlySet<string>> {
@@ -171,27 +171,27 @@ async function verifiedStrikes(
   }
   const stated = record.paper?.struck ?? 0
   if (struck.size === stated) return struck
-  throw wrongUrn(`registrars have struck off ${struck.size} voters, but the record counts ${stated}`)
+  throw urnError(`registrars have struck off ${struck.size} voters, but the record counts ${stated}`)
 }
 
-type PlacedBallot = readonly [position: number, ballot: ArchivedBallot]
+type PositionedBallot = readonly [position: number, ballot: ArchivedBallot]
 
 /** Verifies that no spare voted before it was given out, and that no code voted more often than allowed. */
-function verifyAdmission(record: ElectionRecord, spares: Spares, ballots: Iterable<PlacedBallot>): void {
+function verifyAdmission(record: ElectionRecord, spares: SpareIssues, ballots: Iterable<PositionedBallot>): void {
   const { oneBallot } = provisionsOf(record)
   if (spares.size === 0 && !oneBallot) return
   const voted = new Set<string>()
   for (const [position, { id, credential }] of ballots) {
     if (position < (spares.get(credential) ?? 0))
-      throw wrongUrn(`ballot ${tracker(id)} was cast with a spare code that had not been given out`)
+      throw urnError(`ballot ${tracker(id)} was cast with a spare code that had not been given out`)
     if (voted.has(credential))
-      throw wrongUrn(`the code of ballot ${tracker(id)} voted twice, but the draft allows one ballot only`)
+      throw urnError(`the code of ballot ${tracker(id)} voted twice, but the draft allows one ballot only`)
     if (oneBallot) voted.add(credential)
   }
 }
 
 /** Yields the ballots of the archive, and then those left out, with their positions among all ballots. */
-function* placedBallots(archive: ByteSource, leftOut: LeftOut = new Map()): Generator<PlacedBallot, void> {
+function* positionedBallots(archive: ByteSource, leftOut: LeftOut = new Map()): Generator<PositionedBallot, void> {
   let position = 0
   for (const ballot of archivedBallots(archive)) {
     if (!ballot.ok) throw new PsephosError('untrusted-answer', ballot.error.detail)
@@ -215,11 +215,11 @@ function archivedIds(
 ): Uint8Array {
   const ids = new Uint8Array((cast + 1) * ID_BYTES)
   let count = 0
-  for (const [, { id, credential }] of placedBallots(archive)) {
+  for (const [, { id, credential }] of positionedBallots(archive)) {
     if (struck.has(credential))
-      throw wrongUrn(`ballot ${tracker(id)} is on the board, although its voter was struck off`)
+      throw urnError(`ballot ${tracker(id)} is on the board, although its voter was struck off`)
     if (revoked.has(credential))
-      throw wrongUrn(`ballot ${tracker(id)} is on the board, although its code was revoked`)
+      throw urnError(`ballot ${tracker(id)} is on the board, although its code was revoked`)
     if (count <= cast) ids.set(id, count++ * ID_BYTES)
   }
   return ids.subarray(0, count * ID_BYTES)
@@ -245,18 +245,18 @@ type LeftOut = ReadonlyMap<number, ArchivedBallot>
  * Reads the ballots that were left out. All of them must come from the same peer, because the list can only
  * be verified as a whole. If that peer lies, the next one is asked.
  */
-async function readLeftOut(reader: Reader, record: ElectionRecord, archived: Uint8Array): Promise<LeftOut> {
+async function readLeftOut(reader: ChainReader, record: ElectionRecord, archived: Uint8Array): Promise<LeftOut> {
   const { draft, ballots } = record
   const { uuid } = draft
   const stop = new AbortController()
-  const pageAt = (from: number): ShortQuestion => ({
+  const pageAt = (from: number): BufferedQuery => ({
     protocol: 'left-out',
     request: encodeLeftOutRequest({ uuid, from }),
     chunksMax: LEFT_OUT_CHUNKS_MAX,
     bytesMax: LEFT_OUT_BYTES_MAX,
     signal: stop.signal,
   })
-  const check: Question<LeftOut>['check'] = async (first, peer) => {
+  const check: PeerQuery<LeftOut>['check'] = async (first, peer) => {
     const all = new Map<number, ArchivedBallot>()
     for (let from = 0; all.size < leftOutCount(record); ) {
       const chunks = from === 0 ? first : await reader.peers.collect(peer, pageAt(from))
@@ -272,8 +272,8 @@ async function readLeftOut(reader: Reader, record: ElectionRecord, archived: Uin
       : refuse('bad-proof', 'its ballots and those of the archive are not all that were cast')
   }
   try {
-    const read = async () => credible(reader, await reader.peers.ask({ ...pageAt(0), check }, 1))[0]!
-    return await whenLoaded(reader, read)
+    const read = async () => credibleResponses(reader, await reader.peers.query({ ...pageAt(0), check }, 1))[0]!
+    return await retryWhileLoading(reader, read)
   } finally {
     stop.abort()
   }
@@ -286,21 +286,21 @@ async function readLeftOut(reader: Reader, record: ElectionRecord, archived: Uin
 function checkPage(
   chunks: readonly Uint8Array[],
   { uuid, from, ballots }: { readonly uuid: string; readonly from: number; readonly ballots: number },
-): Result<LeftOut, Refusal> {
+): Result<LeftOut, CodedError> {
   const page = new Map<number, ArchivedBallot>()
-  let least = from
+  let min = from
   for (const chunk of chunks) {
-    const placed = decodePlacedBallot(chunk)
+    const placed = decodeIndexedBallot(chunk)
     if (!placed.ok) return placed
     const { position, transaction: bytes } = placed.value
     const transaction = decodeTransaction(bytes)
     if (!transaction.ok) return transaction
     if (transaction.value.kind !== 'ballot' || transaction.value.ballot.uuid !== uuid)
       return refuse('bad-proof', 'shows something else than a ballot of this election')
-    if (position < least || position >= ballots) return refuse('bad-proof', 'shows ballots out of order')
+    if (position < min || position >= ballots) return refuse('bad-proof', 'shows ballots out of order')
     const { ballot } = transaction.value
     page.set(position, { id: ballotId(ballot), credential: toHex(ballot.credential) })
-    least = position + 1
+    min = position + 1
   }
   return page.size > 0 ? ok(page) : refuse('bad-proof', 'withholds ballots that are not on the board')
 }

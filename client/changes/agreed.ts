@@ -1,6 +1,6 @@
 /** Lists the acts that an election's registrars have made, each with its sentence and its signers. */
 import {
-  type Agreed,
+  type MadeAct,
   type ElectionRecord,
   madeChanges,
   registrarsOf,
@@ -9,9 +9,9 @@ import {
 } from '../../core/ledger/index.ts'
 import type { CertifiedGenesis } from '../types.ts'
 import { madeText } from './lines.ts'
-import { type ChangeWords, changeTime } from './words.ts'
+import { type ChangeLocale, changeTime } from './words.ts'
 
-export interface AgreedAct {
+export interface DescribedAct {
   readonly time: number
   readonly text: string
   /** The names of the registrars who then held the signing seats. Empty if the administrator acted. */
@@ -19,7 +19,7 @@ export interface AgreedAct {
 }
 
 /** Returns the keys that held the signing seats of an act at its time. */
-export function signingKeys(record: ElectionRecord, act: Agreed): readonly Uint8Array[] {
+export function signingKeys(record: ElectionRecord, act: MadeAct): readonly Uint8Array[] {
   const { draft, requests } = record
   const all = successionsOf(record)
   const own = all.indexOf(act as Succession)
@@ -32,30 +32,30 @@ export function signingKeys(record: ElectionRecord, act: Agreed): readonly Uint8
 export function agreedActs(
   record: ElectionRecord,
   genesis: Pick<CertifiedGenesis, 'nameOf'>,
-  words: ChangeWords,
-): readonly AgreedAct[] {
-  const t = words.changes
-  const signed = (act: Agreed, text: string): AgreedAct => {
+  locale: ChangeLocale,
+): readonly DescribedAct[] {
+  const t = locale.changes
+  const signed = (act: MadeAct, text: string): DescribedAct => {
     const signers = signingKeys(record, act).map((key) => genesis.nameOf('registrar', key) ?? '')
     return { time: act.time, text, signers }
   }
-  const dated = ({ time }: Agreed, change: string): string =>
-    t.made({ time: changeTime(time, words), change, hasBallot: false })
+  const dated = ({ time }: MadeAct, change: string): string =>
+    t.made({ time: changeTime(time, locale), change, hasBallot: false })
   const successions = successionsOf(record).map((one) => {
-    const leaving = words.name(genesis.nameOf(one.office, one.leaving) ?? '')
-    const names = t.succeeds({ leaving, joining: words.name(one.name) })
+    const leaving = locale.name(genesis.nameOf(one.office, one.leaving) ?? '')
+    const names = t.succeeds({ leaving, joining: locale.name(one.name) })
     return signed(one, `${dated(one, t.kinds.succeed[one.office])} ${names}`)
   })
   const { release, totals, declaration: declare } = record.ending ?? {}
   const ends = Object.entries({ release, totals, declare }).flatMap(([kind, act]) =>
     act === undefined ? [] : [signed(act, dated(act, t.kinds[kind as 'release' | 'totals' | 'declare']))],
   )
-  const changes = madeChanges(record).map((made) => signed(made, madeText(made, record.draft, words)))
+  const changes = madeChanges(record).map((made) => signed(made, madeText(made, record.draft, locale)))
   const unstrikes = (record.unstrikes ?? []).map((one) => signed(one, dated(one, t.kinds.unstrike)))
   return [...changes, ...successions, ...unstrikes, ...ends].sort((one, other) => one.time - other.time)
 }
 
 /** Returns the heading of an election's {@link agreedActs}. */
-export function agreedHeading(record: ElectionRecord, acts: number, { changes }: ChangeWords): string {
+export function agreedHeading(record: ElectionRecord, acts: number, { changes }: ChangeLocale): string {
   return acts === madeChanges(record).length ? changes.headings.history : changes.headings.acts
 }

@@ -2,12 +2,12 @@
  * Writes why the count of a closed election waits, and the figures that registrars check before it begins.
  */
 import { awaitsCount, type ElectionRecord } from '../../core/ledger/index.ts'
-import { type Reconciliation, reconciliationOf } from '../records/reconciliation.ts'
-import { type ChangeWords, changeTime } from './words.ts'
+import { type ReconciliationFigures, reconciliationOf } from '../records/reconciliation.ts'
+import { type ChangeLocale, changeTime } from './words.ts'
 
 /** A figure of the reconciliation, ready to be drawn. */
 export interface ReconciliationRow {
-  readonly name: keyof ChangeWords['changes']['reconciliation']['rows']
+  readonly name: keyof ChangeLocale['changes']['reconciliation']['rows']
   readonly label: string
   readonly value: string
 }
@@ -22,8 +22,8 @@ export interface ReconciliationView {
 }
 
 /** Returns a reconciliation in words. The rows about paper are left out if there is no sign of paper. */
-export function reconciliationView(figures: Reconciliation, words: ChangeWords): ReconciliationView {
-  const { changes, format } = words
+export function reconciliationView(figures: ReconciliationFigures, locale: ChangeLocale): ReconciliationView {
+  const { changes, format } = locale
   const t = changes.reconciliation
   const { eligible, cast, counting, leastBallots, struckOff, halfSigned, paperBallots, releasedAt } = figures
   const row = (name: ReconciliationRow['name'], value: number | string | undefined): ReconciliationRow[] =>
@@ -46,17 +46,17 @@ export function reconciliationView(figures: Reconciliation, words: ChangeWords):
       ...row('leastBallots', leastBallots),
       ...(hasPaper ? paper : []),
     ],
-    doubts: doubtsOf(figures, words),
+    doubts: warningsOf(figures, locale),
     lines: [
-      ...(releasedAt === undefined ? [] : [t.released({ time: changeTime(releasedAt, words) })]),
-      ...awaitedLines(figures, words),
+      ...(releasedAt === undefined ? [] : [t.released({ time: changeTime(releasedAt, locale) })]),
+      ...awaitedLines(figures, locale),
     ],
   }
 }
 
-function doubtsOf(
-  { struckOff, halfSigned, cutOffStrikes, paperBallots = struckOff, toBeSealed }: Reconciliation,
-  { changes: { reconciliation: t }, format }: ChangeWords,
+function warningsOf(
+  { struckOff, halfSigned, cutOffStrikes, paperBallots = struckOff, toBeSealed }: ReconciliationFigures,
+  { changes: { reconciliation: t }, format }: ChangeLocale,
 ): readonly string[] {
   const doubts: string[] = []
   if (cutOffStrikes > 0) doubts.push(t.cutOff({ voters: format.number(cutOffStrikes) }))
@@ -69,49 +69,49 @@ function doubtsOf(
 
 /** Says why the count of a closed election waits, and what happens at its deadline. */
 export function awaitedLines(
-  { awaits, deadline, toBeSealed, isReleased }: Reconciliation,
-  words: ChangeWords,
+  { awaits, deadline, toBeSealed, isReleased }: ReconciliationFigures,
+  locale: ChangeLocale,
 ): readonly string[] {
   // The record keeps its reason to wait until the block after the release.
   if (awaits === undefined || (awaits === 'release' && isReleased)) return []
-  const t = words.changes
+  const t = locale.changes
   const fails = awaits === 'ballots' && toBeSealed === undefined
   const why = awaits === 'ballots' && !fails ? t.course.seals : t.awaited[awaits]
   // The others may have later deadlines, and the counts begin together.
   if (awaits === 'others' || deadline === undefined) return [why]
-  return [why, (fails ? t.course.failsAt : t.course.deadline)({ time: changeTime(deadline, words) })]
+  return [why, (fails ? t.course.failsAt : t.course.deadline)({ time: changeTime(deadline, locale) })]
 }
 
 /** Says that the voting has ended and why the count waits. `papers` are all ballot papers of the vote. */
 export function waitLines(
   election: ElectionRecord,
-  words: ChangeWords,
+  locale: ChangeLocale,
   papers: readonly ElectionRecord[] = [election],
 ): readonly string[] {
   const { heldUntil: deadline, reopenUntil = 0 } = election.course ?? {}
   if (deadline === undefined || !awaitsCount(election)) return []
-  const t = words.changes.course
+  const t = locale.changes.course
   const awaits = election.ending?.awaits
   const figures = reconciliationOf(election)
   if (awaits !== undefined)
-    return [t.closed, ...awaitedLines(figures, words), ...releaseLines(figures, papers, words)]
+    return [t.closed, ...awaitedLines(figures, locale), ...releaseLines(figures, papers, locale)]
   const sentence = reopenUntil >= deadline ? t.heldByStandstill : t.heldByOthers
-  return [sentence({ time: changeTime(deadline, words) })]
+  return [sentence({ time: changeTime(deadline, locale) })]
 }
 
 /** Says that the awaited release is made, or which ballots it would seal. */
 function releaseLines(
-  { awaits, releasedAt }: Reconciliation,
+  { awaits, releasedAt }: ReconciliationFigures,
   papers: readonly ElectionRecord[],
-  words: ChangeWords,
+  locale: ChangeLocale,
 ): readonly string[] {
   if (awaits !== 'release') return []
-  const t = words.changes.reconciliation
-  if (releasedAt !== undefined) return [t.released({ time: changeTime(releasedAt, words) })]
+  const t = locale.changes.reconciliation
+  if (releasedAt !== undefined) return [t.released({ time: changeTime(releasedAt, locale) })]
   const counts = papers.flatMap((paper) => {
     const { toBeSealed } = reconciliationOf(paper)
     if (toBeSealed === undefined) return []
-    return words.format.number(toBeSealed) + (papers.length > 1 ? ` (${words.name(paper.draft.name)})` : '')
+    return locale.format.number(toBeSealed) + (papers.length > 1 ? ` (${locale.name(paper.draft.name)})` : '')
   })
-  return counts.length === 0 ? [] : [t.staysSealed({ ballots: words.format.names(counts) })]
+  return counts.length === 0 ? [] : [t.staysSealed({ ballots: locale.format.names(counts) })]
 }

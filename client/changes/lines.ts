@@ -15,7 +15,7 @@ import {
   type Withdrawal,
 } from '../../core/ledger/index.ts'
 import { waitLines } from './count.ts'
-import { type ChangeWords, changeTime } from './words.ts'
+import { type ChangeLocale, changeTime } from './words.ts'
 
 type Questions = Pick<ElectionDraft, 'questions'>
 type Changed = Pick<ElectionRecord, 'draft' | 'course' | 'changes' | 'ending'>
@@ -27,13 +27,13 @@ export function withdrawnName({ question, answer, candidate }: Withdrawal, { que
 }
 
 /** Names an act of the registrars, without saying whether it is made or only requested. */
-export function changeText(change: Act, draft: Questions, words: ChangeWords): string {
-  const t = words.changes.kinds
+export function changeText(change: Act, draft: Questions, locale: ChangeLocale): string {
+  const t = locale.changes.kinds
   switch (change.kind) {
     case 'move':
-      return t.move({ from: changeTime(change.from, words), to: changeTime(change.to, words) })
+      return t.move({ from: changeTime(change.from, locale), to: changeTime(change.to, locale) })
     case 'withdraw':
-      return t.withdraw({ name: words.name(withdrawnName(change, draft)), number: change.question + 1 })
+      return t.withdraw({ name: locale.name(withdrawnName(change, draft)), number: change.question + 1 })
     case 'ticketStrike':
       return t.strike
     case 'succeed':
@@ -44,26 +44,26 @@ export function changeText(change: Act, draft: Questions, words: ChangeWords): s
 }
 
 /** Describes a change that is made, with its time and reason. */
-export function madeText(made: MadeChange, draft: Questions, words: ChangeWords): string {
-  const t = words.changes
+export function madeText(made: MadeChange, draft: Questions, locale: ChangeLocale): string {
+  const t = locale.changes
   const change =
-    made.signers.length === 0 ? t.kinds.draftWithdrawal : changeText(made.request.change, draft, words)
-  const time = changeTime(made.time, words)
-  return `${t.made({ time, change, hasBallot: made.hadBallot })} ${reasonLine(made, words)}`
+    made.signers.length === 0 ? t.kinds.draftWithdrawal : changeText(made.request.change, draft, locale)
+  const time = changeTime(made.time, locale)
+  return `${t.made({ time, change, hasBallot: made.hadBallot })} ${reasonLine(made, locale)}`
 }
 
 /** Returns a line for each change, the oldest first. */
-export function historyLines(record: Changed, words: ChangeWords): readonly string[] {
-  return madeChanges(record).map((made) => madeText(made, record.draft, words))
+export function historyLines(record: Changed, locale: ChangeLocale): readonly string[] {
+  return madeChanges(record).map((made) => madeText(made, record.draft, locale))
 }
 
 /** Returns a line for each candidate who has withdrawn. The copy of an electorate lacks earlier reasons. */
-export function withdrawalLines(record: Changed, words: ChangeWords): readonly string[] {
+export function withdrawalLines(record: Changed, locale: ChangeLocale): readonly string[] {
   const inherited = record.ending?.withdrawals ?? []
   const own = madeChanges(record).filter(({ request }) => request.change.kind === 'withdraw')
   return [
-    ...inherited.map((withdrawal) => changeText(withdrawal, record.draft, words)),
-    ...own.map((made) => madeText(made, record.draft, words)),
+    ...inherited.map((withdrawal) => changeText(withdrawal, record.draft, locale)),
+    ...own.map((made) => madeText(made, record.draft, locale)),
   ]
 }
 
@@ -72,39 +72,39 @@ export function withdrawalLines(record: Changed, words: ChangeWords): readonly s
  */
 export function courseLines(
   record: ElectionRecord,
-  words: ChangeWords,
+  locale: ChangeLocale,
   papers?: readonly ElectionRecord[],
 ): readonly string[] {
-  const t = words.changes
+  const t = locale.changes
   const cancellation = cancellationOf(record)
   if (cancellation !== undefined) {
     const ofRegistrars = isVoided(record) ? t.course.voided : t.course.cancelled
     const sentence = cancellation.signers.length === 0 ? t.course.withdrawn : ofRegistrars
-    return [sentence({ time: changeTime(cancellation.time, words) }), reasonLine(cancellation, words)]
+    return [sentence({ time: changeTime(cancellation.time, locale) }), reasonLine(cancellation, locale)]
   }
-  if (isVoid(record)) return failureLines(record, words)
+  if (isVoid(record)) return failureLines(record, locale)
   return [
     ...(record.course?.awaitsOpening ? [t.provisions.opensByHand] : []),
-    ...movedLines(record, words),
-    ...waitLines(record, words, papers),
+    ...movedLines(record, locale),
+    ...waitLines(record, locale, papers),
   ]
 }
 
-function movedLines(record: Changed, words: ChangeWords): readonly string[] {
+function movedLines(record: Changed, locale: ChangeLocale): readonly string[] {
   const [from, to] = [record.draft.closesAt, closingOf(record)]
   // A `close` after the closing only ends a hold, so its reason does not explain the time.
   const last = madeChanges(record).findLast(
     ({ request: { change }, time }) => change.kind === 'move' || (change.kind === 'close' && time < to),
   )
   if (last === undefined || from === to) return []
-  const times = { from: changeTime(from, words), to: changeTime(to, words) }
-  return [words.changes.course.moved(times), reasonLine(last, words)]
+  const times = { from: changeTime(from, locale), to: changeTime(to, locale) }
+  return [locale.changes.course.moved(times), reasonLine(last, locale)]
 }
 
 /** Says why a count has failed. Returns no line for an election that has another status. */
-export function failureLines({ ending }: Pick<Changed, 'ending'>, words: ChangeWords): readonly string[] {
+export function failureLines({ ending }: Pick<Changed, 'ending'>, locale: ChangeLocale): readonly string[] {
   if (ending?.failedIn === undefined || ending.cause === undefined) return []
-  const { failed: t, reason } = words.changes
+  const { failed: t, reason } = locale.changes
   const [first = '', second = ''] = ending.cause.values.filter((value) => typeof value === 'string')
   switch (ending.cause.code) {
     case 'tooFewBallots':
@@ -113,7 +113,7 @@ export function failureLines({ ending }: Pick<Changed, 'ending'>, words: ChangeW
     case 'exchangeStalled':
       return [t[ending.cause.code]]
     case 'countGivenUp':
-      return [t.countGivenUp, reason({ reason: words.name(first) })]
+      return [t.countGivenUp, reason({ reason: locale.name(first) })]
     default:
       return [t.notComputed]
   }
@@ -122,14 +122,14 @@ export function failureLines({ ending }: Pick<Changed, 'ending'>, words: ChangeW
 /** Returns a line for each standstill of the network during the voting. */
 export function standstillLines(
   { changes }: Pick<Changed, 'changes'>,
-  words: ChangeWords,
+  locale: ChangeLocale,
 ): readonly string[] {
   if (changes === undefined) return []
-  const { changes: t, format } = words
+  const { changes: t, format } = locale
   const listed = changes.standstills.map(({ from, to }) =>
     t.standstill({
-      from: changeTime(from, words),
-      to: changeTime(to, words),
+      from: changeTime(from, locale),
+      to: changeTime(to, locale),
       duration: format.duration(to - from),
     }),
   )
@@ -137,6 +137,6 @@ export function standstillLines(
   return count === 0 ? listed : [...listed, t.unlistedStandstills({ count: format.number(count) })]
 }
 
-function reasonLine({ request }: MadeChange, words: ChangeWords): string {
-  return words.changes.reason({ reason: words.name(request.reason) })
+function reasonLine({ request }: MadeChange, locale: ChangeLocale): string {
+  return locale.changes.reason({ reason: locale.name(request.reason) })
 }

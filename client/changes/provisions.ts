@@ -7,20 +7,20 @@ import {
   releaseMsOf,
   type WithCompanion,
 } from '../../core/ledger/index.ts'
-import { type ChangeWords, changeTime } from './words.ts'
+import { type ChangeLocale, changeTime } from './words.ts'
 
 /** Returns a sentence for each provision of a draft. */
-export function provisionLines(election: WithCompanion, words: ChangeWords): readonly string[] {
-  const t = words.changes.provisions
+export function provisionLines(election: WithCompanion, locale: ChangeLocale): readonly string[] {
+  const t = locale.changes.provisions
   const { opensByHand, spares, withdrawals, oneBallot, returnCodes } = provisionsOf(election)
   const powers = [
     ...(opensByHand ? [t.opensByHand] : []),
-    ...closingLines(election, words),
+    ...closingLines(election, locale),
     ...(spares === undefined ? [] : [t.spares({ count: spares })]),
     ...(withdrawals ? [t.withdrawals] : []),
   ]
   return [
-    ...countLines(election, words),
+    ...countLines(election, locale),
     ...(oneBallot ? [t.oneBallot] : []),
     ...(returnCodes ? [t.returnCodes] : []),
     ...powers,
@@ -28,7 +28,7 @@ export function provisionLines(election: WithCompanion, words: ChangeWords): rea
   ]
 }
 
-function countLines(election: WithCompanion, { changes, format }: ChangeWords): readonly string[] {
+function countLines(election: WithCompanion, { changes, format }: ChangeLocale): readonly string[] {
   const t = changes.provisions
   const { paper, release, reconcile, releaseMs, countMs, leastBallots } = provisionsOf(election)
   const wait = { duration: format.duration(releaseMsOf(election)) }
@@ -41,33 +41,33 @@ function countLines(election: WithCompanion, { changes, format }: ChangeWords): 
   ]
 }
 
-function closingLines(election: WithCompanion, words: ChangeWords): readonly string[] {
+function closingLines(election: WithCompanion, locale: ChangeLocale): readonly string[] {
   const { closing } = provisionsOf(election)
   if (closing === undefined) return []
-  const t = words.changes.provisions
+  const t = locale.changes.provisions
   const { earliest, latest, reopenMs, leastVoters } = closing
   const { closesAt } = election.draft
-  const count = words.format.number(leastVoters)
+  const count = locale.format.number(leastVoters)
   return [
-    ...(earliest < closesAt ? [t.earlier({ count, time: changeTime(earliest, words) })] : []),
-    ...(latest > closesAt ? [t.later({ time: changeTime(latest, words) })] : []),
-    ...(reopenMs > 0 ? [t.reopen({ duration: words.format.duration(reopenMs) })] : []),
+    ...(earliest < closesAt ? [t.earlier({ count, time: changeTime(earliest, locale) })] : []),
+    ...(latest > closesAt ? [t.later({ time: changeTime(latest, locale) })] : []),
+    ...(reopenMs > 0 ? [t.reopen({ duration: locale.format.duration(reopenMs) })] : []),
   ]
 }
 
 /** Returns the sentences that name an election's series, and the election that it corrects. */
-export function originLines(election: WithCompanion, words: ChangeWords): readonly string[] {
+export function originLines(election: WithCompanion, locale: ChangeLocale): readonly string[] {
   const member = membershipOf(election)
   const { corrects } = companionOf(election)
   return [
-    ...(member === undefined ? [] : [memberLine(member, words)]),
-    ...(corrects === undefined ? [] : [words.changes.origin.corrects({ uuid: corrects })]),
+    ...(member === undefined ? [] : [memberLine(member, locale)]),
+    ...(corrects === undefined ? [] : [locale.changes.origin.corrects({ uuid: corrects })]),
   ]
 }
 
-function memberLine({ number, series }: Membership, words: ChangeWords): string {
-  const t = words.changes.origin
-  const name = words.name(series.name)
+function memberLine({ number, series }: Membership, locale: ChangeLocale): string {
+  const t = locale.changes.origin
+  const name = locale.name(series.name)
   if (series.kind === 'papers') return t.paper({ name, number: number + 1, count: series.papers.length })
   return number === 0 ? t.roster({ name, count: series.motions }) : t.motion({ name, number })
 }

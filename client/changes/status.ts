@@ -1,9 +1,9 @@
 /** Names an election's status for the table of a vote. */
 import { type ElectionRecord, isVoid, statusOf } from '../../core/ledger/index.ts'
-import type { ChangeWords } from './words.ts'
+import type { ChangeLocale } from './words.ts'
 
 /** Names the status in a few words. */
-export function stateText(record: ElectionRecord, { changes }: Pick<ChangeWords, 'changes'>): string {
+export function stateText(record: ElectionRecord, { changes }: Pick<ChangeLocale, 'changes'>): string {
   const { states, stages } = changes
   const { coming, counting, counted } = stages
   const tallied = record.ending === undefined ? counted : states.provisional

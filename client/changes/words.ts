@@ -1,13 +1,13 @@
 /** The texts of changes. The build compiles the English ones from `apps/locales/en/changes.json`. */
 import { TEXTS, type Texts } from '../compiled/changes.ts'
-import { createFormat, type Format } from '../format/index.ts'
+import { createFormat, type LocaleFormat } from '../format/index.ts'
 
 export type ChangeTexts = Texts
 
 /** The texts of changes in one language, with that language's formatter. */
-export interface ChangeWords {
+export interface ChangeLocale {
   readonly changes: ChangeTexts
-  readonly format: Format
+  readonly format: LocaleFormat
   /** Prepares a name or reason for use inside a sentence, so that it keeps its writing direction. */
   readonly name: (name: string) => string
   /** The zone in which times are written. This device must know it; the default is the device's own. */
@@ -15,12 +15,12 @@ export interface ChangeWords {
 }
 
 /** The English words. */
-export const ENGLISH_CHANGES: ChangeWords = {
+export const ENGLISH_CHANGES: ChangeLocale = {
   changes: TEXTS,
   format: createFormat('en'),
   name: (name) => name,
 }
 
-export function changeTime(ms: number, { format, timeZone }: ChangeWords): string {
+export function changeTime(ms: number, { format, timeZone }: ChangeLocale): string {
   return format.timeWithZone(ms, timeZone)
 }

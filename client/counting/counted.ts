@@ -3,21 +3,21 @@
 import {
   type CountSettings,
   countBallots,
-  type Method,
+  type CountingMethod,
   type MethodOutcome,
-  type Tie,
+  type BrokenTie,
 } from '../../core/election/counting/index.ts'
 import { type NumbersQuestion, statedMethod } from '../../core/election/internal.ts'
 
 /**
  * The decrypted ballots of one question. Each ballot is a list with one number (such as a rank) per answer.
  */
-export type Numbers = readonly (readonly number[])[]
+export type DecryptedNumbers = readonly (readonly number[])[]
 
 /** The outcome of counting the ballots for one question. */
-export interface Counted {
+export interface CountedNumbers {
   readonly answers: readonly string[]
-  readonly method: Method
+  readonly method: CountingMethod
   readonly settings: CountSettings
   /** The names of the grades, best first, if the counting method uses grades. */
   readonly grades: readonly string[]
@@ -29,7 +29,7 @@ export interface Counted {
 }
 
 /** Whether the lot broke this tie. Its question's other ties by order do not change who wins. */
-export function isByLot({ by, answers, narrowed = answers, chosen }: Tie, lot: Counted['lot'] = []): boolean {
+export function isByLot({ by, answers, narrowed = answers, chosen }: BrokenTie, lot: CountedNumbers['lot'] = []): boolean {
   const drawn = narrowed.filter((answer) => lot.includes(answer))
   return by === 'order' && drawn.length > 1 && drawn.includes(chosen[0]!)
 }
@@ -37,9 +37,9 @@ export function isByLot({ by, answers, narrowed = answers, chosen }: Tie, lot: C
 /** Counts the ballots for a question. Undefined if the question does not specify a known counting method. */
 export function countNumbers(
   question: NumbersQuestion,
-  ballots: Numbers,
+  ballots: DecryptedNumbers,
   more: Pick<CountSettings, 'mistakes' | 'withdrawn' | 'tieOrder'> = {},
-): Counted | undefined {
+): CountedNumbers | undefined {
   const stated = statedMethod(question)
   if (stated === undefined) return undefined
   const { method, grades } = stated
@@ -49,6 +49,6 @@ export function countNumbers(
 }
 
 /** Counts the blank ballots. A ballot is blank if all its numbers are 0. */
-export function blankIn(ballots: Numbers): number {
+export function blankIn(ballots: DecryptedNumbers): number {
   return ballots.filter((numbers) => numbers.every((number) => number === 0)).length
 }

@@ -3,7 +3,7 @@
  * pictures, in the language that the caller supplies.
  */
 
-import { type Method, type Mistakes, standingAnswers, type Tie } from '../../core/election/counting/index.ts'
+import { type CountingMethod, type MistakeRule, remainingAnswers, type BrokenTie } from '../../core/election/counting/index.ts'
 import {
   type AnyQuestion,
   exchangeIn,
@@ -12,34 +12,34 @@ import {
   type StatedMethod,
   statedMethod,
 } from '../../core/election/internal.ts'
-import { blankIn, type Counted, countNumbers, isByLot, type Numbers } from './counted.ts'
+import { blankIn, type CountedNumbers, countNumbers, isByLot, type DecryptedNumbers } from './counted.ts'
 import { arePositions, gradeLabels } from './grade-labels.ts'
 import { type CountPart, type TextPart, textPart } from './parts.ts'
 import { gradeColumns, gradesParts, pairsParts, pointsParts } from './rankings.ts'
 import { roundsParts, unfinishedRounds } from './rounds.ts'
-import type { CountWords } from './texts.ts'
+import type { CountLocale } from './texts.ts'
 
 /** Names the winners of a count, and then explains the count and its ties. */
-export function explainCount(counted: Counted, words: CountWords): readonly CountPart[] {
+export function explainCount(counted: CountedNumbers, locale: CountLocale): readonly CountPart[] {
   return [
-    winnersPart(counted, words),
-    ...explainDetails(counted, words),
-    ...textPart(...tieLines(counted, words)),
+    winnersPart(counted, locale),
+    ...explainDetails(counted, locale),
+    ...textPart(...tieLines(counted, locale)),
   ]
 }
 
 /** Returns a sentence for each tie of a count, which says what decided it. */
-export function tieLines(counted: Counted, words: CountWords): readonly string[] {
-  const named = { ...counted, answers: counted.answers.map(words.name) }
-  return counted.outcome.ties.map((tie) => tieText(tie, named, words))
+export function tieLines(counted: CountedNumbers, locale: CountLocale): readonly string[] {
+  const named = { ...counted, answers: counted.answers.map(locale.name) }
+  return counted.outcome.ties.map((tie) => tieText(tie, named, locale))
 }
 
 /**
  * Explains a count, without the sentences on winners and ties. For invalid ballots, it shows only how many
  * there were. It hides their content, because an unusual ballot can identify its voter.
  */
-export function explainDetails(original: Counted, words: CountWords): readonly CountPart[] {
-  const { texts, number, name } = words
+export function explainDetails(original: CountedNumbers, locale: CountLocale): readonly CountPart[] {
+  const { texts, number, name } = locale
   const { method, outcome, answers, grades } = original
   const counted = { ...original, answers: answers.map(name), grades: grades.map(name) }
   const { valid, blank, invalid, seats } = outcome
@@ -53,8 +53,8 @@ export function explainDetails(original: Counted, words: CountWords): readonly C
   })
   return [
     ...textPart(texts.method({ method: texts.methods[method], count: seats, seats: number(seats) }), ballots),
-    ...textPart(...settingLines(counted, words)),
-    ...(valid === 0 ? [] : tableParts(counted, words)),
+    ...textPart(...settingLines(counted, locale)),
+    ...(valid === 0 ? [] : tableParts(counted, locale)),
   ]
 }
 
@@ -63,7 +63,7 @@ export function explainDetails(original: Counted, words: CountWords): readonly C
  * question does not specify a known method. If the question belongs to an exchange, there are no votes to
  * count, so the text explains what an exchange is.
  */
-export function methodText(question: NumbersQuestion, { texts, number }: CountWords): string | undefined {
+export function methodText(question: NumbersQuestion, { texts, number }: CountLocale): string | undefined {
   if (exchangeIn([question]) !== undefined) return texts.exchange
   const stated = statedMethod(question)
   if (stated === undefined) return undefined
@@ -75,7 +75,7 @@ export function methodText(question: NumbersQuestion, { texts, number }: CountWo
  * Returns sentences that say how ties will be broken. The list is empty if the question does not specify a
  * known counting method.
  */
-export function tieRules(question: AnyQuestion, { texts, name, all }: CountWords): readonly string[] {
+export function tieRules(question: AnyQuestion, { texts, name, all }: CountLocale): readonly string[] {
   const stated = isNumbers(question) ? statedMethod(question) : undefined
   if (stated === undefined) return []
   const { settings, hasLot } = stated
@@ -86,7 +86,7 @@ export function tieRules(question: AnyQuestion, { texts, name, all }: CountWords
 }
 
 /** Whether the votes in earlier rounds break a tie before the order does. */
-function looksBack({ method, settings }: Pick<Counted, 'method' | 'settings'>): boolean {
+function looksBack({ method, settings }: Pick<CountedNumbers, 'method' | 'settings'>): boolean {
   const hasRounds = method === 'stv' || method === 'instant-runoff'
   return method === 'scottish-stv' || (hasRounds && settings.looksBack === true)
 }
@@ -97,10 +97,10 @@ function looksBack({ method, settings }: Pick<Counted, 'method' | 'settings'>): 
  */
 export function explainNumbers(
   question: NumbersQuestion,
-  ballots: Numbers,
-  words: CountWords,
+  ballots: DecryptedNumbers,
+  locale: CountLocale,
 ): readonly CountPart[] {
-  const { texts, number } = words
+  const { texts, number } = locale
   // An exchange's decrypted credentials look like ranks or grades, but it would be meaningless to count them.
   if (exchangeIn([question]) !== undefined)
     return [
@@ -113,16 +113,16 @@ export function explainNumbers(
     blank: number(blankIn(ballots)),
   })
   const counted = countNumbers(question, ballots)
-  if (counted !== undefined) return explainCount(counted, words)
-  return [...textPart(all, texts.noMethod), ...givenNumbers(question, ballots, words)]
+  if (counted !== undefined) return explainCount(counted, locale)
+  return [...textPart(all, texts.noMethod), ...givenNumbers(question, ballots, locale)]
 }
 
 /** Returns the sentences that name the winners, or say that there are none. */
 export function winnersPart(
-  { answers, outcome: { winners, seats }, openTie }: Counted,
-  words: CountWords,
+  { answers, outcome: { winners, seats }, openTie }: CountedNumbers,
+  locale: CountLocale,
 ): TextPart {
-  const { texts, number, name, all } = words
+  const { texts, number, name, all } = locale
   const names = winners.map((answer) => name(answers[answer]!))
   const empty = seats - winners.length
   const won = names.length === 1 ? texts.winner({ name: names[0]! }) : texts.winners({ names: all(names) })
@@ -142,8 +142,8 @@ export function winnersPart(
 
 /** Names the withdrawn answers and the rule for mistakes, if the count was given any. */
 function settingLines(
-  { answers, settings, outcome }: Counted,
-  { texts, all }: CountWords,
+  { answers, settings, outcome }: CountedNumbers,
+  { texts, all }: CountLocale,
 ): readonly string[] {
   const { withdrawn = [], mistakes } = settings
   const names = answers.filter((_, answer) => withdrawn.includes(answer))
@@ -154,29 +154,29 @@ function settingLines(
 }
 
 function tableParts(
-  { method, outcome, answers, grades, settings, openTie }: Counted,
-  words: CountWords,
+  { method, outcome, answers, grades, settings, openTie }: CountedNumbers,
+  locale: CountLocale,
 ): readonly CountPart[] {
   switch (outcome.kind) {
     case 'rounds': {
-      if (openTie !== undefined) return [unfinishedRounds(outcome, answers, standingAnswers(settings), words)]
+      if (openTie !== undefined) return [unfinishedRounds(outcome, answers, remainingAnswers(settings), locale)]
       // An answer without a vote may still be ranked on an invalid ballot, or after a mistake.
       const isAllCounted = outcome.invalid.length === 0 && mistakesOf(method, settings.mistakes) === 'invalid'
-      return roundsParts(outcome, answers, standingAnswers(settings), isAllCounted, words)
+      return roundsParts(outcome, answers, remainingAnswers(settings), isAllCounted, locale)
     }
     case 'pairs':
-      return pairsParts(outcome, answers, words)
+      return pairsParts(outcome, answers, locale)
     case 'grades':
-      return gradesParts(outcome, answers, grades, words)
+      return gradesParts(outcome, answers, grades, locale)
     case 'points':
-      return pointsParts(outcome, answers, words)
+      return pointsParts(outcome, answers, locale)
   }
 }
 
 function tieText(
-  tie: Tie,
-  { answers, method, settings, lot }: Counted,
-  { texts, number, all }: CountWords,
+  tie: BrokenTie,
+  { answers, method, settings, lot }: CountedNumbers,
+  { texts, number, all }: CountLocale,
 ): string {
   const namesOf = (some: readonly number[]): string => all(some.map((answer) => answers[answer]!))
   const { answers: tied, chosen, about, by } = tie
@@ -200,15 +200,15 @@ const COLUMNS_MAX = 10
 /** Returns a table of how often each answer got each rank or grade, with its legend. It names no winner. */
 export function givenNumbers(
   question: NumbersQuestion,
-  ballots: Numbers,
-  words: CountWords,
+  ballots: DecryptedNumbers,
+  locale: CountLocale,
 ): readonly CountPart[] {
-  const { texts, number, name } = words
+  const { texts, number, name } = locale
   const { answers } = question
   const stated = statedMethod(question)
   if (stated !== undefined && !arePositions(gradeLabels(stated.grades)))
-    return givenGrades(answers, stated.grades, ballots, words)
-  const highest = ballots.reduce((most, numbers) => Math.max(most, ...numbers), 0)
+    return givenGrades(answers, stated.grades, ballots, locale)
+  const highest = ballots.reduce((max, numbers) => Math.max(max, ...numbers), 0)
   const last = Math.min(highest, Math.max(answers.length, COLUMNS_MAX))
   const columns = Array.from({ length: last + 1 }, (_, column) => column)
   const rows = answers.map((written, answer) => {
@@ -231,11 +231,11 @@ export function givenNumbers(
 function givenGrades(
   answers: readonly string[],
   grades: readonly string[],
-  ballots: Numbers,
-  words: CountWords,
+  ballots: DecryptedNumbers,
+  locale: CountLocale,
 ): readonly CountPart[] {
-  const { texts, number, name } = words
-  const { heads, legend } = gradeColumns(grades.map(name), words)
+  const { texts, number, name } = locale
+  const { heads, legend } = gradeColumns(grades.map(name), locale)
   const rows = answers.map((written, answer) => [
     name(written),
     ...grades.map((_, i) => number(ballots.filter((numbers) => numbers[answer] === i + 1).length)),
@@ -250,7 +250,7 @@ function meaningOf({ method, grades }: StatedMethod): 'places' | 'grades' | 'poi
 }
 
 /** Returns the rule for mistakes that a count uses; undefined if the method does not count in rounds. */
-export function mistakesOf(method: Method, chosen?: Mistakes): Mistakes | undefined {
+export function mistakesOf(method: CountingMethod, chosen?: MistakeRule): MistakeRule | undefined {
   if (method === 'scottish-stv') return chosen ?? 'count-until'
   return method === 'stv' || method === 'instant-runoff' ? (chosen ?? 'invalid') : undefined
 }

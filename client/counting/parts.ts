@@ -3,7 +3,7 @@
  * parts, in reading order. Terminals, reports and web pages each render the parts in their own way.
  */
 import { decimalText, type Fraction, type RankedOutcome } from '../../core/election/counting/index.ts'
-import type { CountWords } from './texts.ts'
+import type { CountLocale } from './texts.ts'
 
 export type CountPart = TextPart | TablePart | PicturePart | RoundsPart
 
@@ -85,27 +85,27 @@ export function winnerLines(parts: readonly CountPart[]): readonly string[] {
 }
 
 /** Number of decimal places to show in a table that has fractional votes. */
-const PLACES = 2
+const DECIMALS = 2
 
 /** Returns how many decimal places a table of these numbers needs. */
-export function placesFor(fractions: readonly (Fraction | undefined)[]): number {
-  return fractions.every((one) => one === undefined || one.numerator % one.denominator === 0n) ? 0 : PLACES
+export function decimalsFor(fractions: readonly (Fraction | undefined)[]): number {
+  return fractions.every((one) => one === undefined || one.numerator % one.denominator === 0n) ? 0 : DECIMALS
 }
 
 /** Formats a possibly fractional number of votes, rounded down. */
 export function votesText(
   votes: Fraction,
-  { number }: CountWords,
-  places: number = placesFor([votes]),
+  { number }: CountLocale,
+  decimals: number = decimalsFor([votes]),
 ): string {
-  return number(Number(decimalText(votes, places)), places)
+  return number(Number(decimalText(votes, decimals)), decimals)
 }
 
 /**
  * Lists the answers of a ranking with their places. If two answers share first place, the next answer is in
  * third place.
  */
-export function placesIn(
+export function ranksIn(
   ranking: RankedOutcome['ranking'],
 ): readonly { readonly place: number; readonly answer: number }[] {
   return ranking.flatMap((group, i) =>

@@ -4,8 +4,8 @@
  */
 import type { GradesOutcome, PairsOutcome, PointsOutcome } from '../../core/election/counting/index.ts'
 import { gradeLabels, numberInName } from './grade-labels.ts'
-import { type CountPart, placesFor, placesIn, textPart, votesText } from './parts.ts'
-import type { CountWords } from './texts.ts'
+import { type CountPart, decimalsFor, ranksIn, textPart, votesText } from './parts.ts'
+import type { CountLocale } from './texts.ts'
 
 /**
  * Explains a pairwise comparison with two tables: the ranking and the head-to-head results. If the winner
@@ -14,10 +14,10 @@ import type { CountWords } from './texts.ts'
 export function pairsParts(
   outcome: PairsOutcome,
   answers: readonly string[],
-  words: CountWords,
+  locale: CountLocale,
 ): readonly CountPart[] {
-  const { texts, number } = words
-  const ranking = placesIn(outcome.ranking).map(({ place, answer }) => [number(place), answers[answer]!])
+  const { texts, number } = locale
+  const ranking = ranksIn(outcome.ranking).map(({ place, answer }) => [number(place), answers[answer]!])
   const order = outcome.ranking.flat()
   const rowsIn = (some: readonly number[]): readonly (readonly string[])[] =>
     some.map((one, i) => [
@@ -27,7 +27,7 @@ export function pairsParts(
   const unsortedRows = rowsIn([...order].sort((one, other) => one - other))
   const head = [texts.answer, ...order.map((_, i) => number(i + 1))]
   return [
-    ...textPart(...reasonLines(outcome, answers, words)),
+    ...textPart(...reasonLines(outcome, answers, locale)),
     { kind: 'table', caption: texts.ranking, head: [texts.place, texts.answer], rows: ranking, texts: 2 },
     { kind: 'table', caption: texts.pairs, head, rows: rowsIn(order), unsortedRows, texts: 1 },
   ]
@@ -36,7 +36,7 @@ export function pairsParts(
 function reasonLines(
   { pairs, chains, ranking }: PairsOutcome,
   answers: readonly string[],
-  { texts, number, all }: CountWords,
+  { texts, number, all }: CountLocale,
 ): readonly string[] {
   const best = ranking[0]!
   const [first] = best as [number]
@@ -72,11 +72,11 @@ export function gradesParts(
   { ranking, grades, middles }: GradesOutcome,
   answers: readonly string[],
   names: readonly string[],
-  words: CountWords,
+  locale: CountLocale,
 ): readonly CountPart[] {
-  const { texts, number } = words
-  const order = placesIn(ranking)
-  const { heads, legend } = gradeColumns(names, words)
+  const { texts, number } = locale
+  const order = ranksIn(ranking)
+  const { heads, legend } = gradeColumns(names, locale)
   const rows = order.map(({ answer, place }) => [
     number(place),
     answers[answer]!,
@@ -97,7 +97,7 @@ export function gradesParts(
 /** Returns the headings of a column for each grade, and a sentence that explains them. */
 export function gradeColumns(
   names: readonly string[],
-  { texts, number, name }: CountWords,
+  { texts, number, name }: CountLocale,
 ): { readonly heads: readonly string[]; readonly legend: string } {
   const labels = gradeLabels(names)
   const heads = labels.map((label) => (/^\d+$/.test(label) ? number(Number(label)) : name(label)))
@@ -109,15 +109,15 @@ export function gradeColumns(
 export function pointsParts(
   { ranking, points }: PointsOutcome,
   answers: readonly string[],
-  words: CountWords,
+  locale: CountLocale,
 ): readonly CountPart[] {
-  const { texts, number } = words
+  const { texts, number } = locale
   // Only the Borda count gives fractions, and only halves, so one decimal place is enough.
-  const places = Math.min(1, placesFor(points))
-  const rows = placesIn(ranking).map(({ place, answer }) => [
+  const decimals = Math.min(1, decimalsFor(points))
+  const rows = ranksIn(ranking).map(({ place, answer }) => [
     number(place),
     answers[answer]!,
-    votesText(points[answer]!, words, places),
+    votesText(points[answer]!, locale, decimals),
   ])
   const head = [texts.place, texts.answer, texts.points]
   return [{ kind: 'table', caption: texts.ranking, head, rows, texts: 2 }]

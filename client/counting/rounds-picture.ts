@@ -3,44 +3,44 @@ import {
   addFractions,
   decimalText,
   type Fraction,
-  type Round,
+  type CountRound,
   type RoundsOutcome,
 } from '../../core/election/counting/index.ts'
 import { type RoundBar, type RoundPicture, type RoundsPart, votesText } from './parts.ts'
-import type { CountWords } from './texts.ts'
+import type { CountLocale } from './texts.ts'
 
 /** Returns the chart of a count, with the answers in the given order. */
 export function roundsPicture(
   { rounds, quota }: RoundsOutcome,
   answers: readonly string[],
   order: readonly number[],
-  words: CountWords,
+  locale: CountLocale,
 ): RoundsPart {
-  const { texts, number } = words
+  const { texts, number } = locale
   const exhausted = exhaustedVotes(rounds)
   const pictures = rounds.map((round, i): RoundPicture => {
     const transfer = rounds[i - 1]?.transfer
     const barOf = (name: string, votes: Fraction, received: Fraction | undefined): RoundBar => {
-      const gained = transfer && received && gainOf(received, answers[transfer.from]!, words)
-      return { name, votes: lengthOf(votes), label: votesText(votes, words), ...(gained && { gained }) }
+      const gained = transfer && received && gainOf(received, answers[transfer.from]!, locale)
+      return { name, votes: lengthOf(votes), label: votesText(votes, locale), ...(gained && { gained }) }
     }
     const bars = order.flatMap((answer) => {
       const votes = round.votes[answer]
       if (votes === undefined) return []
-      const fate = fateOf(rounds.slice(0, i + 1), answer, words)
+      const fate = fateOf(rounds.slice(0, i + 1), answer, locale)
       return [{ ...barOf(answers[answer]!, votes, transfer?.votes[answer]), ...(fate && { fate }) }]
     })
     const lost = exhausted[i]!
     return {
       title: texts.roundTitle({ number: number(i + 1) }),
-      line: lineOf(round, quota, words),
+      line: lineOf(round, quota, locale),
       bars,
       ...(lost.numerator > 0n && { exhausted: barOf(texts.exhausted, lost, transfer?.ended) }),
     }
   })
   const scale = pictures
     .flatMap((picture) => [picture.line, picture.exhausted, ...picture.bars])
-    .reduce((most, one) => Math.max(most, one?.votes ?? 0), 0)
+    .reduce((max, one) => Math.max(max, one?.votes ?? 0), 0)
   return { kind: 'rounds', caption: texts.roundsPicture, scale, rounds: pictures }
 }
 
@@ -48,7 +48,7 @@ export function roundsPicture(
  * Returns the votes that are exhausted at the start of each round. A vote is exhausted when every answer
  * ranked on its ballot has been elected or excluded.
  */
-export function exhaustedVotes(rounds: readonly Round[]): readonly Fraction[] {
+export function exhaustedVotes(rounds: readonly CountRound[]): readonly Fraction[] {
   const sums: Fraction[] = [{ numerator: 0n, denominator: 1n }]
   // Only the last round has no transfer.
   for (const { transfer } of rounds.slice(0, -1)) sums.push(addFractions(sums.at(-1)!, transfer!.ended))
@@ -57,9 +57,9 @@ export function exhaustedVotes(rounds: readonly Round[]): readonly Fraction[] {
 
 /** Says in which of these rounds an answer was elected or dropped out. Undefined if neither happened. */
 export function fateOf(
-  rounds: readonly Round[],
+  rounds: readonly CountRound[],
   answer: number,
-  { texts, number }: CountWords,
+  { texts, number }: CountLocale,
 ): RoundBar['fate'] {
   const index = rounds.findIndex(
     ({ elected, remaining, excluded }) =>
@@ -72,16 +72,16 @@ export function fateOf(
     : { kind: 'elected', label: texts.electedInRound({ round }) }
 }
 
-function lineOf({ majority }: Round, quota: number, { texts, number }: CountWords): RoundPicture['line'] {
+function lineOf({ majority }: CountRound, quota: number, { texts, number }: CountLocale): RoundPicture['line'] {
   if (majority === undefined)
     return { votes: quota, label: texts.quota({ count: quota, votes: number(quota) }) }
   const { needed, of } = majority
   return { votes: needed, label: texts.majority({ votes: number(needed), all: number(of) }) }
 }
 
-function gainOf(received: Fraction, from: string, words: CountWords): RoundBar['gained'] {
+function gainOf(received: Fraction, from: string, locale: CountLocale): RoundBar['gained'] {
   if (received.numerator === 0n) return undefined
-  const label = words.texts.gained({ votes: votesText(received, words), name: from })
+  const label = locale.texts.gained({ votes: votesText(received, locale), name: from })
   return { votes: lengthOf(received), from, label }
 }
 

@@ -5,30 +5,30 @@
 import {
   compareFractions,
   type Fraction,
-  type Round,
+  type CountRound,
   type RoundsOutcome,
 } from '../../core/election/counting/index.ts'
-import { type CountPart, placesFor, textPart, votesText } from './parts.ts'
+import { type CountPart, decimalsFor, textPart, votesText } from './parts.ts'
 import { exhaustedVotes, fateOf, roundsPicture } from './rounds-picture.ts'
-import type { CountWords } from './texts.ts'
+import type { CountLocale } from './texts.ts'
 
-/** Explains a count with at least one round. `standing` lists the answers that are not withdrawn. */
+/** Explains a count with at least one round. `remaining` lists the answers that are not withdrawn. */
 export function roundsParts(
   outcome: RoundsOutcome,
   answers: readonly string[],
-  standing: readonly number[],
+  remaining: readonly number[],
   isAllCounted: boolean,
-  words: CountWords,
+  locale: CountLocale,
 ): readonly CountPart[] {
-  const { texts, number } = words
+  const { texts, number } = locale
   const { rounds } = outcome
   const first = rounds[0]!
-  const order = finishingOrder(outcome, standing)
-  const places = placesFor(rounds.flatMap(({ votes }) => votes))
+  const order = finishingOrder(outcome, remaining)
+  const decimals = decimalsFor(rounds.flatMap(({ votes }) => votes))
   const cell = (votes: Fraction | undefined): string =>
-    votes === undefined ? '' : votesText(votes, words, places)
+    votes === undefined ? '' : votesText(votes, locale, decimals)
   // Programs read the table's cells in CSV files, so they keep their short form.
-  const short = { ...words, texts: { ...texts, electedInRound: texts.electedIn, outInRound: texts.outIn } }
+  const short = { ...locale, texts: { ...texts, electedInRound: texts.electedIn, outInRound: texts.outIn } }
   const rowOf = (answer: number): readonly string[] => {
     const otherwise = isAllCounted && first.votes[answer] === undefined ? texts.neverRanked : texts.notElected
     const result = fateOf(rounds, answer, short)?.label ?? otherwise
@@ -37,15 +37,15 @@ export function roundsParts(
   const exhausted = exhaustedVotes(rounds)
   const last = exhausted.at(-1)!.numerator > 0n ? [[texts.nobody, '', ...exhausted.map(cell)]] : []
   const rows = [...order.map(rowOf), ...last]
-  const unsortedRows = [...standing.map(rowOf), ...last]
+  const unsortedRows = [...remaining.map(rowOf), ...last]
   const head = [texts.answer, texts.result, ...rounds.map((_, i) => number(i + 1))]
   return [
-    ...textPart(...neededLines(outcome, words)),
-    roundsPicture(outcome, answers, order, words),
+    ...textPart(...neededLines(outcome, locale)),
+    roundsPicture(outcome, answers, order, locale),
     { kind: 'table', caption: texts.rounds, head, rows, unsortedRows, texts: 2 },
     ...textPart(
       ...rounds.map((round, i) =>
-        texts.round({ number: number(i + 1), what: roundText(round, answers, words) }),
+        texts.round({ number: number(i + 1), what: roundText(round, answers, locale) }),
       ),
     ),
   ]
@@ -55,28 +55,28 @@ export function roundsParts(
 export function unfinishedRounds(
   { rounds }: RoundsOutcome,
   answers: readonly string[],
-  standing: readonly number[],
-  words: CountWords,
+  remaining: readonly number[],
+  locale: CountLocale,
 ): CountPart {
-  const { texts, number } = words
-  const places = placesFor(rounds.flatMap(({ votes }) => votes))
-  const rows = standing.map((answer) => [
+  const { texts, number } = locale
+  const decimals = decimalsFor(rounds.flatMap(({ votes }) => votes))
+  const rows = remaining.map((answer) => [
     answers[answer]!,
-    ...rounds.map(({ votes }) => (votes[answer] ? votesText(votes[answer], words, places) : '')),
+    ...rounds.map(({ votes }) => (votes[answer] ? votesText(votes[answer], locale, decimals) : '')),
   ])
   const head = [texts.answer, ...rounds.map((_, i) => number(i + 1))]
   return { kind: 'table', caption: texts.rounds, head, rows, texts: 1 }
 }
 
 /** Says what a winner needs, and whether an instant runoff has ended in a tie instead. */
-function neededLines({ rounds, quota }: RoundsOutcome, { texts, number }: CountWords): readonly string[] {
+function neededLines({ rounds, quota }: RoundsOutcome, { texts, number }: CountLocale): readonly string[] {
   const { majority, excluded } = rounds.at(-1)!
   if (majority === undefined) return [texts.quota({ count: quota, votes: number(quota) })]
   return excluded === undefined ? [texts.majorityRule] : [texts.majorityRule, texts.noMajority]
 }
 
 /** Whether another answer has the same votes as this one. */
-function isTied(votes: Round['votes'], answer: number): boolean {
+function isTied(votes: CountRound['votes'], answer: number): boolean {
   return votes.some(
     (other, i) => i !== answer && other !== undefined && compareFractions(other, votes[answer]!) === 0,
   )
@@ -86,24 +86,24 @@ function isTied(votes: Round['votes'], answer: number): boolean {
  * Sorts answers by how far they got: first those that reached the quota, then the others by their votes in
  * the last round, then those that dropped out, the latest first.
  */
-function finishingOrder({ rounds }: RoundsOutcome, standing: readonly number[]): readonly number[] {
+function finishingOrder({ rounds }: RoundsOutcome, remaining: readonly number[]): readonly number[] {
   const { votes } = rounds.at(-1)!
   const excluded = rounds.flatMap((round) => round.excluded ?? []).reverse()
-  const lasting = standing
+  const lasting = remaining
     .filter((answer) => votes[answer] !== undefined && !excluded.includes(answer))
     .sort((one, other) => compareFractions(votes[other]!, votes[one]!))
-  return [...new Set([...rounds.flatMap(({ elected }) => elected), ...lasting, ...excluded, ...standing])]
+  return [...new Set([...rounds.flatMap(({ elected }) => elected), ...lasting, ...excluded, ...remaining])]
 }
 
 function roundText(
-  { votes, majority, elected, remaining, excluded, transfer }: Round,
+  { votes, majority, elected, remaining, excluded, transfer }: CountRound,
   answers: readonly string[],
-  words: CountWords,
+  locale: CountLocale,
 ): string {
-  const { texts, number, all } = words
+  const { texts, number, all } = locale
   const [winner] = elected
   if (majority !== undefined && winner !== undefined) {
-    const won = votesText(votes[winner]!, words)
+    const won = votesText(votes[winner]!, locale)
     return texts.reachesMajority({ name: answers[winner]!, votes: won, all: number(majority.of) })
   }
   const namesOf = (some: readonly number[]): string => all(some.map((answer) => answers[answer]!))
@@ -111,25 +111,25 @@ function roundText(
   return [
     ...(elected.length === 0 ? [] : [texts.reachesQuota({ names: namesOf(elected) })]),
     ...(excluded === undefined ? [] : [dropsOut({ name: answers[excluded]! })]),
-    ...(transfer === undefined ? [] : [transferText(transfer, excluded === undefined, answers, words)]),
+    ...(transfer === undefined ? [] : [transferText(transfer, excluded === undefined, answers, locale)]),
     ...(remaining.length === 0 ? [] : [texts.remaining({ names: namesOf(remaining) })]),
   ].join(' ')
 }
 
 function transferText(
-  { from, votes, ended }: NonNullable<Round['transfer']>,
+  { from, votes, ended }: NonNullable<CountRound['transfer']>,
   isSurplus: boolean,
   answers: readonly string[],
-  words: CountWords,
+  locale: CountLocale,
 ): string {
-  const { texts } = words
+  const { texts } = locale
   const parts = [
     ...votes.flatMap((received, answer) =>
       received.numerator === 0n
         ? []
-        : [texts.votesTo({ votes: votesText(received, words), name: answers[answer]! })],
+        : [texts.votesTo({ votes: votesText(received, locale), name: answers[answer]! })],
     ),
-    ...(ended.numerator === 0n ? [] : [texts.votesToNobody({ votes: votesText(ended, words) })]),
+    ...(ended.numerator === 0n ? [] : [texts.votesToNobody({ votes: votesText(ended, locale) })]),
   ]
   if (parts.length === 0) return texts.noVoteMoves
   // Semicolons separate the parts, because names and numbers can contain commas.

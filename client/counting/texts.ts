@@ -10,10 +10,10 @@ export type CountTexts = Texts
 export const COUNT_TEXTS: CountTexts = TEXTS
 
 /** The counting texts of one language, with that language's formatters for numbers and names. */
-export interface CountWords {
+export interface CountLocale {
   readonly texts: CountTexts
-  /** Formats a number with `places` decimal places; none by default. */
-  readonly number: (value: number, places?: number) => string
+  /** Formats a number with `decimals` decimal places; none by default. */
+  readonly number: (value: number, decimals?: number) => string
   /** Formats an answer or a grade so that it keeps its own writing direction inside a sentence. */
   readonly name: (name: string) => string
   /** Joins names, as in `A, B and C`. */
@@ -21,9 +21,9 @@ export interface CountWords {
 }
 
 /** English texts with unformatted numbers, for terminals and tables. */
-export const PLAIN_ENGLISH: CountWords = {
+export const PLAIN_ENGLISH: CountLocale = {
   texts: COUNT_TEXTS,
-  number: (value, places = 0) => value.toFixed(places),
+  number: (value, decimals = 0) => value.toFixed(decimals),
   name: (name) => name,
   all: (names) =>
     names.length < 2 || names.some((name) => name.includes(','))

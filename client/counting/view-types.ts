@@ -1,5 +1,5 @@
 /** The type of a count for programs: `--json` and the HTTP API share it. */
-import type { Method, Mistakes, Strength, Tie } from '../../core/election/counting/index.ts'
+import type { CountingMethod, MistakeRule, DefeatStrength, BrokenTie } from '../../core/election/counting/index.ts'
 
 /**
  * The count of rankings or grades, which `election result` and `election show` give as `counts`. It includes
@@ -7,13 +7,13 @@ import type { Method, Mistakes, Strength, Tie } from '../../core/election/counti
  */
 export interface CountJson {
   /** The counting method. If it is unknown, the count has only `answers` and `ballots`. */
-  readonly method?: Method
+  readonly method?: CountingMethod
   /** The answers that have not withdrawn. */
   readonly answers?: readonly string[]
   /** The answers that have withdrawn. */
   readonly withdrawn?: readonly string[]
   /** How a ranking with a mistake counts. */
-  readonly mistakes?: Mistakes
+  readonly mistakes?: MistakeRule
   /** The numbers of ballots. */
   readonly ballots?: {
     readonly all: number
@@ -42,7 +42,7 @@ export interface CountJson {
    * For Schulze, the weakest defeat in the strongest chain from the row's answer to the column's, as the
    * votes for and against.
    */
-  readonly chains?: readonly (readonly Strength[])[]
+  readonly chains?: readonly (readonly DefeatStrength[])[]
   /** The grades, best first. */
   readonly grades?: readonly string[]
   /** How often each answer got each grade. */
@@ -57,7 +57,7 @@ export interface CountJson {
   readonly exchanged?: number
 }
 
-interface CountedTie extends Pick<Tie, 'about' | 'by'> {
+interface CountedTie extends Pick<BrokenTie, 'about' | 'by'> {
   /** The tied answers. */
   readonly answers: readonly string[]
   /** The answers that the rule chose. */

@@ -4,20 +4,20 @@
  */
 
 import { decimalText, type Fraction, type MethodOutcome } from '../../core/election/counting/index.ts'
-import type { Counted } from './counted.ts'
+import type { CountedNumbers } from './counted.ts'
 import type { CountJson } from './view-types.ts'
 
 /** Number of decimal places for fractional votes. */
-const PLACES = 5
+const DECIMALS = 5
 
-export function countView({ answers, method, outcome, grades, settings }: Counted): CountJson {
+export function countView({ answers, method, outcome, grades, settings }: CountedNumbers): CountJson {
   const namesOf = (some: readonly number[]): readonly string[] => some.map((answer) => answers[answer]!)
   const { seats, valid, blank, invalid, winners, ties } = outcome
   const { withdrawn = [], mistakes } = settings
-  const standing = <T>(all: readonly T[]): readonly T[] => all.filter((_, i) => !withdrawn.includes(i))
+  const remaining = <T>(all: readonly T[]): readonly T[] => all.filter((_, i) => !withdrawn.includes(i))
   return {
     method,
-    answers: standing(answers),
+    answers: remaining(answers),
     ...(withdrawn.length > 0 && { withdrawn: namesOf(withdrawn) }),
     ...(mistakes !== undefined && outcome.kind === 'rounds' && { mistakes }),
     ballots: { all: valid + blank + invalid.length, valid, blank, invalid: invalid.length },
@@ -29,7 +29,7 @@ export function countView({ answers, method, outcome, grades, settings }: Counte
       chosen: namesOf(tie.chosen),
     })),
     ...('ranking' in outcome && { ranking: outcome.ranking.map(namesOf) }),
-    ...tablesOf(outcome, namesOf, standing, grades),
+    ...tablesOf(outcome, namesOf, remaining, grades),
   }
 }
 
@@ -71,5 +71,5 @@ function tablesOf(
 }
 
 function numberOf(votes: Fraction): number {
-  return Number(decimalText(votes, PLACES))
+  return Number(decimalText(votes, DECIMALS))
 }

@@ -19,7 +19,7 @@ import type { CertifiedGenesis } from '../types.ts'
 import { loneValidatorOf } from './lone.ts'
 
 /** An election, or a draft that is not published yet. */
-export interface Drafted {
+export interface CustodySubject {
   readonly record: Pick<ElectionRecord, 'draft' | 'companion' | 'course' | 'requests'> & {
     readonly administrator?: Uint8Array | undefined
     readonly roll?: ElectionRecord['roll']
@@ -32,7 +32,7 @@ export interface Drafted {
 }
 
 /** The network's certified trustees, registrars and administrators. */
-export type Offices = Pick<CertifiedGenesis, 'next' | 'nameOf' | 'lone'>
+export type CertifiedOffices = Pick<CertifiedGenesis, 'next' | 'nameOf' | 'lone'>
 
 /**
  * Works out who holds shares of an election's key, and which holders can decrypt without the others.
@@ -41,7 +41,7 @@ export type Offices = Pick<CertifiedGenesis, 'next' | 'nameOf' | 'lone'>
  * the election's key ceremony. Such a trustee can still hold a share of an exchange's key, because an
  * exchange has its own ceremony.
  */
-export function custodyOf({ record, ceremony }: Drafted, offices: Offices): Custody {
+export function custodyOf({ record, ceremony }: CustodySubject, offices: CertifiedOffices): Custody {
   const { draft, administrator } = record
   const mandatoryCount = draft.mandatoryTrustees.length
   const holders = allTrustees(draft).map((party) => keyHolder(party, offices))
@@ -90,7 +90,7 @@ export function custodyOf({ record, ceremony }: Drafted, offices: Offices): Cust
  * Identifies a draft's trustee by its key. If the network has certified the key, the result has the certified
  * name instead of the name in the draft.
  */
-export function keyHolder({ name, publicKey }: Party, offices: Offices): KeyHolder {
+export function keyHolder({ name, publicKey }: Party, offices: CertifiedOffices): KeyHolder {
   const certified = offices.nameOf('trustee', publicKey)
   const key = toHex(publicKey)
   if (certified === undefined) return { name: plain(name), publicKey: key, standing: 'outside' }

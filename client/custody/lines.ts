@@ -1,6 +1,6 @@
 /** Explains in sentences who can decrypt an election. */
 
-import { type CustodyWords, ENGLISH_CUSTODY } from './texts.ts'
+import { type CustodyLocale, ENGLISH_CUSTODY } from './texts.ts'
 import type { Custody, KeyHolder } from './types.ts'
 
 /** The sentences that people must read before they publish a draft, sign its roll, or vote. */
@@ -14,19 +14,19 @@ export interface CustodyLines {
  * Formats a trustee's name. A trustee that is outside the network, or no longer in it, is always labelled as
  * such.
  */
-export function holderText({ name, standing }: KeyHolder, words: CustodyWords = ENGLISH_CUSTODY): string {
-  return standing === 'network' ? words.name(name) : words.texts[standing]({ name: words.name(name) })
+export function holderText({ name, standing }: KeyHolder, locale: CustodyLocale = ENGLISH_CUSTODY): string {
+  return standing === 'network' ? locale.name(name) : locale.texts[standing]({ name: locale.name(name) })
 }
 
 /**
  * Returns sentences that say who can decrypt, who can compute check numbers, who controls the roll, and which
  * names in the draft are unverified.
  */
-export function custodyLines(custody: Custody, words: CustodyWords = ENGLISH_CUSTODY): CustodyLines {
-  const { texts, all, name } = words
+export function custodyLines(custody: Custody, locale: CustodyLocale = ENGLISH_CUSTODY): CustodyLines {
+  const { texts, all, name } = locale
   const { mandatory, members, alone, registrars, claimedAdministrator, claimedCredentialAuthority } = custody
   const { leftOut = [] } = custody
-  const aloneNames = all(alone.map((holder) => holderText(holder, words)))
+  const aloneNames = all(alone.map((holder) => holderText(holder, locale)))
   const hasOutside = [...mandatory, ...members, ...leftOut].some(({ standing }) => standing === 'outside')
   const registrarNames = all(registrars.map(name))
   const dangers = [
@@ -36,16 +36,16 @@ export function custodyLines(custody: Custody, words: CustodyWords = ENGLISH_CUS
     custody.loneValidator !== undefined && texts.loneValidator({ name: name(custody.loneValidator) }),
   ]
   const facts = [
-    alone.length === 0 && ruleText(custody, words),
+    alone.length === 0 && ruleText(custody, locale),
     alone.length === 0 && texts.together,
-    leftOut.length > 0 && texts.leftOut({ names: all(leftOut.map((holder) => holderText(holder, words))) }),
+    leftOut.length > 0 && texts.leftOut({ names: all(leftOut.map((holder) => holderText(holder, locale))) }),
     hasOutside && texts.someOutside,
     texts.revealed,
     custody.printer !== undefined &&
       texts.returnCodes({
         printer: name(custody.printer),
-        needed: words.number(custody.threshold),
-        names: all(members.map((holder) => holderText(holder, words))),
+        needed: locale.number(custody.threshold),
+        names: all(members.map((holder) => holderText(holder, locale))),
       }),
     custody.maker !== undefined && texts.maker({ name: name(custody.maker) }),
     custody.registrarThreshold === 1 && texts.oneRegistrar({ names: registrarNames }),
@@ -62,7 +62,7 @@ export function custodyLines(custody: Custody, words: CustodyWords = ENGLISH_CUS
  */
 export function loneRegistrarLines(
   electorates: readonly { readonly name: string; readonly custody: Custody }[],
-  { texts, all, name }: CustodyWords = ENGLISH_CUSTODY,
+  { texts, all, name }: CustodyLocale = ENGLISH_CUSTODY,
 ): readonly string[] {
   const byLine = new Map<string, readonly string[]>()
   for (const one of electorates.filter(({ custody }) => custody.registrarThreshold === 1)) {
@@ -74,10 +74,10 @@ export function loneRegistrarLines(
   )
 }
 
-function ruleText({ mandatory, members, threshold }: Custody, words: CustodyWords): string {
-  const { texts, number } = words
+function ruleText({ mandatory, members, threshold }: Custody, locale: CustodyLocale): string {
+  const { texts, number } = locale
   const names = (holders: readonly KeyHolder[]): string =>
-    words.all(holders.map((one) => holderText(one, words)))
+    locale.all(holders.map((one) => holderText(one, locale)))
   if (threshold >= members.length) return texts.all({ names: names([...mandatory, ...members]) })
   const [needed, all] = [number(threshold), number(members.length)]
   return mandatory.length === 0

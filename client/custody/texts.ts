@@ -3,7 +3,7 @@
  * from `apps/locales/en/custody.json`.
  */
 import { TEXTS, type Texts } from '../compiled/custody.ts'
-import type { CountWords } from '../counting/texts.ts'
+import type { CountLocale } from '../counting/texts.ts'
 
 /** The type of the custody texts, which is the same for every language. */
 export type CustodyTexts = Texts
@@ -12,12 +12,12 @@ export type CustodyTexts = Texts
 export const CUSTODY_TEXTS: CustodyTexts = TEXTS
 
 /** The custody texts of one language, with that language's formatters for numbers and names. */
-export interface CustodyWords extends Omit<CountWords, 'texts'> {
+export interface CustodyLocale extends Omit<CountLocale, 'texts'> {
   readonly texts: CustodyTexts
 }
 
 /** English, for terminals and reports. */
-export const ENGLISH_CUSTODY: CustodyWords = {
+export const ENGLISH_CUSTODY: CustodyLocale = {
   texts: CUSTODY_TEXTS,
   number: String,
   name: (name) => name,

@@ -4,7 +4,7 @@
  */
 
 /** A colour as `#rrggbb`, for light and for dark paper. */
-export interface Accents {
+export interface AccentColours {
   readonly light: string
   readonly dark: string
 }
@@ -15,7 +15,7 @@ const CONTRAST_MIN = 4.5
 const STEPS = 50
 
 /** Darkens and lightens a colour of the form `#rrggbb` as far as text needs. Any other text counts as black. */
-export function accentsOf(colour: string): Accents {
+export function accentsOf(colour: string): AccentColours {
   const value = /^#[\da-f]{6}$/i.test(colour) ? Number.parseInt(colour.slice(1), 16) : 0
   const channels = [value >> 16, (value >> 8) & 255, value & 255]
   return { light: legible(channels, PAPER.light, 0), dark: legible(channels, PAPER.dark, 255) }

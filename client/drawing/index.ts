@@ -3,7 +3,7 @@
  * which a server writes as HTML and a page turns into DOM nodes. All three use one style sheet.
  */
 
-export { type Accents, accentsOf } from './accents.ts'
+export { type AccentColours, accentsOf } from './accents.ts'
 export { shownOrder } from './order.ts'
 export { drawOverview } from './overview.ts'
 export { drawLinked, drawProse, plainProse, tidyLines } from './prose.ts'

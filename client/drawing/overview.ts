@@ -1,5 +1,5 @@
 /** Draws the table of a whole vote. In a narrow window, the cells of a row stand below each other. */
-import type { Chart, OverviewRow, VerdictTexts } from '../verdict/index.ts'
+import type { VerdictChart, OverviewRow, VerdictTexts } from '../verdict/index.ts'
 import { drawBar } from './pictures.ts'
 import { type Drawing, draw } from './tree.ts'
 
@@ -58,7 +58,7 @@ function drawNotes(notes: readonly string[]): Drawing {
   return notes.map((note) => draw('div', { class: 'caveat' }, note))
 }
 
-function drawChart({ captions, bars, lines }: Chart): Drawing {
+function drawChart({ captions, bars, lines }: VerdictChart): Drawing {
   const places = lines.map(({ percent }) => percent)
   const items = bars.map(({ name, value, share = '', length, isWinner }) =>
     draw(

@@ -4,9 +4,9 @@
  */
 
 /** A part of a text. */
-export type Phrase = string | Link | { readonly bold: readonly Phrase[] }
+export type ProseSpan = string | ProseLink | { readonly bold: readonly ProseSpan[] }
 
-export interface Link {
+export interface ProseLink {
   readonly href: string
   /** The address as it was typed, without `mailto:`. */
   readonly address: string
@@ -34,26 +34,26 @@ const WEB = /^https?:\/\/([\w.-]+(?::\d+)?)(?:[/?#]|$)/
 const MAIL = /^mailto:([\w.+-]+@[\w.-]+)$/
 
 /** Splits a text at its bold words and its links. */
-export function phrasesOf(text: string): readonly Phrase[] {
+export function phrasesOf(text: string): readonly ProseSpan[] {
   return split(text, BOLD, ([, words = '']) => [{ bold: withLinks(words) }], withLinks)
 }
 
 /** Splits a text at its bare web addresses only. */
-export function withAddresses(text: string): readonly Phrase[] {
+export function withAddresses(text: string): readonly ProseSpan[] {
   return split(text, BARE, bareLink, (between) => [between])
 }
 
-function withLinks(text: string): readonly Phrase[] {
+function withLinks(text: string): readonly ProseSpan[] {
   return split(text, LABELLED, labelledLink, withAddresses)
 }
 
-function labelledLink([typed, label = '', address = '']: RegExpMatchArray): readonly Phrase[] {
+function labelledLink([typed, label = '', address = '']: RegExpMatchArray): readonly ProseSpan[] {
   const link = linkTo(address)
   if (link === undefined) return [typed]
   return [label === link.address ? link : { ...link, label }]
 }
 
-function bareLink([typed]: RegExpMatchArray): readonly Phrase[] {
+function bareLink([typed]: RegExpMatchArray): readonly ProseSpan[] {
   // A closing bracket belongs to the address if the address opens one.
   const marks = typed.includes('(') ? PUNCTUATION.replace(')', '') : PUNCTUATION
   let end = typed.length
@@ -62,7 +62,7 @@ function bareLink([typed]: RegExpMatchArray): readonly Phrase[] {
   return link === undefined ? [typed] : [link, typed.slice(end)]
 }
 
-function linkTo(address: string): Link | undefined {
+function linkTo(address: string): ProseLink | undefined {
   const href = address.startsWith('www.') ? `https://${address}` : address
   const host = (WEB.exec(href) ?? MAIL.exec(href))?.[1]
   return host === undefined ? undefined : { href, host, address: address.replace(/^mailto:/, '') }
@@ -72,10 +72,10 @@ function linkTo(address: string): Link | undefined {
 function split(
   text: string,
   pattern: RegExp,
-  found: (match: RegExpMatchArray) => readonly Phrase[],
-  between: (text: string) => readonly Phrase[],
-): readonly Phrase[] {
-  const parts: (readonly Phrase[])[] = []
+  found: (match: RegExpMatchArray) => readonly ProseSpan[],
+  between: (text: string) => readonly ProseSpan[],
+): readonly ProseSpan[] {
+  const parts: (readonly ProseSpan[])[] = []
   let end = 0
   for (const match of text.matchAll(pattern)) {
     parts.push(between(text.slice(end, match.index)), found(match))

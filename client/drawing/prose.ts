@@ -4,7 +4,7 @@
  * typed: line breaks stay, no item is renumbered, only indented lines continue an item, and single stars, HTML
  * and images are text.
  */
-import { type Link, type Phrase, phrasesOf, withAddresses } from './phrases.ts'
+import { type ProseLink, type ProseSpan, phrasesOf, withAddresses } from './phrases.ts'
 import { type Drawing, draw } from './tree.ts'
 
 const BULLET = /^[-*•] +/
@@ -152,13 +152,13 @@ function drawWords(text: string): Drawing {
   return phrasesOf(text).map(drawPhrase)
 }
 
-function drawPhrase(phrase: Phrase): Drawing {
+function drawPhrase(phrase: ProseSpan): Drawing {
   if (typeof phrase === 'string') return phrase
   return 'bold' in phrase ? draw('strong', {}, phrase.bold.map(drawPhrase)) : drawLink(phrase)
 }
 
 /** Draws a link that shows where it leads. On paper, the style adds the rest of the address to the host. */
-function drawLink({ href, address, host, label }: Link): Drawing {
+function drawLink({ href, address, host, label }: ProseLink): Drawing {
   // A new tab keeps the voter's code and choices, which are only in the page's memory.
   const attributes = { href, target: '_blank', rel: 'noopener noreferrer' }
   if (label === undefined) return draw('a', { ...attributes, dir: 'ltr' }, address)
@@ -166,7 +166,7 @@ function drawLink({ href, address, host, label }: Link): Drawing {
   return draw('a', attributes, label, ' (', draw('span', { dir: 'ltr', 'data-path': path }, host), ')')
 }
 
-function plainPhrase(phrase: Phrase): string {
+function plainPhrase(phrase: ProseSpan): string {
   if (typeof phrase === 'string') return phrase
   if ('bold' in phrase) return phrase.bold.map(plainPhrase).join('')
   return phrase.label === undefined ? phrase.address : `${phrase.label} (${phrase.address})`

@@ -9,12 +9,12 @@
 import { jsonOf, reasonOf, utf8 } from '../../core/base/index.ts'
 import { post, webAddress } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
-import { DESK_ANSWER_BYTES_MAX, DESK_TIMEOUT_MS } from '../limits.ts'
+import { DESK_RESPONSE_BYTES_MAX, DESK_TIMEOUT_MS } from '../limits.ts'
 import { deskAddress } from './address.ts'
-import { parseNotice, parseReceipt, parseRefusal } from './answers.ts'
+import { parseNotice, parseReceipt, parseDeskRejection } from './answers.ts'
 import { agreedPerson, type NamedReceipt, signedPerson } from './enrolled-as.ts'
 import type { DeskNotice, Entry } from './messages.ts'
-import { type ReceiptFacts, receiptProblem, registrarsIn } from './receipts.ts'
+import { type ReceiptFacts, receiptError, registrarsIn } from './receipts.ts'
 import type { DeskFailure, EnrolmentStanding, HandedIn, LoggedIn } from './types.ts'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -29,7 +29,7 @@ interface Answer {
 /** Reads an enrolment server's notice. `network` is the id of this network, in hexadecimal. */
 export async function readDesk(address: string, network: string): Promise<DeskNotice> {
   const desk = deskAddress(address)
-  const { json, status, isOk } = await ask(desk, 'enrolment.json')
+  const { json, status, isOk } = await sendRequest(desk, 'enrolment.json')
   const notice = isOk ? parseNotice(json) : undefined
   if (notice === undefined)
     throw failed(desk, `no enrolment server answers there, but something else (status ${status})`)
@@ -41,30 +41,30 @@ export async function readDesk(address: string, network: string): Promise<DeskNo
 }
 
 /** Asks an enrolment server whether it already has an entry for the person who has logged in. */
-export async function askStanding({
+export async function fetchEnrolmentStatus({
   desk: address,
   ...entry
 }: LoggedIn & { readonly desk: string }): Promise<EnrolmentStanding> {
   const desk = deskAddress(address)
-  const { json, status, isOk } = await ask(desk, 'standing', entryText(entry))
+  const { json, status, isOk } = await sendRequest(desk, 'standing', entryText(entry))
   const { enrolled, isOwn } = (json ?? {}) as Fields
   if (isOk && typeof enrolled === 'boolean' && typeof isOwn === 'boolean') return { enrolled, isOwn }
-  throw failed(desk, parseRefusal(json)?.message ?? `its answer makes no sense (status ${status})`)
+  throw failed(desk, parseDeskRejection(json)?.message ?? `its answer makes no sense (status ${status})`)
 }
 
 /**
  * Fetches the log-in token from the enrolment server. Use it when the redirect after a log-in carries a
  * `reference` instead of the token itself.
  */
-export async function takeToken(logIn: {
+export async function fetchToken(logIn: {
   readonly desk: string
   readonly reference: string
 }): Promise<string> {
   const desk = deskAddress(logIn.desk)
-  const { json, status, isOk } = await ask(desk, 'token', JSON.stringify({ reference: logIn.reference }))
+  const { json, status, isOk } = await sendRequest(desk, 'token', JSON.stringify({ reference: logIn.reference }))
   const { token } = (json ?? {}) as Fields
   if (isOk && typeof token === 'string') return token
-  throw failed(desk, parseRefusal(json)?.message ?? `its answer makes no sense (status ${status})`)
+  throw failed(desk, parseDeskRejection(json)?.message ?? `its answer makes no sense (status ${status})`)
 }
 
 /** Sends a voter's entry to all enrolment servers at the same time. */
@@ -93,16 +93,16 @@ async function handInAtOne(
   facts: ReceiptFacts & { readonly token: string },
 ): Promise<NamedReceipt | DeskFailure> {
   try {
-    const { json, status, isOk } = await ask(deskAddress(desk), 'entries', text)
-    const refusal = parseRefusal(json)
-    if (refusal !== undefined) return { desk, ...refusal }
+    const { json, status, isOk } = await sendRequest(deskAddress(desk), 'entries', text)
+    const rejection = parseDeskRejection(json)
+    if (rejection !== undefined) return { desk, ...rejection }
     const receipt = isOk ? parseReceipt(json) : undefined
     if (receipt === undefined)
       return { desk, code: 'unreachable', message: `its answer makes no sense (status ${status})` }
-    const problem = receiptProblem(receipt, facts)
-    return problem === undefined
+    const error = receiptError(receipt, facts)
+    return error === undefined
       ? { desk, receipt, person: signedPerson(json, receipt.key.publicKey, facts) }
-      : { desk, code: 'receipt-invalid', message: `its receipt proves nothing: ${problem}` }
+      : { desk, code: 'receipt-invalid', message: `its receipt proves nothing: ${error}` }
   } catch (error) {
     return { desk, code: 'unreachable', message: reasonOf(error) }
   }
@@ -117,11 +117,11 @@ function entryText({ entry, token }: LoggedIn): string {
 }
 
 /** Sends a GET request, or posts `body` as a form. A server that knows no forms then gets the bare text. */
-async function ask(desk: string, path: string, body?: string): Promise<Answer> {
+async function sendRequest(desk: string, path: string, body?: string): Promise<Answer> {
   if (body === undefined) return send(desk, path, {})
-  const answer = await send(desk, path, post(utf8(body)))
-  const isOlder = parseRefusal(answer.json)?.message === 'the body is no JSON'
-  return isOlder ? send(desk, path, { method: 'POST', body }) : answer
+  const response = await send(desk, path, post(utf8(body)))
+  const isOlder = parseDeskRejection(response.json)?.message === 'the body is no JSON'
+  return isOlder ? send(desk, path, { method: 'POST', body }) : response
 }
 
 async function send(desk: string, path: string, request: RequestInit): Promise<Answer> {
@@ -147,7 +147,7 @@ async function answerIn(response: Response): Promise<unknown> {
   let bytes = 0
   for (let part = await reader?.read(); part?.value !== undefined; part = await reader?.read()) {
     bytes += part.value.length
-    if (bytes > DESK_ANSWER_BYTES_MAX) {
+    if (bytes > DESK_RESPONSE_BYTES_MAX) {
       await reader?.cancel()
       return undefined
     }

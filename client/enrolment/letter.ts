@@ -19,10 +19,10 @@ import {
 import type { PreparedExchange } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { readExchanges } from '../questions/exchanges.ts'
-import { electionWithoutVotes, existing, readBallot } from '../reads.ts'
+import { electionWithoutVotes, requireElection, readBallot } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 import { castBallot, type VotingReader } from '../voting/cast.ts'
-import { naming, promptness } from '../voting/naming.ts'
+import { prepareReplacement, timeLookUp } from '../voting/naming.ts'
 import { credentialOf } from '../voting/prepare.ts'
 
 /**
@@ -35,12 +35,12 @@ export async function prepareExchange(
   typed: string,
 ): Promise<PreparedExchange> {
   credentialOf(uuid, typed)
-  const isPrompt = promptness(reader)
+  const isPrompt = timeLookUp(reader)
   const { read, election } = await openExchange(reader, uuid)
   const { record, time } = read
   const { uuid: held, closesAt } = record.draft
   const { secret, credential: ticket } = credentialOf(held, typed)
-  const { counting } = existing(held, await readBallot(reader, { uuid: held, credential: ticket }))
+  const { counting } = requireElection(held, await readBallot(reader, { uuid: held, credential: ticket }))
   if (counting === undefined)
     throw new PsephosError(
       'unknown-credential',
@@ -58,7 +58,7 @@ export async function prepareExchange(
   const belenios = electionOf(record)
   if (belenios === undefined)
     throw new PsephosError('untrusted-answer', 'the record of an open exchange has no key')
-  const named = naming(reader, { record, counting: ballotId, isPrompt: isPrompt() }, secret, () => ({
+  const named = prepareReplacement(reader, { record, counting: ballotId, isPrompt: isPrompt() }, secret, () => ({
     ballot: createExchangeBallot(belenios, secret, point, reader.random),
   }))
   return {
@@ -106,8 +106,8 @@ async function openExchange(
   const isAbandoned = isVoid(first.record)
   const reserve = isAbandoned ? counting.find((one) => isReserveOf(one, stated)) : undefined
   const read = reserve?.read ?? first
-  const problem = problemOf(read, election)
-  if (problem !== undefined) throw new PsephosError('not-open', problem)
+  const error = errorFor(read, election)
+  if (error !== undefined) throw new PsephosError('not-open', error)
   return { read, election }
 }
 
@@ -115,7 +115,7 @@ async function openExchange(
  * Returns a message that says why a letter's ticket cannot be exchanged now, and what the voter can still do.
  * Returns undefined if the ticket can be exchanged.
  */
-function problemOf({ record }: CertifiedElection, election: CertifiedElection): string | undefined {
+function errorFor({ record }: CertifiedElection, election: CertifiedElection): string | undefined {
   const { draft, reason = 'no reason is given' } = record
   const { uuid, opensAt } = election.record.draft
   if (takesBallots(record)) return undefined

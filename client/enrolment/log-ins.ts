@@ -6,11 +6,11 @@ import { toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import { registrarsOf } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
-import { electionWithoutVotes, type Reader } from '../reads.ts'
+import { electionWithoutVotes, type ChainReader } from '../reads.ts'
 import { handInAt } from './desks.ts'
 import type { HandedIn, LoggedIn } from './types.ts'
 
-export { askStanding, readDesk, takeToken } from './desks.ts'
+export { fetchEnrolmentStatus, readDesk, fetchToken } from './desks.ts'
 export { prepareExchange } from './letter.ts'
 export { prepareLogIn } from './prepare.ts'
 
@@ -19,7 +19,7 @@ export { prepareLogIn } from './prepare.ts'
  * election's certified record.
  */
 export async function handIn(
-  reader: Reader,
+  reader: ChainReader,
   { desks, ...entry }: LoggedIn & { readonly desks: readonly string[] },
 ): Promise<HandedIn> {
   const uuid = /"election":"(\w+)"/.exec(entry.entry)?.[1]

@@ -1,16 +1,16 @@
 /** Finds an election's exchanges that currently accept credentials, using only certified state. */
 import { equalBytes } from '../../core/base/index.ts'
 import type { AnyElection } from '../../core/election/index.ts'
-import { type Exchange, exchangeUuid } from '../../core/election/internal.ts'
+import { type ExchangeTerms, exchangeUuid } from '../../core/election/internal.ts'
 import { exchangeFault, isDraft, isDraftedAfter, isVoid, preparedElection } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { type CertifiedExchange, readExchanges, readIfThere } from '../questions/exchanges.ts'
-import { electionWithoutVotes, type Reader } from '../reads.ts'
+import { electionWithoutVotes, type ChainReader } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 import { notOpenText } from '../voting/refusals.ts'
 
 /** An exchange whose encryption key is ready, but which has no roll yet. */
-export interface ReadyExchange extends Exchange {
+export interface ReadyExchange extends ExchangeTerms {
   /** The exchange as a Belenios election, with its key. */
   readonly belenios: AnyElection
 }
@@ -20,7 +20,7 @@ export interface ReadyExchange extends Exchange {
  * election uses no exchange. Throws if enrolment is over or cannot begin yet, or if an exchange would fail to
  * hide who votes.
  */
-export async function openExchanges(reader: Reader, uuid: string): Promise<readonly ReadyExchange[]> {
+export async function openExchanges(reader: ChainReader, uuid: string): Promise<readonly ReadyExchange[]> {
   const election = await electionWithoutVotes(reader, uuid)
   if (isVoid(election.record))
     throw new PsephosError('not-enrolling', `${notOpenText(election.record)}. Nobody can enrol in it`)
@@ -36,17 +36,17 @@ export async function openExchanges(reader: Reader, uuid: string): Promise<reado
  * Throws if the election's administrator drafted an invalid exchange for this election. An exchange drafted
  * by another administrator is ignored, so that other administrators cannot block enrolment.
  */
-async function requireNoFalseExchange(reader: Reader, election: CertifiedElection): Promise<void> {
+async function requireNoFalseExchange(reader: ChainReader, election: CertifiedElection): Promise<void> {
   const uuid = exchangeUuid(election.record.draft.uuid, 0)
   const found = await readIfThere(reader, uuid)
   if (found === undefined || !equalBytes(found.record.administrator, election.record.administrator)) return
   // Ignore an exchange whose draft was published later than the election's draft. Otherwise the administrator
   // could stop enrolment at any time by publishing an invalid exchange.
   if (isDraftedAfter(found.record, election.record)) return
-  const fault = exchangeFault(found.record, election.record) ?? 'it is the reserve of no exchange'
+  const error = exchangeFault(found.record, election.record) ?? 'it is the reserve of no exchange'
   throw new PsephosError(
     'exchange-invalid',
-    `exchange ${uuid} would not hide who votes: ${fault}. Do not enrol; tell a registrar`,
+    `exchange ${uuid} would not hide who votes: ${error}. Do not enrol; tell a registrar`,
   )
 }
 

@@ -25,7 +25,7 @@ import {
 } from '../../core/election/index.ts'
 import { anyBallotJson, createExchangeBallot, groupOf } from '../../core/election/internal.ts'
 import { PsephosError } from '../error.ts'
-import type { Reader } from '../reads.ts'
+import type { ChainReader } from '../reads.ts'
 import type { HandedTicket } from './messages.ts'
 import { openExchanges, type ReadyExchange } from './open-exchanges.ts'
 import type { PreparedLogIn } from './types.ts'
@@ -41,7 +41,7 @@ interface Drawn {
  * an exchange, the new ticket is in the same group as the ticket in `earlierEntry`.
  */
 export async function prepareLogIn(
-  reader: Reader & { readonly random: Random },
+  reader: ChainReader & { readonly random: Random },
   uuid: string,
   earlierEntry = '',
 ): Promise<PreparedLogIn> {

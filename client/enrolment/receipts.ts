@@ -55,7 +55,7 @@ export interface ReceiptFacts {
 }
 
 /** Returns the reason why a receipt is invalid, or undefined if the receipt is valid. */
-export function receiptProblem(
+export function receiptError(
   { tickets, time, key, signature }: EntryReceipt,
   { network, election, ...entry }: ReceiptFacts,
 ): string | undefined {
@@ -92,7 +92,7 @@ export function registrarsIn(receipts: readonly DeskReceipt[]): number {
  * If some server addresses came from a server and not from the voter, pass the voter's addresses as `named`.
  * Only those then count as other servers, because a server can list itself under a second address.
  */
-export function doubtsIn(
+export function warningsIn(
   { receipts, refusals, needed }: HandedIn,
   desk: string,
   named?: readonly string[],

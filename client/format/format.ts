@@ -4,10 +4,10 @@
  * puts into Arabic numbers are removed, because the desk's pages would show them as replacement characters.
  */
 import { calendarTime } from '../../core/base/index.ts'
-import { roundedShare, type Threshold } from './shares.ts'
+import { roundedShare, type ShareThreshold } from './shares.ts'
 
 /** The formatting functions for one locale. Times are in milliseconds since 1970. */
-export interface Format {
+export interface LocaleFormat {
   /** Writes `2,320`, with exactly `places` decimal places. */
   number(value: number | bigint, places?: number): string
   /**
@@ -15,9 +15,9 @@ export interface Format {
    * places if rounding would reach or cross none, a half, two thirds, all, or one of `thresholds`. Returns an
    * empty string if `whole` is 0.
    */
-  share(part: number | bigint, whole: number | bigint, thresholds?: readonly Threshold[]): string
+  share(part: number | bigint, whole: number | bigint, thresholds?: readonly ShareThreshold[]): string
   /** Writes `5%` for 5/100 and `2.5%` for 25/1000, and other fractions as `2/3`. */
-  fraction(fraction: Threshold): string
+  fraction(fraction: ShareThreshold): string
   /** Writes `12 kB` or `7.1 MB`. */
   size(bytes: number): string
   /** Writes `Sunday, 2 May 2027 at 08:00`, in this machine's time zone. */
@@ -58,7 +58,7 @@ const COMMAS: Readonly<Record<string, string>> = { ar: '، ', ja: '、' }
  * Creates the formatting functions for a locale, given as a BCP 47 tag. Plain `en` is treated as British
  * English.
  */
-export function createFormat(tag: string): Format {
+export function createFormat(tag: string): LocaleFormat {
   const locale = tag === 'en' ? 'en-GB' : tag
   // English counts and shares are written without `Intl`, whose first formatter takes 30 ms to create.
   const isEnglish = locale === 'en-GB'

@@ -1,10 +1,10 @@
 /** Decides where a screen puts its notices. The desk and the voters' page share this rule. */
 
-export type Audience = 'voter' | 'registrar' | 'administrator'
+export type NoticeAudience = 'voter' | 'registrar' | 'administrator'
 
-export interface Notice<Content> {
+export interface PageNotice<Content> {
   /** Default: everybody. */
-  readonly audience?: Audience
+  readonly audience?: NoticeAudience
   /** Whether the notice is true of the present situation. Default: true. */
   readonly when?: boolean
   /** The reader must `act`, or should `know` something. `background` belongs on the page of rules. */
@@ -14,23 +14,23 @@ export interface Notice<Content> {
   readonly content: Content
 }
 
-export interface PlacedNotices<Content> {
+export interface SortedNotices<Content> {
   /** The only notice above the main button. */
-  readonly first: Notice<Content> | undefined
+  readonly first: PageNotice<Content> | undefined
   /** The notices below the main button. */
-  readonly others: readonly Notice<Content>[]
-  readonly background: readonly Notice<Content>[]
+  readonly others: readonly PageNotice<Content>[]
+  readonly background: readonly PageNotice<Content>[]
 }
 
 /** Places the notices that concern a reader. Those that need action come first, by their deadlines. */
-export function placeNotices<Content>(
-  notices: readonly Notice<Content>[],
-  roles: readonly Audience[],
-): PlacedNotices<Content> {
+export function sortNotices<Content>(
+  notices: readonly PageNotice<Content>[],
+  roles: readonly NoticeAudience[],
+): SortedNotices<Content> {
   const due = notices
     .filter(({ when = true, audience }) => when && (audience === undefined || roles.includes(audience)))
     .sort((a, b) => (a.deadline ?? Number.MAX_VALUE) - (b.deadline ?? Number.MAX_VALUE))
-  const ranked = (rank: Notice<Content>['rank']): Notice<Content>[] => due.filter((one) => one.rank === rank)
+  const ranked = (rank: PageNotice<Content>['rank']): PageNotice<Content>[] => due.filter((one) => one.rank === rank)
   const [first, ...others] = [...ranked('act'), ...ranked('know')]
   return { first, others, background: ranked('background') }
 }

@@ -5,7 +5,7 @@
  */
 
 import { type Certificate, decodeCertificate, encodeCertificate } from '../../consensus/index.ts'
-import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../core/base/index.ts'
 import {
   type BlockHeader,
   blockId,
@@ -18,7 +18,7 @@ import type { CertifiedHead, SentLightBlock } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 
 /** The public keys of a validator set, in the set's order. */
-export type Keys = readonly Uint8Array[]
+export type ValidatorKeys = readonly Uint8Array[]
 
 /** A header and its certificate. They have not necessarily been verified. */
 export interface SignedHead {
@@ -30,7 +30,7 @@ export interface SignedHead {
 
 /** A header and its certificate, with the keys of the validators at that height. */
 export interface SignedHeader extends SignedHead {
-  readonly validators: Keys
+  readonly validators: ValidatorKeys
 }
 
 /**
@@ -38,19 +38,19 @@ export interface SignedHeader extends SignedHead {
  * later blocks.
  */
 export interface LightBlock extends SignedHeader {
-  readonly nextValidators: Keys
+  readonly nextValidators: ValidatorKeys
 }
 
 /**
  * A trusted block, which the client uses as the starting point for verifying later blocks. It is either a
  * verified block or the genesis (height 0).
  */
-export interface LightHead extends ReadAt {
+export interface TrustedHead extends ReadAt {
   readonly networkId: Uint8Array
   /** The block id, 64 hexadecimal digits. */
   readonly blockId: string
   /** The validators of the next height. */
-  readonly validators: Keys
+  readonly validators: ValidatorKeys
 }
 
 /** The changes of a network's validators so far (`checkpoint.ts`). */
@@ -62,28 +62,28 @@ export interface Checkpoint {
 }
 
 /** Whether the validator set changes after this block. */
-export function isEnd({ header }: Pick<SignedHead, 'header'>): boolean {
+export function changesValidatorSet({ header }: Pick<SignedHead, 'header'>): boolean {
   return !equalBytes(header.validatorsRoot, header.nextValidatorsRoot)
 }
 
 /** Returns the genesis as the first trusted head. */
-export function genesisTrusted(network: {
+export function trustedGenesis(network: {
   readonly genesis: Genesis
   readonly networkId: Uint8Array
-}): LightHead {
+}): TrustedHead {
   const { genesis, networkId } = network
   const validators = genesis.validators.map(({ publicKey }) => publicKey)
   return { networkId, height: 0, time: genesis.time, blockId: toHex(networkId), validators }
 }
 
 /** Returns a verified light block as a trusted head. */
-export function trustedFrom({ header, id, nextValidators }: LightBlock): LightHead {
+export function trustedFrom({ header, id, nextValidators }: LightBlock): TrustedHead {
   const { networkId, height, time } = header
   return { networkId, height, time, blockId: id, validators: nextValidators }
 }
 
 /** Decodes a block header and its certificate. */
-export function signedHead(head: CertifiedHead): Result<SignedHead, Refusal<'malformed'>> {
+export function signedHead(head: CertifiedHead): Result<SignedHead, CodedError<'malformed'>> {
   const header = decodeHeader(head.header)
   if (!header.ok) return refuse('malformed', `header: ${header.error.detail}`)
   const certificate = decodeCertificate(head.certificate)
@@ -97,11 +97,11 @@ export function signedHead(head: CertifiedHead): Result<SignedHead, Refusal<'mal
  */
 export function signedHeaderOf(
   sent: SentLightBlock,
-): Result<SignedHeader, Refusal<'malformed' | 'wrong-validators'>> {
+): Result<SignedHeader, CodedError<'malformed' | 'wrong-validators'>> {
   const signed = signedHead(sent)
   if (!signed.ok) return signed
   const { height, validatorsRoot: root } = signed.value.header
-  return isSetOf(sent.validators, root)
+  return matchesValidatorsRoot(sent.validators, root)
     ? ok({ ...signed.value, validators: sent.validators })
     : refuse('wrong-validators', `at height ${height} come other keys than the header names`)
 }
@@ -109,13 +109,13 @@ export function signedHeaderOf(
 /** Decodes a whole light block, including the keys of the next validators. */
 export function lightBlockOf(
   sent: SentLightBlock,
-): Result<LightBlock, Refusal<'malformed' | 'wrong-validators'>> {
+): Result<LightBlock, CodedError<'malformed' | 'wrong-validators'>> {
   const signed = signedHeaderOf(sent)
   if (!signed.ok) return signed
   const { header, validators } = signed.value
   const { nextValidators: others } = sent
   const nextValidators = others.length > 0 ? others : validators
-  if (!isSetOf(nextValidators, header.nextValidatorsRoot))
+  if (!matchesValidatorsRoot(nextValidators, header.nextValidatorsRoot))
     return refuse('wrong-validators', `after height ${header.height} come other keys than the header names`)
   if (others.length > 0 && equalBytes(header.validatorsRoot, header.nextValidatorsRoot))
     return refuse('malformed', 'keys of the next validators that are the same')
@@ -140,6 +140,6 @@ export function certifiedHead({ header, certificate }: SignedHead): CertifiedHea
 }
 
 /** Whether these keys are all different and have the Merkle root `root`. */
-export function isSetOf(keys: Keys, root: Uint8Array): boolean {
+export function matchesValidatorsRoot(keys: ValidatorKeys, root: Uint8Array): boolean {
   return new Set(keys.map(toHex)).size === keys.length && equalBytes(validatorsRoot(keys), root)
 }

@@ -16,10 +16,10 @@ import {
 } from '../../core/election/index.ts'
 import { MAX_ADDRESS_LENGTH, MAX_ADDRESSES } from '../../core/ledger/index.ts'
 import { decodeLightBlock, encodeLightBlock, MAX_VALIDATOR_KEYS } from '../../network/index.ts'
-import { CHECKPOINT_BYTES_MAX, CHECKPOINT_CHANGES_MAX, LIGHT_ANSWER_BYTES_MAX } from '../limits.ts'
-import type { Trust } from '../types.ts'
+import { CHECKPOINT_BYTES_MAX, CHECKPOINT_CHANGES_MAX, LIGHT_RESPONSE_BYTES_MAX } from '../limits.ts'
+import type { TrustRoot } from '../types.ts'
 import { type Checkpoint, type LightBlock, lightBlockOf, sentLightBlock } from './block.ts'
-import { type CheckpointRefusal, verifyChanges } from './checkpoint.ts'
+import { type CheckpointRejection, verifyChanges } from './checkpoint.ts'
 
 /** The characters of a multiaddr that a client could dial. */
 const ADDRESS = /^[\w./:%-]+$/
@@ -28,7 +28,7 @@ const FILE = objectShape({
   psephos: literalShape('checkpoint'),
   version: literalShape(1),
   network: hashShape,
-  changes: arrayShape(base64Shape(LIGHT_ANSWER_BYTES_MAX), CHECKPOINT_CHANGES_MAX),
+  changes: arrayShape(base64Shape(LIGHT_RESPONSE_BYTES_MAX), CHECKPOINT_CHANGES_MAX),
   addresses: arrayShape(
     arrayShape(textShape(MAX_ADDRESS_LENGTH, ADDRESS), MAX_ADDRESSES),
     MAX_VALIDATOR_KEYS,
@@ -50,9 +50,9 @@ export function checkpointFile(networkId: Uint8Array, { changes, addresses }: Ch
 /** Reads the file of a checkpoint, and verifies it from the genesis. */
 export function parseCheckpoint(
   bytes: Uint8Array,
-  { genesis, networkId }: Trust,
-): Result<Checkpoint, CheckpointRefusal> {
-  const invalid = (detail: string): Result<never, CheckpointRefusal> => refuse('checkpoint-invalid', detail)
+  { genesis, networkId }: TrustRoot,
+): Result<Checkpoint, CheckpointRejection> {
+  const invalid = (detail: string): Result<never, CheckpointRejection> => refuse('checkpoint-invalid', detail)
   if (bytes.length > CHECKPOINT_BYTES_MAX)
     return invalid(`${bytes.length} bytes, at most ${CHECKPOINT_BYTES_MAX}`)
   const file = decodeJson(FILE, (fromUtf8(bytes) ?? '').trim(), CHECKPOINT_BYTES_MAX)

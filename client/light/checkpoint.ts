@@ -15,35 +15,35 @@
  * - Exported pages keep their checkpoint until they are exported again. `pages check` compares the sites'
  *   checkpoints.
  */
-import { equalBytes, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
+import { equalBytes, ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
 import { CHECKPOINT_CHANGES_MAX } from '../limits.ts'
-import type { Trust } from '../types.ts'
+import type { TrustRoot } from '../types.ts'
 import {
   type Checkpoint,
-  genesisTrusted,
-  isEnd,
-  isSetOf,
+  trustedGenesis,
+  changesValidatorSet,
+  matchesValidatorsRoot,
   type LightBlock,
-  type LightHead,
+  type TrustedHead,
   type SignedHead,
   trustedFrom,
 } from './block.ts'
-import { verifyStep } from './verify.ts'
+import { verifyHeader } from './verify.ts'
 
-export type CheckpointRefusal = Refusal<'checkpoint-invalid'>
+export type CheckpointRejection = CodedError<'checkpoint-invalid'>
 
 /** The checkpoint of a network whose validators have never changed. */
 export const NO_CHANGES: Checkpoint = { changes: [], addresses: [] }
 
 /** Returns the last change of validators in a checkpoint, or undefined if there is none. */
-export function floorOf({ checkpoint }: Pick<Trust, 'checkpoint'>): LightBlock | undefined {
+export function floorOf({ checkpoint }: Pick<TrustRoot, 'checkpoint'>): LightBlock | undefined {
   return checkpoint?.changes.at(-1)
 }
 
 /** Returns the head from which a client verifies all new heads: the floor, or else the genesis. */
-export function trustedStart(trust: Trust): LightHead {
+export function trustedStart(trust: TrustRoot): TrustedHead {
   const floor = floorOf(trust)
-  return floor === undefined ? genesisTrusted(trust) : trustedFrom(floor)
+  return floor === undefined ? trustedGenesis(trust) : trustedFrom(floor)
 }
 
 /**
@@ -51,21 +51,21 @@ export function trustedStart(trust: Trust): LightHead {
  * Returns all changes from the genesis on.
  */
 export function verifyChanges(
-  trust: Trust,
+  trust: TrustRoot,
   added: readonly LightBlock[],
-): Result<readonly LightBlock[], CheckpointRefusal> {
+): Result<readonly LightBlock[], CheckpointRejection> {
   const changes = [...(trust.checkpoint?.changes ?? []), ...added]
   if (changes.length > CHECKPOINT_CHANGES_MAX)
     return refuse('checkpoint-invalid', `${changes.length} changes, at most ${CHECKPOINT_CHANGES_MAX}`)
   let from = trustedStart(trust)
   for (const block of added) {
     const { height, validatorsRoot } = block.header
-    if (!isEnd(block) || !isSetOf(from.validators, validatorsRoot))
+    if (!changesValidatorSet(block) || !matchesValidatorsRoot(from.validators, validatorsRoot))
       return refuse(
         'checkpoint-invalid',
         `block ${height} is not the next change after height ${from.height}`,
       )
-    const step = verifyStep(from, block, undefined, 'quorum')
+    const step = verifyHeader(from, block, undefined, 'quorum')
     if (!step.ok) return refuse('checkpoint-invalid', `block ${height}: ${step.error.detail}`)
     from = trustedFrom(block)
   }
@@ -79,7 +79,7 @@ interface Ids {
 
 /** Counts the changes with which two checkpoints both begin. */
 export function sharedChanges(one: Ids, other: Ids): number {
-  const differs = one.changes.findIndex(({ id }, place) => id !== other.changes[place]?.id)
+  const differs = one.changes.findIndex(({ id }, index) => id !== other.changes[index]?.id)
   return differs === -1 ? one.changes.length : differs
 }
 
@@ -98,16 +98,16 @@ export function compareCheckpoints(one: Ids, other: Ids): 'same' | 'older' | 'ne
  * Between two changes, it must have the validators of that time and keep them. Above the floor, all headers
  * fit.
  */
-export function verifyFit(
-  { checkpoint }: Pick<Trust, 'checkpoint'>,
+export function verifyAgainstCheckpoint(
+  { checkpoint }: Pick<TrustRoot, 'checkpoint'>,
   { header, id }: Pick<SignedHead, 'header' | 'id'>,
-): Result<void, Refusal<'wrong-validators'>> {
+): Result<void, CodedError<'wrong-validators'>> {
   const next = checkpoint?.changes.find((change) => change.header.height >= header.height)
   const fits =
     next === undefined ||
     (next.header.height === header.height
       ? next.id === id
-      : equalBytes(header.validatorsRoot, next.header.validatorsRoot) && !isEnd({ header }))
+      : equalBytes(header.validatorsRoot, next.header.validatorsRoot) && !changesValidatorSet({ header }))
   return fits
     ? ok(undefined)
     : refuse('wrong-validators', `its block of height ${header.height} contradicts the checkpoint`)
@@ -119,13 +119,13 @@ export function isOutdated({ header }: Pick<SignedHead, 'header'>, trusted: read
   return trusted.some(
     (block) =>
       block.header.height > header.height &&
-      (isEnd(block) || !equalBytes(block.header.validatorsRoot, header.validatorsRoot)),
+      (changesValidatorSet(block) || !equalBytes(block.header.validatorsRoot, header.validatorsRoot)),
   )
 }
 
 /**
  * Refuses an outdated head. Its peer has not lied: an honest node is behind for a moment after each change.
  */
-export function refuseOutdated({ header }: Pick<SignedHead, 'header'>): Result<never, Refusal<'behind'>> {
+export function refuseOutdated({ header }: Pick<SignedHead, 'header'>): Result<never, CodedError<'behind'>> {
   return refuse('behind', `answers at height ${header.height}, but the validators have changed since`)
 }

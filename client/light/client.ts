@@ -12,45 +12,45 @@
  * same height above the checkpoint prove a fork. The client then stores the proof and fails all later calls,
  * because people must decide which chain is the real one.
  */
-import { equalBytes, ok, type Refusal, type Result } from '../../core/base/index.ts'
+import { equalBytes, ok, type CodedError, type Result } from '../../core/base/index.ts'
 import { longestHeartbeatMs, longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
-import { HEADS_REMEMBERED, MAX_DRIFT_MS, READ_PEERS, SAFE_VALIDATORS, WITNESS_MS } from '../limits.ts'
+import { CACHED_HEADS_MAX, MAX_DRIFT_MS, READ_PEERS, SAFE_VALIDATORS, WITNESS_MS } from '../limits.ts'
 import type { ClientDependencies, ClientOptions } from '../options.ts'
-import { createPeers, type Peers, type Question } from '../peers.ts'
-import type { WaitRules } from '../request.ts'
+import { createPeerSet, type PeerSet, type PeerQuery } from '../peers.ts'
+import type { QueryWaitRules } from '../request.ts'
 import {
   type Checkpoint,
   certifiedHead,
-  isEnd,
+  changesValidatorSet,
   type LightBlock,
-  type LightHead,
+  type TrustedHead,
   type SignedHead,
   type SignedHeader,
   signedHead,
 } from './block.ts'
 import { isOutdated, refuseOutdated, trustedStart } from './checkpoint.ts'
-import { lightBlocksOf, lightQuestion } from './climb.ts'
-import { findWay } from './find-way.ts'
-import { Lineage } from './lineage.ts'
+import { lightBlocksOf, lightBlockQuery } from './climb.ts'
+import { fetchHeaderProof } from './find-way.ts'
+import { AncestryVerifier } from './lineage.ts'
 import { NetworkClock } from './network-clock.ts'
-import { type Fork, forkError, type LightStore, memoryLightStore } from './store.ts'
-import { type Followed, followChain } from './sync.ts'
+import { type ForkEvidence, forkError, type LightStore, memoryLightStore } from './store.ts'
+import { type LightSyncResult, syncToLatest } from './sync.ts'
 import { isExpired } from './verify.ts'
-import { type Way, wayTo } from './way.ts'
-import { createWitnesses, type Witnesses } from './witnesses.ts'
+import { type HeaderProof, storedHeaderProof } from './way.ts'
+import { createForkDetector, type ForkDetector } from './witnesses.ts'
 
 /** Follows the block headers of one network. This object must be the only writer to its store. */
-export class LightClient {
+export class HeaderClient {
   readonly #options: ClientOptions
   readonly #dependencies: ClientDependencies
   readonly #store: LightStore
-  readonly #peers: Peers
-  readonly #witnesses: Witnesses
-  readonly #lineage: Lineage
+  readonly #peers: PeerSet
+  readonly #witnesses: ForkDetector
+  readonly #lineage: AncestryVerifier
   /** The floor of the checkpoint, or else the genesis. */
-  readonly #start: LightHead
+  readonly #start: TrustedHead
   /** Verified headers, by block id, with their encoded certificates. The oldest are dropped first. */
   readonly #verified = new Map<string, { readonly whole: SignedHeader; readonly certificate: Uint8Array }>()
   readonly #deviceTime: () => number
@@ -60,13 +60,13 @@ export class LightClient {
   #hasWarnedOfClock = false
 
   /**
-   * Pass `peers` to share a `Peers` object with other code. By default, a new one is created from the
+   * Pass `peers` to share a `PeerSet` object with other code. By default, a new one is created from the
    * addresses in `options`.
    */
   constructor(
     options: ClientOptions,
     dependencies: ClientDependencies,
-    peers: Peers = createPeers(options.peers, dependencies.transport, dependencies.onWarning, {
+    peers: PeerSet = createPeerSet(options.peers, dependencies.transport, dependencies.onWarning, {
       ...options,
       ...dependencies,
     }),
@@ -77,10 +77,10 @@ export class LightClient {
     this.#store = dependencies.store ?? memoryLightStore(trust)
     this.#peers = peers
     this.#start = trustedStart(trust)
-    this.#lineage = new Lineage(options, this.#store, peers, dependencies.wallClock)
+    this.#lineage = new AncestryVerifier(options, this.#store, peers, dependencies.wallClock)
     this.#deviceTime = dependencies.wallClock ?? dependencies.timeOfDay ?? (() => 0)
     this.#clock = new NetworkClock(dependencies.now ?? (() => performance.now()), this.#deviceTime)
-    this.#witnesses = createWitnesses(this.#store, peers, this.#lineage, (head) =>
+    this.#witnesses = createForkDetector(this.#store, peers, this.#lineage, (head) =>
       this.#isFresh(head, this.#latestTime()),
     )
   }
@@ -89,21 +89,21 @@ export class LightClient {
    * The newest trusted head. Before the first {@link sync}, this is the head in the store, the floor of the
    * checkpoint, or the genesis at height 0.
    */
-  head(): LightHead {
+  head(): TrustedHead {
     return this.#store.newest()
   }
 
   /** Returns the light blocks that link the genesis to a verified head, as far as the store has them. */
-  way(head: SignedHead): Way {
-    return wayTo(head, this.#store, this.#options.trust)
+  way(head: SignedHead): HeaderProof {
+    return storedHeaderProof(head, this.#store, this.#options.trust)
   }
 
   /**
    * Returns the light blocks that are needed to verify `head` offline, for use in receipts and challenges.
    * `head` must already be verified. Asks peers if the store lacks the blocks.
    */
-  verifiedWay(head: SignedHead): Promise<Result<Way, ClientError>> {
-    return findWay(head, this.way(head), this.#options.trust, this.#peers, (peer) => this.#lineage.asks(peer))
+  verifiedHeaderProof(head: SignedHead): Promise<Result<HeaderProof, ClientError>> {
+    return fetchHeaderProof(head, this.way(head), this.#options.trust, this.#peers, (peer) => this.#lineage.providerFor(peer))
   }
 
   /**
@@ -111,10 +111,10 @@ export class LightClient {
    * fresh block, if two peers have confirmed the network's time. Any other answer is still valid, but the
    * client keeps waiting for a second one. So a wrong clock or a stalled chain only delays a read.
    */
-  waitRules<T>(headOf: (answer: T) => Pick<SignedHead, 'header'>): WaitRules<T> {
+  waitRules<T>(headOf: (response: T) => Pick<SignedHead, 'header'>): QueryWaitRules<T> {
     const time = this.#latestTime()
     return {
-      settles: (answers) => answers.some((answer) => this.#isFresh(headOf(answer), time)),
+      settles: (responses) => responses.some((response) => this.#isFresh(headOf(response), time)),
       awaitsLate: !this.#clock.isConfirmed(),
     }
   }
@@ -178,7 +178,7 @@ export class LightClient {
   }
 
   /** The proof of a fork, if one was found. */
-  fork(): Fork | undefined {
+  fork(): ForkEvidence | undefined {
     return this.#store.fork()
   }
 
@@ -188,7 +188,7 @@ export class LightClient {
    * trusted head is older than the trusting period. Fails with `untrusted-answer` if the stored head is above
    * all peers' heads and does not follow from the highest. Rejects if the signal is aborted.
    */
-  async sync({ signal }: { readonly signal?: AbortSignal } = {}): Promise<Result<Followed, ClientError>> {
+  async sync({ signal }: { readonly signal?: AbortSignal } = {}): Promise<Result<LightSyncResult, ClientError>> {
     const refused = this.#refusal()
     if (refused !== undefined) return { ok: false, error: refused }
     const parts = {
@@ -200,14 +200,14 @@ export class LightClient {
       waitRules: this.waitRules<LightBlock>((head) => head),
       onWarning: this.#dependencies.onWarning,
     }
-    const followed = await followChain(parts, signal)
+    const followed = await syncToLatest(parts, signal)
     if (!followed.ok) return followed
     for (const { time, peer } of followed.value.peers) this.#clock.record(time, peer)
     this.#warnOfClock(followed.value.head)
     return followed
   }
 
-  #warnOfClock({ time }: LightHead): void {
+  #warnOfClock({ time }: TrustedHead): void {
     const { wallClock, onWarning } = this.#dependencies
     const aheadMs = time - (wallClock?.() ?? time)
     if (aheadMs <= MAX_DRIFT_MS || this.#hasWarnedOfClock) return
@@ -225,7 +225,7 @@ export class LightClient {
    * the head with other peers' heads. Pass false only if the peer's answer is used for nothing but scheduling
    * the next request.
    */
-  async verify(head: CertifiedHead, peer: PeerName, isCompared = true): Promise<Result<SignedHead, Refusal>> {
+  async verify(head: CertifiedHead, peer: PeerName, isCompared = true): Promise<Result<SignedHead, CodedError>> {
     const signed = signedHead(head)
     if (!signed.ok) return signed
     if (signed.value.header.height < this.#start.height) return refuseOutdated(signed.value)
@@ -239,16 +239,16 @@ export class LightClient {
   }
 
   /** Like {@link verify}, for a block whose height the caller has chosen. That block may be old. */
-  async verifyPast(head: CertifiedHead, peer: PeerName): Promise<Result<SignedHead, Refusal>> {
+  async verifyPast(head: CertifiedHead, peer: PeerName): Promise<Result<SignedHead, CodedError>> {
     const signed = signedHead(head)
     return signed.ok ? this.#verify(signed.value, head, peer, true) : signed
   }
 
   /** Returns the question for the verified header of a block that is known to exist. */
-  headerQuestion(height: number): Question<LightBlock> {
+  headerQuery(height: number): PeerQuery<LightBlock> {
     const request = { from: height - 1, to: height }
     return {
-      ...lightQuestion(request),
+      ...lightBlockQuery(request),
       check: async (chunks, peer) => {
         const path = lightBlocksOf(chunks, request)
         if (!path.ok) return path
@@ -264,7 +264,7 @@ export class LightClient {
    * result.
    */
   learnedCheckpoint(): Checkpoint {
-    return { changes: this.#store.blocks().filter(isEnd), addresses: [] }
+    return { changes: this.#store.blocks().filter(changesValidatorSet), addresses: [] }
   }
 
   async #verify(
@@ -272,7 +272,7 @@ export class LightClient {
     { certificate }: CertifiedHead,
     peer: PeerName,
     isCompared: boolean,
-  ): Promise<Result<SignedHead, Refusal>> {
+  ): Promise<Result<SignedHead, CodedError>> {
     const refused = this.#refusal()
     if (refused?.code === 'expired') return { ok: false, error: refused }
     // Use the cached header only if the certificate is the same. The certificate goes into receipts, so a
@@ -282,7 +282,7 @@ export class LightClient {
     const whole = isKnown ? ok(known.whole) : await this.#lineage.verifyHead(signed, peer)
     if (!whole.ok) return whole
     if (!isKnown) {
-      if (this.#verified.size >= HEADS_REMEMBERED) this.#verified.delete(this.#verified.keys().next().value!)
+      if (this.#verified.size >= CACHED_HEADS_MAX) this.#verified.delete(this.#verified.keys().next().value!)
       this.#verified.set(signed.id, { whole: whole.value, certificate })
     }
     const { height } = signed.header

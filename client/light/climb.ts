@@ -17,28 +17,28 @@ import {
   type LightRequest,
   MAX_LIGHT_BLOCKS,
 } from '../../network/index.ts'
-import { LIGHT_ANSWER_BYTES_MAX, LIGHT_BLOCKS_MAX, LIGHT_REQUESTS_MAX, LIGHT_TIMEOUT_MS } from '../limits.ts'
-import type { ShortQuestion } from '../request.ts'
-import { type LightBlock, type LightHead, lightBlockOf, trustedFrom } from './block.ts'
-import { type LightRefusal, type Overlap, type Timing, verifyStep } from './verify.ts'
+import { LIGHT_RESPONSE_BYTES_MAX, LIGHT_BLOCKS_MAX, LIGHT_REQUESTS_MAX, LIGHT_TIMEOUT_MS } from '../limits.ts'
+import type { BufferedQuery } from '../request.ts'
+import { type LightBlock, type TrustedHead, lightBlockOf, trustedFrom } from './block.ts'
+import { type LightRejection, type TrustLevel, type TrustTiming, verifyHeader } from './verify.ts'
 
 /** Sends a request for light blocks to one peer. Rejects if the peer does not answer. */
-export type AskLight = (request: LightRequest) => Promise<readonly Uint8Array[]>
+export type LightBlockProvider = (request: LightRequest) => Promise<readonly Uint8Array[]>
 
 /** Wraps a request for light blocks as a `Question` for peers. The caller adds the `check` function. */
-export function lightQuestion(request: LightRequest, signal?: AbortSignal): ShortQuestion {
+export function lightBlockQuery(request: LightRequest, signal?: AbortSignal): BufferedQuery {
   return {
     protocol: 'light',
     request: encodeLightRequest(request),
     chunksMax: MAX_LIGHT_BLOCKS,
-    bytesMax: LIGHT_ANSWER_BYTES_MAX,
+    bytesMax: LIGHT_RESPONSE_BYTES_MAX,
     timeoutMs: LIGHT_TIMEOUT_MS,
     signal,
   }
 }
 
 /** A sequence of light blocks, each verified against the one before it. The last one is the head. */
-export type Path = readonly LightBlock[]
+export type LightTrace = readonly LightBlock[]
 
 /**
  * Decodes the light blocks in a peer's answer, without verifying them. They must be in ascending order of
@@ -47,7 +47,7 @@ export type Path = readonly LightBlock[]
 export function lightBlocksOf(
   chunks: readonly Uint8Array[],
   { from, to }: LightRequest,
-): Result<Path, LightRefusal> {
+): Result<LightTrace, LightRejection> {
   const blocks: LightBlock[] = []
   for (const chunk of chunks) {
     const sent = decodeLightBlock(chunk)
@@ -68,33 +68,33 @@ export function lightBlocksOf(
 }
 
 /**
- * Verifies that the last block of `answer` descends from `trusted`. `answer` holds the light blocks that the
+ * Verifies that the last block of `response` descends from `trusted`. `response` holds the light blocks that the
  * peer sent when asked for blocks above the trusted height.
  */
-export async function climb(
-  trusted: LightHead,
-  answer: Path,
-  ask: AskLight,
-  timing?: Timing,
-  overlap: Overlap = 'third',
-): Promise<Result<Path, LightRefusal>> {
+export async function verifySkipping(
+  trusted: TrustedHead,
+  response: LightTrace,
+  provider: LightBlockProvider,
+  timing?: TrustTiming,
+  overlap: TrustLevel = 'third',
+): Promise<Result<LightTrace, LightRejection>> {
   const path: LightBlock[] = []
   const goals: LightBlock[] = []
   let from = trusted
   let seen = 0
   /**
-   * Advances the trusted block to `block` if `verifyStep` accepts it. Returns false if too few trusted
+   * Advances the trusted block to `block` if `verifyHeader` accepts it. Returns false if too few trusted
    * validators signed `block`.
    */
-  const advance = (block: LightBlock): Result<boolean, LightRefusal> => {
-    const step = verifyStep(from, block, timing, overlap)
+  const advance = (block: LightBlock): Result<boolean, LightRejection> => {
+    const step = verifyHeader(from, block, timing, overlap)
     if (!step.ok) return step.error.code === 'not-enough-trust' ? ok(false) : step
     path.push(block)
     from = trustedFrom(block)
     return ok(true)
   }
 
-  let blocks = answer
+  let blocks = response
   for (let requests = 0; ; requests++) {
     seen += blocks.length
     if (seen > LIGHT_BLOCKS_MAX) return tooFar(`more than ${LIGHT_BLOCKS_MAX} light blocks`)
@@ -116,12 +116,12 @@ export async function climb(
     if (goal === undefined) return ok(path)
     if (requests >= LIGHT_REQUESTS_MAX) return tooFar(`${requests} more requests`)
     const to = from.height + Math.floor((goal.header.height - from.height) / 2)
-    const between = lightBlocksOf(await ask({ from: from.height, to }), { from: from.height, to })
+    const between = lightBlocksOf(await provider({ from: from.height, to }), { from: from.height, to })
     if (!between.ok) return between
     blocks = between.value
   }
 }
 
-function tooFar(what: string): Result<never, LightRefusal> {
+function tooFar(what: string): Result<never, LightRejection> {
   return refuse('not-enough-trust', `${what} do not lead to its head`)
 }

@@ -8,7 +8,7 @@
  * `certificate` and `validators`. Headers and certificates are in their wire format, encoded as base64.
  * Hashes and public keys are hexadecimal.
  */
-import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../core/base/index.ts'
 import {
   arrayShape,
   base64Shape,
@@ -21,10 +21,10 @@ import {
 import { blockId } from '../../core/ledger/index.ts'
 import { MAX_CERTIFICATE_BYTES, MAX_HEADER_BYTES, MAX_VALIDATOR_KEYS } from '../../network/index.ts'
 import { FORK_CHARACTERS_MAX } from '../limits.ts'
-import type { Trust } from '../types.ts'
-import { certifiedHead, type Keys, type SignedHeader, signedHeaderOf } from './block.ts'
-import { type Fork, isFork, type LightStore } from './store.ts'
-import { verifyStep } from './verify.ts'
+import type { TrustRoot } from '../types.ts'
+import { certifiedHead, type ValidatorKeys, type SignedHeader, signedHeaderOf } from './block.ts'
+import { type ForkEvidence, isFork, type LightStore } from './store.ts'
+import { verifyHeader } from './verify.ts'
 
 /** What a fork file proves. */
 export interface ForkContent {
@@ -32,7 +32,7 @@ export interface ForkContent {
   /** Ids of the two blocks. */
   readonly blocks: readonly [string, string]
   /** Public keys of the validators that signed both blocks. */
-  readonly signedBoth: Keys
+  readonly signedBoth: ValidatorKeys
 }
 
 const SIGNED = objectShape({
@@ -51,7 +51,7 @@ const FORK = objectShape({
 })
 
 /** Returns the text of the file that proves a fork. */
-export function forkFile({ first, second }: Fork): string {
+export function forkFile({ first, second }: ForkEvidence): string {
   const { networkId: network, height } = first.header
   const [one, other] = [signedBlock(first), signedBlock(second)]
   return `${FORK.write({ psephos: 'fork', version: 1, network, height, first: one, second: other })}\n`
@@ -67,9 +67,9 @@ function signedBlock(signed: SignedHeader): Parameters<typeof SIGNED.write>[0] {
  */
 export function verifyForkFile(
   json: string,
-  trust: Trust,
+  trust: TrustRoot,
   store: LightStore,
-): Result<ForkContent, Refusal<'fork-malformed' | 'wrong-network' | 'no-fork'>> {
+): Result<ForkContent, CodedError<'fork-malformed' | 'wrong-network' | 'no-fork'>> {
   const read = parseForkFile(json)
   if (!read.ok) return read
   const { first, second } = read.value
@@ -79,7 +79,7 @@ export function verifyForkFile(
       return refuse('wrong-network', `the fork is of network ${toHex(header.networkId)}`)
   if (!isFork(read.value)) return refuse('no-fork', 'the two are not different blocks of one height')
   for (const signed of [first, second]) {
-    const step = verifyStep(store.below(height), signed)
+    const step = verifyHeader(store.below(height), signed)
     if (!step.ok)
       return refuse('no-fork', `block ${signed.id} is not shown to be the network's: ${step.error.detail}`)
   }
@@ -88,12 +88,12 @@ export function verifyForkFile(
   return ok({ height, blocks: [first.id, second.id], signedBoth })
 }
 
-function signersOf({ certificate, validators }: SignedHeader): Keys {
+function signersOf({ certificate, validators }: SignedHeader): ValidatorKeys {
   return certificate.signatures.flatMap(({ validator }) => validators[validator] ?? [])
 }
 
 /** Parses the two signed headers in a fork file, without verifying them. */
-function parseForkFile(json: string): Result<Fork, Refusal<'fork-malformed'>> {
+function parseForkFile(json: string): Result<ForkEvidence, CodedError<'fork-malformed'>> {
   if (!json.endsWith('\n')) return refuse('fork-malformed', 'the last line of the file does not end')
   const file = decodeJson(FORK, json.slice(0, -1), FORK_CHARACTERS_MAX)
   if (!file.ok) return refuse('fork-malformed', file.error.detail)

@@ -2,13 +2,13 @@
  * Decides what a store keeps when it is opened with a checkpoint. The keys of former validators may have put
  * false blocks or a fork into the store while its client had no checkpoint, or an older one.
  */
-import type { Trust } from '../types.ts'
-import { type LightBlock, type LightHead, type SignedHeader, trustedFrom } from './block.ts'
+import type { TrustRoot } from '../types.ts'
+import { type LightBlock, type TrustedHead, type SignedHeader, trustedFrom } from './block.ts'
 import { trustedStart } from './checkpoint.ts'
 import { verifyLink } from './verify.ts'
 
 /** Returns the stored blocks that follow from the floor. */
-export function followingBlocks(trust: Trust, stored: readonly LightBlock[]): readonly LightBlock[] {
+export function followingBlocks(trust: TrustRoot, stored: readonly LightBlock[]): readonly LightBlock[] {
   let from = trustedStart(trust)
   return stored.filter((block) => {
     if (!follows(from, block)) return false
@@ -19,7 +19,7 @@ export function followingBlocks(trust: Trust, stored: readonly LightBlock[]): re
 
 /** Whether both headers of a fork follow from the floor, through the blocks that the store keeps. */
 export function isAboveFloor(
-  trust: Trust,
+  trust: TrustRoot,
   kept: readonly LightBlock[],
   sides: readonly SignedHeader[],
 ): boolean {
@@ -29,6 +29,6 @@ export function isAboveFloor(
   })
 }
 
-function follows(from: LightHead, next: SignedHeader): boolean {
+function follows(from: TrustedHead, next: SignedHeader): boolean {
   return verifyLink(from, next, 'quorum').ok
 }

@@ -7,33 +7,33 @@
  * That search ends at the floor of the checkpoint: a peer that differs there or below has lied, and proves no
  * fork.
  */
-import { equalBytes, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
+import { equalBytes, ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import { LIGHT_TIMEOUT_MS } from '../limits.ts'
 import type { ClientOptions } from '../options.ts'
-import type { Peers } from '../peers.ts'
-import { either } from '../request.ts'
-import { type LightBlock, type LightHead, type SignedHead, type SignedHeader, trustedFrom } from './block.ts'
-import { trustedStart, verifyFit } from './checkpoint.ts'
-import { type AskLight, climb, lightBlocksOf, lightQuestion, type Path } from './climb.ts'
-import type { Fork, LightStore } from './store.ts'
-import { type LightRefusal, type Overlap, type Timing, verifyOwn, verifyStep } from './verify.ts'
+import type { PeerSet } from '../peers.ts'
+import { anySignal } from '../request.ts'
+import { type LightBlock, type TrustedHead, type SignedHead, type SignedHeader, trustedFrom } from './block.ts'
+import { trustedStart, verifyAgainstCheckpoint } from './checkpoint.ts'
+import { type LightBlockProvider, verifySkipping, lightBlocksOf, lightBlockQuery, type LightTrace } from './climb.ts'
+import type { ForkEvidence, LightStore } from './store.ts'
+import { type LightRejection, type TrustLevel, type TrustTiming, verifyHeaderCommit, verifyHeader } from './verify.ts'
 
 const TWO_HEADS = refuse('bad-proof', 'answers under one head and shows another of its height')
 
-export class Lineage {
+export class AncestryVerifier {
   /** Number of requests answered so far, and the total bytes of the answers. */
   readonly cost: { requests: number; bytes: number } = { requests: 0, bytes: 0 }
   readonly #options: ClientOptions
   readonly #store: LightStore
-  readonly #peers: Peers
+  readonly #peers: PeerSet
   readonly #wallClock: (() => number) | undefined
-  readonly #start: LightHead
-  readonly #overlap: Overlap
+  readonly #start: TrustedHead
+  readonly #overlap: TrustLevel
   /** The peer whose answer to a read brought a block into the store. */
   readonly #sources = new WeakMap<LightBlock, PeerName>()
 
-  constructor(options: ClientOptions, store: LightStore, peers: Peers, wallClock?: () => number) {
+  constructor(options: ClientOptions, store: LightStore, peers: PeerSet, wallClock?: () => number) {
     this.#options = options
     this.#store = store
     this.#peers = peers
@@ -43,18 +43,18 @@ export class Lineage {
   }
 
   /** Returns the inputs of the rules about the clock, or undefined if the client has no clock. */
-  timing(): Timing | undefined {
+  timing(): TrustTiming | undefined {
     const now = this.#wallClock?.()
     return now === undefined ? undefined : { now, trustingPeriodMs: this.#options.trustingPeriodMs }
   }
 
   /** Only a trusting period needs a right clock. Without one, the device's clock refuses no header (L3). */
-  #enforcedTiming(): Timing | undefined {
+  #enforcedTiming(): TrustTiming | undefined {
     return this.#options.trustingPeriodMs === undefined ? undefined : this.timing()
   }
 
   /** Leaves out the trusting period, because the trusted block below a head may be old. */
-  #pastTiming(): Timing | undefined {
+  #pastTiming(): TrustTiming | undefined {
     const timing = this.#enforcedTiming()
     return timing && { now: timing.now }
   }
@@ -63,12 +63,12 @@ export class Lineage {
    * Verifies a certified head and returns it with its validators' keys. If the head cannot be verified
    * directly from a trusted block, asks the peer for the light blocks in between.
    */
-  async verifyHead(signed: SignedHead, peer: PeerName): Promise<Result<SignedHeader, Refusal>> {
+  async verifyHead(signed: SignedHead, peer: PeerName): Promise<Result<SignedHeader, CodedError>> {
     const { trust } = this.#options
     const { header } = signed
     if (!equalBytes(header.networkId, trust.networkId))
       return refuse('wrong-network', 'a head of another network')
-    const fit = verifyFit(trust, signed)
+    const fit = verifyAgainstCheckpoint(trust, signed)
     if (!fit.ok) return fit
     const keys = this.#store.keysOf(header.validatorsRoot)
     if (keys !== undefined) {
@@ -80,7 +80,7 @@ export class Lineage {
     const path = from.ok ? await this.#pathTo(signed, from.value, peer) : from
     if (!path.ok) return path
     const whole = { ...signed, validators: path.value.at(-1)!.validators }
-    const own = verifyOwn(whole, trust.networkId)
+    const own = verifyHeaderCommit(whole, trust.networkId)
     if (!own.ok) return own
     for (const block of path.value) this.#sources.set(block, peer)
     await this.keep(path.value)
@@ -89,17 +89,17 @@ export class Lineage {
 
   /** Verifies a peer's answer to a request for the blocks above the newest trusted head. */
   climbFrom(
-    trusted: LightHead,
-    answer: Path,
+    trusted: TrustedHead,
+    response: LightTrace,
     peer: PeerName,
     signal?: AbortSignal,
-  ): Promise<Result<Path, Refusal>> {
-    return climb(trusted, answer, this.asks(peer, signal), this.#enforcedTiming(), this.#overlap)
+  ): Promise<Result<LightTrace, CodedError>> {
+    return verifySkipping(trusted, response, this.providerFor(peer, signal), this.#enforcedTiming(), this.#overlap)
   }
 
   /** Verifies the path to `target` from a trusted block below it. */
-  async climbTo(target: LightBlock, peer: PeerName, signal?: AbortSignal): Promise<Result<Path, Refusal>> {
-    const fit = verifyFit(this.#options.trust, target)
+  async climbTo(target: LightBlock, peer: PeerName, signal?: AbortSignal): Promise<Result<LightTrace, CodedError>> {
+    const fit = verifyAgainstCheckpoint(this.#options.trust, target)
     const step = fit.ok ? this.#step(target) : fit
     if (step !== undefined) return step.ok ? ok([target]) : step
     const from = await this.#sharedBelow(target.header.height, peer, signal)
@@ -110,13 +110,13 @@ export class Lineage {
    * Verifies a header directly from the highest trusted block below it. Returns undefined if the header does
    * not follow from that block, but might follow from another.
    */
-  #step(head: SignedHeader): Result<void, LightRefusal> | undefined {
+  #step(head: SignedHeader): Result<void, LightRejection> | undefined {
     const from = this.#store.below(head.header.height)
-    const step = verifyStep(from, head, this.#pastTiming(), this.#overlap)
+    const step = verifyHeader(from, head, this.#pastTiming(), this.#overlap)
     if (step.ok || step.error.code === 'upgrade-needed' || step.error.code === 'from-the-future') return step
     if (from.height < this.#start.height) return step
     if (from.height === this.#start.height && step.error.code !== 'not-enough-trust') return step
-    return verifyOwn(head, from.networkId).ok ? undefined : step
+    return verifyHeaderCommit(head, from.networkId).ok ? undefined : step
   }
 
   /**
@@ -127,11 +127,11 @@ export class Lineage {
     height: number,
     peer: PeerName,
     signal?: AbortSignal,
-  ): Promise<Result<LightHead, Refusal>> {
+  ): Promise<Result<TrustedHead, CodedError>> {
     let shared = this.#start
     const stored = this.#store.blocks().filter(({ header }) => header.height > shared.height)
     const lower = stored.filter(({ header }) => header.height < height)
-    let fork: Fork | undefined
+    let fork: ForkEvidence | undefined
     // The highest block is nearly always shared. If not, bisect, because a forger can fill the store.
     for (let low = 0, high = lower.length, at = high - 1; low < high; at = (low + high) >> 1) {
       const first = lower[at]!
@@ -155,20 +155,20 @@ export class Lineage {
   /** Asks a peer for the light blocks that lead from a trusted block to `head`, and verifies them. */
   async #pathTo(
     { header, id }: SignedHead,
-    from: LightHead,
+    from: TrustedHead,
     peer: PeerName,
     signal?: AbortSignal,
-  ): Promise<Result<Path, Refusal>> {
-    const ask = this.asks(peer, signal)
+  ): Promise<Result<LightTrace, CodedError>> {
+    const provider = this.providerFor(peer, signal)
     const request = { from: from.height, to: header.height }
-    const answer = lightBlocksOf(await ask(request), request)
-    if (!answer.ok) return answer
-    const path = await climb(from, answer.value, ask, this.#pastTiming(), this.#overlap)
+    const response = lightBlocksOf(await provider(request), request)
+    if (!response.ok) return response
+    const path = await verifySkipping(from, response.value, provider, this.#pastTiming(), this.#overlap)
     return !path.ok || path.value.at(-1)!.id === id ? path : TWO_HEADS
   }
 
   /** Fetches a peer's block at the height of `known`, and verifies the block if it differs from `known`. */
-  async show(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, Refusal>> {
+  async show(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, CodedError>> {
     const target = await this.#blockAt(peer, known.header.height)
     if (!target.ok) return target
     if (target.value.id === known.id) return ok(known)
@@ -177,7 +177,7 @@ export class Lineage {
   }
 
   /** Verifies a peer's head from a lower verified header that the peer has shown. */
-  async link(peer: PeerName, lower: SignedHeader, higher: SignedHeader): Promise<Result<Path, Refusal>> {
+  async link(peer: PeerName, lower: SignedHeader, higher: SignedHeader): Promise<Result<LightTrace, CodedError>> {
     const from = await this.#blockAt(peer, lower.header.height)
     if (!from.ok) return from
     return from.value.id === lower.id ? this.#pathTo(higher, trustedFrom(from.value), peer) : TWO_HEADS
@@ -188,24 +188,24 @@ export class Lineage {
     peer: PeerName,
     to: number,
     signal?: AbortSignal,
-  ): Promise<Result<LightBlock, LightRefusal>> {
+  ): Promise<Result<LightBlock, LightRejection>> {
     const request = { from: to - 1, to }
-    const answer = lightBlocksOf(await this.asks(peer, signal)(request), request)
-    return answer.ok ? ok(answer.value.at(-1)!) : answer
+    const response = lightBlocksOf(await this.providerFor(peer, signal)(request), request)
+    return response.ok ? ok(response.value.at(-1)!) : response
   }
 
   /**
    * Returns a function that asks this peer for the light blocks that lead to one head. All requests made
    * through that function share one time limit.
    */
-  asks(peer: PeerName, signal?: AbortSignal): AskLight {
+  providerFor(peer: PeerName, signal?: AbortSignal): LightBlockProvider {
     const deadline = AbortSignal.timeout(LIGHT_TIMEOUT_MS)
     return async (request) => {
       // Ending the request removes its listener from the caller's signal, which can last for days.
       const ended = new AbortController()
-      const limited = either(either(ended.signal, deadline), signal)
-      const question = { ...lightQuestion(request, limited), timeoutMs: undefined }
-      const chunks = await this.#peers.collect(peer, question).finally(() => ended.abort())
+      const limited = anySignal(anySignal(ended.signal, deadline), signal)
+      const query = { ...lightBlockQuery(request, limited), timeoutMs: undefined }
+      const chunks = await this.#peers.collect(peer, query).finally(() => ended.abort())
       this.count(chunks)
       return chunks
     }
@@ -218,7 +218,7 @@ export class Lineage {
   }
 
   /** Stores a verified path. If one of its blocks contradicts a trusted block, stores the fork instead. */
-  async keep(path: Path): Promise<void> {
+  async keep(path: LightTrace): Promise<void> {
     const store = this.#store
     // The proof of a fork is checked against the stored blocks, so they must stay as they are.
     if (store.fork() !== undefined) return
@@ -235,7 +235,7 @@ export class Lineage {
     let from = lower
     for (const block of this.#store.blocks()) {
       if (block.header.height <= lower.header.height) continue
-      if (verifyStep(trustedFrom(from), block).ok) from = block
+      if (verifyHeader(trustedFrom(from), block).ok) from = block
       else unlinked.push(block)
     }
     return unlinked

@@ -22,26 +22,26 @@ import {
   concat,
   equalBytes,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
-  Turns,
+  Mutex,
   toBigEndian,
   toHex,
   utf8,
 } from '../../core/base/index.ts'
 import { decodeLightBlock, encodeLightBlock, type SentLightBlock } from '../../network/index.ts'
-import type { Database, Operation } from '../../storage/index.ts'
+import type { Database, BatchOperation } from '../../storage/index.ts'
 import type { ClientError } from '../error.ts'
 import { STORED_ENDS_MAX, STORED_HEADS_MAX } from '../limits.ts'
-import type { Trust } from '../types.ts'
+import type { TrustRoot } from '../types.ts'
 import {
-  genesisTrusted,
-  isEnd,
-  isSetOf,
-  type Keys,
+  trustedGenesis,
+  changesValidatorSet,
+  matchesValidatorsRoot,
+  type ValidatorKeys,
   type LightBlock,
-  type LightHead,
+  type TrustedHead,
   lightBlockOf,
   type SignedHeader,
   sentHeader,
@@ -49,15 +49,15 @@ import {
   signedHeaderOf,
   trustedFrom,
 } from './block.ts'
-import { trustedStart, verifyFit } from './checkpoint.ts'
+import { trustedStart, verifyAgainstCheckpoint } from './checkpoint.ts'
 import { followingBlocks, isAboveFloor } from './healing.ts'
-import { verifyOwn } from './verify.ts'
+import { verifyHeaderCommit } from './verify.ts'
 
 /**
  * Two different certified blocks at one height. They prove that more than a third of the validators are
  * faulty.
  */
-export interface Fork {
+export interface ForkEvidence {
   readonly first: SignedHeader
   readonly second: SignedHeader
   /** The peers that sent the two blocks. This field is not saved in the database. */
@@ -65,7 +65,7 @@ export interface Fork {
 }
 
 /** Returns the error with which every call fails once a fork is known. */
-export function forkError({ first, second, shownBy }: Fork): ClientError {
+export function forkError({ first, second, shownBy }: ForkEvidence): ClientError {
   const [one, other] = shownBy?.map((peer) => ` (from ${peer})`) ?? ['', '']
   return {
     code: 'fork',
@@ -78,15 +78,15 @@ export function forkError({ first, second, shownBy }: Fork): ClientError {
 /** The trusted light blocks of one network. */
 export interface LightStore {
   /** The newest trusted head, or the genesis if the store is empty. */
-  newest(): LightHead
+  newest(): TrustedHead
   /** All stored light blocks, in ascending order of height. */
   blocks(): readonly LightBlock[]
   /** The light block at a height, if it is stored. */
   at(height: number): LightBlock | undefined
   /** The highest trusted block below a height, or the genesis if there is none. */
-  below(height: number): LightHead
+  below(height: number): TrustedHead
   /** The keys of the validator set with this Merkle root, if the set is known. */
-  keysOf(root: Uint8Array): Keys | undefined
+  keysOf(root: Uint8Array): ValidatorKeys | undefined
   /**
    * Adds verified light blocks, and removes the oldest blocks if the store exceeds its limits. The change is
    * durable once the promise resolves.
@@ -94,11 +94,11 @@ export interface LightStore {
   add(blocks: readonly LightBlock[]): Promise<void>
   /** Removes some of {@link blocks}. The change is durable once the promise resolves. */
   remove(blocks: readonly LightBlock[]): Promise<void>
-  fork(): Fork | undefined
+  fork(): ForkEvidence | undefined
   /** The last fork that a checkpoint has settled. It stops nothing, but still proves who signed twice. */
-  settledFork(): Fork | undefined
+  settledFork(): ForkEvidence | undefined
   /** Stores the proof of a fork, unless a proof is already stored. */
-  addFork(fork: Fork): Promise<void>
+  addFork(fork: ForkEvidence): Promise<void>
 }
 
 const VERSION = 1
@@ -111,12 +111,12 @@ const SETTLED_FORK: ForkKeys = [Uint8Array.of(2, 3), Uint8Array.of(2, 4)]
 /** What a database holds. The blocks are in ascending order of height. */
 interface Content {
   readonly blocks: readonly LightBlock[]
-  readonly fork?: Fork | undefined
-  readonly settled?: Fork | undefined
+  readonly fork?: ForkEvidence | undefined
+  readonly settled?: ForkEvidence | undefined
 }
 
 /** Creates an empty store in memory. */
-export function memoryLightStore(trust: Trust): LightStore {
+export function memoryLightStore(trust: TrustRoot): LightStore {
   return storeOf(trust, undefined, { blocks: [] })
 }
 
@@ -125,10 +125,10 @@ export function memoryLightStore(trust: Trust): LightStore {
  * for anything else. Database errors are thrown unchanged. Warns if the checkpoint contradicts the store.
  */
 export async function openLightStore(
-  trust: Trust,
+  trust: TrustRoot,
   database: Database,
   warn?: (warning: string) => void,
-): Promise<Result<LightStore, Refusal<'store-damaged' | 'wrong-network'>>> {
+): Promise<Result<LightStore, CodedError<'store-damaged' | 'wrong-network'>>> {
   const about = concat(Uint8Array.of(VERSION), trust.networkId)
   const found = await database.get(ABOUT)
   if (found === undefined) {
@@ -159,8 +159,8 @@ export async function openLightStore(
 async function forkAt(
   keys: ForkKeys,
   database: Database,
-  trust: Trust,
-): Promise<Fork | 'damaged' | undefined> {
+  trust: TrustRoot,
+): Promise<ForkEvidence | 'damaged' | undefined> {
   const [one, other] = [await database.get(keys[0]), await database.get(keys[1])]
   if (one === undefined && other === undefined) return undefined
   const [first, second] = [stored(one, signedHeaderOf, trust), stored(other, signedHeaderOf, trust)]
@@ -172,7 +172,7 @@ async function forkAt(
 /** Removes the blocks that do not follow from the checkpoint, and settles a fork that does not. */
 async function healed(
   content: Content,
-  trust: Trust,
+  trust: TrustRoot,
   database: Database,
   warn?: (warning: string) => void,
 ): Promise<Content> {
@@ -186,7 +186,7 @@ async function healed(
     fork !== undefined &&
     !equalBytes((await database.get(FORK_START)) ?? new Uint8Array(), utf8(start.blockId)) &&
     !isAboveFloor(trust, blocks, [fork.first, fork.second])
-  const moves: readonly Operation[] = isSettled
+  const moves: readonly BatchOperation[] = isSettled
     ? [
         ...forkPuts(SETTLED_FORK, fork),
         ...[...FORK, FORK_START].map((key) => ({ type: 'remove' as const, key })),
@@ -194,7 +194,7 @@ async function healed(
     : []
   if (removed.length > 0 || isSettled) await database.write([...removed.map(removal), ...moves])
   // An old block that is true is removed, too, and needs no warning.
-  const doubtful = removed.find((block) => block.header.height > start.height || !verifyFit(trust, block).ok)
+  const doubtful = removed.find((block) => block.header.height > start.height || !verifyAgainstCheckpoint(trust, block).ok)
   if (doubtful !== undefined)
     warn?.(
       `stored blocks from height ${doubtful.header.height} on are removed: the checkpoint does not lead there`,
@@ -204,11 +204,11 @@ async function healed(
   return { blocks, settled: fork }
 }
 
-function forkPuts([one, other]: ForkKeys, { first, second }: Fork): readonly Operation[] {
+function forkPuts([one, other]: ForkKeys, { first, second }: ForkEvidence): readonly BatchOperation[] {
   return [put(one, sentHeader(first)), put(other, sentHeader(second))]
 }
 
-function damaged(what: string): { readonly ok: false; readonly error: Refusal<'store-damaged'> } {
+function damaged(what: string): { readonly ok: false; readonly error: CodedError<'store-damaged'> } {
   const text =
     `the store of the light client is damaged: ${what}; move it away, then the client begins again ` +
     'from the genesis file and any checkpoint'
@@ -224,33 +224,33 @@ function keyAt(height: number): Uint8Array {
  */
 function stored<T extends SignedHeader>(
   bytes: Uint8Array | undefined,
-  decode: (sent: SentLightBlock) => Result<T, Refusal>,
-  { networkId }: Trust,
+  decode: (sent: SentLightBlock) => Result<T, CodedError>,
+  { networkId }: TrustRoot,
 ): T | undefined {
   const sent = bytes && decodeLightBlock(bytes)
   const block = sent?.ok ? decode(sent.value) : undefined
-  return block?.ok && verifyOwn(block.value, networkId).ok ? block.value : undefined
+  return block?.ok && verifyHeaderCommit(block.value, networkId).ok ? block.value : undefined
 }
 
 /** Whether two verified headers contradict each other. */
-export function isFork({ first, second }: Fork): boolean {
+export function isFork({ first, second }: ForkEvidence): boolean {
   return first.header.height === second.header.height && first.id !== second.id
 }
 
-function storeOf(trust: Trust, database: Database | undefined, content: Content): LightStore {
-  const genesis = genesisTrusted(trust)
+function storeOf(trust: TrustRoot, database: Database | undefined, content: Content): LightStore {
+  const genesis = trustedGenesis(trust)
   const start = trustedStart(trust)
   const given = trust.checkpoint?.changes ?? []
   let { fork, blocks: own } = content
   let blocks = [...given, ...own]
-  const writes = new Turns()
+  const writes = new Mutex()
   /** Runs database writes in the order of the calls, so that an older write cannot overwrite a newer one. */
-  const write = async (operations: readonly Operation[]): Promise<void> => {
+  const write = async (operations: readonly BatchOperation[]): Promise<void> => {
     if (database === undefined || operations.length === 0) return
-    await writes.take(() => database.write(operations))
+    await writes.runExclusive(() => database.write(operations))
   }
   const at = (height: number): LightBlock | undefined => blocks.find(({ header }) => header.height === height)
-  const below = (height: number): LightHead => {
+  const below = (height: number): TrustedHead => {
     const block = blocks.findLast(({ header }) => header.height < height)
     return block === undefined ? genesis : trustedFrom(block)
   }
@@ -264,7 +264,7 @@ function storeOf(trust: Trust, database: Database | undefined, content: Content)
         if (equalBytes(header.validatorsRoot, root)) return validators
         if (equalBytes(header.nextValidatorsRoot, root)) return nextValidators
       }
-      return isSetOf(genesis.validators, root) ? genesis.validators : undefined
+      return matchesValidatorsRoot(genesis.validators, root) ? genesis.validators : undefined
     },
     add: (added) => {
       const before = own
@@ -299,11 +299,11 @@ function storeOf(trust: Trust, database: Database | undefined, content: Content)
   }
 }
 
-function removal({ header }: LightBlock): Operation {
+function removal({ header }: LightBlock): BatchOperation {
   return { type: 'remove', key: keyAt(header.height) }
 }
 
-function put(key: Uint8Array, sent: SentLightBlock): Operation {
+function put(key: Uint8Array, sent: SentLightBlock): BatchOperation {
   return { type: 'put', key, value: encodeLightBlock(sent) }
 }
 
@@ -312,7 +312,7 @@ function put(key: Uint8Array, sent: SentLightBlock): Operation {
  * changed.
  */
 function bounded(ascending: readonly LightBlock[]): readonly LightBlock[] {
-  const ends = ascending.filter(isEnd).slice(-STORED_ENDS_MAX)
-  const heads = ascending.filter((block) => !isEnd(block)).slice(-STORED_HEADS_MAX)
-  return ascending.filter((block) => (isEnd(block) ? ends : heads).includes(block))
+  const ends = ascending.filter(changesValidatorSet).slice(-STORED_ENDS_MAX)
+  const heads = ascending.filter((block) => !changesValidatorSet(block)).slice(-STORED_HEADS_MAX)
+  return ascending.filter((block) => (changesValidatorSet(block) ? ends : heads).includes(block))
 }

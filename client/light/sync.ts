@@ -1,22 +1,22 @@
 /** Follows the chain to the newest head that the peers report, and stores that head. */
-import { ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import type { ClientError } from '../error.ts'
 import { LIGHT_PEERS_MAX, READ_PEERS, STALE_AFTER_MS } from '../limits.ts'
-import { type Answer, type Answers, type Peers, type Question, unanswered } from '../peers.ts'
-import type { WaitRules } from '../request.ts'
-import type { Trust } from '../types.ts'
-import type { LightBlock, LightHead } from './block.ts'
+import { type PeerResponse, type PeerResponses, type PeerSet, type PeerQuery, noResponseError } from '../peers.ts'
+import type { QueryWaitRules } from '../request.ts'
+import type { TrustRoot } from '../types.ts'
+import type { LightBlock, TrustedHead } from './block.ts'
 import { refuseOutdated, trustedStart } from './checkpoint.ts'
-import { lightBlocksOf, lightQuestion, type Path } from './climb.ts'
-import type { Lineage } from './lineage.ts'
+import { lightBlocksOf, lightBlockQuery, type LightTrace } from './climb.ts'
+import type { AncestryVerifier } from './lineage.ts'
 import { forkError, type LightStore } from './store.ts'
-import type { Witnesses } from './witnesses.ts'
+import type { ForkDetector } from './witnesses.ts'
 
 /** The outcome of following the chain. */
-export interface Followed {
-  readonly head: LightHead
+export interface LightSyncResult {
+  readonly head: TrustedHead
   /** The height of the trusted head before the call; 0 is the genesis. */
   readonly from: number
   /** The head that each peer reported. All these heads belong to the same chain. */
@@ -29,57 +29,57 @@ export interface Followed {
 
 /** The parts of the light client that following the chain needs. */
 interface Parts {
-  readonly trust: Trust
+  readonly trust: TrustRoot
   readonly store: LightStore
-  readonly peers: Peers
-  readonly lineage: Lineage
-  readonly witnesses: Witnesses
-  readonly waitRules: WaitRules<LightBlock>
+  readonly peers: PeerSet
+  readonly lineage: AncestryVerifier
+  readonly witnesses: ForkDetector
+  readonly waitRules: QueryWaitRules<LightBlock>
   readonly onWarning: ((warning: string) => void) | undefined
 }
 
 /** A peer's newest head, and the verified light blocks that lead to it. */
 interface Shown {
   readonly target: LightBlock
-  readonly path: Path
+  readonly path: LightTrace
 }
 
 /**
  * Asks at least two peers for their newest heads, and stores the highest. Rejects if the signal is aborted.
  */
-export async function followChain(
+export async function syncToLatest(
   parts: Parts,
   signal?: AbortSignal,
-): Promise<Result<Followed, ClientError>> {
+): Promise<Result<LightSyncResult, ClientError>> {
   const { store, peers, lineage } = parts
   const trusted = store.newest()
   const before = { ...lineage.cost }
   let blocks = 0
   const request = { from: trusted.height, to: 0 }
-  const question: Question<Shown> = {
-    ...lightQuestion(request, signal),
+  const query: PeerQuery<Shown> = {
+    ...lightBlockQuery(request, signal),
     awaitsLate: parts.waitRules.awaitsLate,
     settles: (all) =>
       parts.waitRules.settles(all.flatMap(({ target }) => (lineage.leadsToHead(target) ? target : []))),
     check: async (chunks, peer) => {
       lineage.count(chunks)
-      const answer = lightBlocksOf(chunks, request)
-      const shown = answer.ok ? await verifyAnswer(parts, trusted, answer.value, peer, signal) : answer
+      const response = lightBlocksOf(chunks, request)
+      const shown = response.ok ? await verifyResponse(parts, trusted, response.value, peer, signal) : response
       if (shown.ok) blocks += shown.value.path.length
       return shown
     },
   }
-  let found = await peers.ask(question, READ_PEERS)
+  let found = await peers.query(query, READ_PEERS)
   // The first two peers may be behind, or may be withholding blocks.
   const first = highestFirst(found)[0]?.value.target
   if (first !== undefined && (isStale(parts, first) || !lineage.leadsToHead(first)))
-    found = await peers.ask(question, LIGHT_PEERS_MAX)
+    found = await peers.query(query, LIGHT_PEERS_MAX)
   signal?.throwIfAborted()
   const fork = store.fork()
   if (fork !== undefined) return { ok: false, error: forkError(fork) }
   const shown = highestFirst(found)
   const best = shown[0]?.value
-  if (best === undefined) return { ok: false, error: unanswered(found) }
+  if (best === undefined) return { ok: false, error: noResponseError(found) }
   if (!lineage.leadsToHead(best.target))
     return refuse(
       'untrusted-answer',
@@ -103,14 +103,14 @@ export async function followChain(
 /**
  * Verifies the path to a peer's newest head, and compares that head with the store and other peers' heads.
  */
-async function verifyAnswer(
+async function verifyResponse(
   { trust, store, lineage, witnesses }: Parts,
-  trusted: LightHead,
-  answer: Path,
+  trusted: TrustedHead,
+  response: LightTrace,
   peer: PeerName,
   signal: AbortSignal | undefined,
-): Promise<Result<Shown, Refusal>> {
-  const target = answer.at(-1)!
+): Promise<Result<Shown, CodedError>> {
+  const target = response.at(-1)!
   const floor = trustedStart(trust).height
   if (target.header.height < floor) return refuseOutdated(target)
   const isNewer = target.header.height > trusted.height
@@ -121,19 +121,19 @@ async function verifyAnswer(
     if (!same.ok) return same
   }
   const path = isNewer
-    ? await lineage.climbFrom(trusted, answer, peer, signal)
+    ? await lineage.climbFrom(trusted, response, peer, signal)
     : await lineage.climbTo(target, peer, signal)
   if (!path.ok) return path
   const held = await witnesses.hold(target, peer)
   return held.ok ? ok({ target, path: isNewer ? path.value : [] }) : held
 }
 
-function highestFirst({ answers }: Answers<Shown>): readonly Answer<Shown>[] {
-  return [...answers].sort((a, b) => b.value.target.header.height - a.value.target.header.height)
+function highestFirst({ answers: responses }: PeerResponses<Shown>): readonly PeerResponse<Shown>[] {
+  return [...responses].sort((a, b) => b.value.target.header.height - a.value.target.header.height)
 }
 
 /** Returns how far a head may lag behind the clock or another peer's head before it is stale. */
-function staleAfterMs({ genesis }: Trust): number {
+function staleAfterMs({ genesis }: TrustRoot): number {
   return Math.max(STALE_AFTER_MS, 3 * genesis.parameters.heartbeatMs)
 }
 
@@ -143,7 +143,7 @@ function isStale({ trust, lineage }: Parts, { header }: LightBlock): boolean {
   return now !== undefined && now - header.time > staleAfterMs(trust)
 }
 
-function warnOfStale({ trust, store, onWarning }: Parts, shown: readonly Answer<Shown>[]): void {
+function warnOfStale({ trust, store, onWarning }: Parts, shown: readonly PeerResponse<Shown>[]): void {
   const { time, height } = store.newest()
   for (const { peer, value } of shown) {
     const { header } = value.target

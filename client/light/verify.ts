@@ -35,16 +35,16 @@
  */
 
 import { quorum, type ValidatorSet, verifyCertificate } from '../../consensus/index.ts'
-import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../core/base/index.ts'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { MAX_DRIFT_MS } from '../limits.ts'
-import { isSetOf, type Keys, type LightHead, type SignedHeader } from './block.ts'
+import { matchesValidatorsRoot, type ValidatorKeys, type TrustedHead, type SignedHeader } from './block.ts'
 
 /**
  * Why a header is refused. If the code is `not-enough-trust`, the header may still be valid. The client must
  * then first verify a block between the trusted header and this one.
  */
-export type LightRefusal = Refusal<
+export type LightRejection = CodedError<
   | 'malformed'
   | 'wrong-network'
   | 'wrong-validators'
@@ -58,7 +58,7 @@ export type LightRefusal = Refusal<
 >
 
 /** The inputs for the time-dependent rules. */
-export interface Timing {
+export interface TrustTiming {
   /** The current time, in milliseconds since 1970. */
   readonly now: number
   /**
@@ -72,19 +72,19 @@ export interface Timing {
  * How many validators of the trusted set must have signed a header that is not adjacent: more than a third,
  * or a quorum. See L5.
  */
-export type Overlap = 'third' | 'quorum'
+export type TrustLevel = 'third' | 'quorum'
 
 /**
  * Verifies that `next` descends from `trusted`, without using any blocks in between. `next` may be adjacent
  * to `trusted` or may skip heights. If `timing` is missing, the rules about the clock do not apply.
  */
-export function verifyStep(
-  trusted: LightHead,
+export function verifyHeader(
+  trusted: TrustedHead,
   next: SignedHeader,
-  timing?: Timing,
-  overlap: Overlap = 'third',
-): Result<void, LightRefusal> {
-  const own = verifyOwn(next, trusted.networkId)
+  timing?: TrustTiming,
+  overlap: TrustLevel = 'third',
+): Result<void, LightRejection> {
+  const own = verifyHeaderCommit(next, trusted.networkId)
   if (!own.ok) return own
   const timely = timing === undefined ? ok(undefined) : verifyTiming(trusted, next, timing)
   return timely.ok ? verifyLink(trusted, next, overlap) : timely
@@ -92,17 +92,17 @@ export function verifyStep(
 
 /** Like {@link verifyStep} without a clock, for a header that has passed {@link verifyOwn}. */
 export function verifyLink(
-  trusted: LightHead,
+  trusted: TrustedHead,
   next: SignedHeader,
-  overlap: Overlap,
-): Result<void, LightRefusal> {
+  overlap: TrustLevel,
+): Result<void, LightRejection> {
   const { height, time } = next.header
   if (height <= trusted.height)
     return refuse('not-newer', `height ${height} is not above the trusted ${trusted.height}`)
   if (time <= trusted.time)
     return refuse('not-newer', `the block of height ${height} is not later than that of ${trusted.height}`)
   const follows =
-    height === trusted.height + 1 ? verifyAdjacent(trusted, next) : verifyOverlap(trusted, next, overlap)
+    height === trusted.height + 1 ? verifyAdjacent(trusted, next) : verifyNonAdjacent(trusted, next, overlap)
   return follows.ok ? verifyVersion(next) : follows
 }
 
@@ -110,7 +110,7 @@ export function verifyLink(
  * Checks rule L7: this release knows the protocol version. This check comes last, so that a forged header
  * cannot make the client demand an upgrade.
  */
-function verifyVersion({ header: { height, version = 1 } }: SignedHeader): Result<void, LightRefusal> {
+function verifyVersion({ header: { height, version = 1 } }: SignedHeader): Result<void, LightRejection> {
   return version <= NEWEST_VERSION
     ? ok(undefined)
     : refuse(
@@ -121,13 +121,13 @@ function verifyVersion({ header: { height, version = 1 } }: SignedHeader): Resul
 }
 
 /** Checks rules L1 and L6, which need no other header: the network, the validator keys and the quorum. */
-export function verifyOwn(
+export function verifyHeaderCommit(
   { header, id, certificate, validators }: SignedHeader,
   networkId: Uint8Array,
-): Result<void, LightRefusal> {
+): Result<void, LightRejection> {
   if (!equalBytes(header.networkId, networkId))
     return refuse('wrong-network', `of network ${toHex(header.networkId)}`)
-  if (validators.length === 0 || !isSetOf(validators, header.validatorsRoot))
+  if (validators.length === 0 || !matchesValidatorsRoot(validators, header.validatorsRoot))
     return refuse('wrong-validators', `the header of height ${header.height} names other validators`)
   if (certificate.blockId !== id || certificate.height !== header.height)
     return refuse('no-quorum', 'the certificate is for another block')
@@ -141,10 +141,10 @@ export function verifyOwn(
  * clock.
  */
 function verifyTiming(
-  trusted: LightHead,
+  trusted: TrustedHead,
   { header }: SignedHeader,
-  timing: Timing,
-): Result<void, LightRefusal> {
+  timing: TrustTiming,
+): Result<void, LightRejection> {
   const { now } = timing
   if (isExpired(trusted, timing))
     return refuse(
@@ -162,7 +162,7 @@ function verifyTiming(
 }
 
 /** Whether a trusted block is older than the trusting period (rule L2). */
-export function isExpired({ time }: LightHead, { now, trustingPeriodMs }: Timing): boolean {
+export function isExpired({ time }: TrustedHead, { now, trustingPeriodMs }: TrustTiming): boolean {
   return trustingPeriodMs !== undefined && time + trustingPeriodMs <= now
 }
 
@@ -171,9 +171,9 @@ export function isExpired({ time }: LightHead, { now, trustingPeriodMs }: Timing
  * trusted block announced.
  */
 function verifyAdjacent(
-  trusted: LightHead,
+  trusted: TrustedHead,
   { header, validators }: SignedHeader,
-): Result<void, LightRefusal> {
+): Result<void, LightRejection> {
   if (toHex(header.parent) !== trusted.blockId)
     return refuse('not-adjacent', `the block of height ${header.height} does not continue the trusted one`)
   return isSameSet(trusted.validators, validators)
@@ -182,7 +182,7 @@ function verifyAdjacent(
 }
 
 /** Checks rule L5: enough validators of the trusted set signed the later header. */
-function verifyOverlap(trusted: LightHead, next: SignedHeader, overlap: Overlap): Result<void, LightRefusal> {
+function verifyNonAdjacent(trusted: TrustedHead, next: SignedHeader, overlap: TrustLevel): Result<void, LightRejection> {
   const waiting = new Set(trusted.validators.map(toHex))
   const all = waiting.size
   for (const { validator } of next.certificate.signatures) {
@@ -200,7 +200,7 @@ function verifyOverlap(trusted: LightHead, next: SignedHeader, overlap: Overlap)
       )
 }
 
-function isSameSet(a: Keys, b: Keys): boolean {
+function isSameSet(a: ValidatorKeys, b: ValidatorKeys): boolean {
   return a.length === b.length && a.every((key, i) => equalBytes(key, b[i]!))
 }
 

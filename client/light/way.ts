@@ -9,14 +9,14 @@ import { quorum } from '../../consensus/index.ts'
 import { equalBytes, type Result, refuse } from '../../core/base/index.ts'
 import { type BlockHeader, validatorsRoot } from '../../core/ledger/index.ts'
 import type { CertifiedHead, SentLightBlock } from '../../network/index.ts'
-import type { Trust } from '../types.ts'
+import type { TrustRoot } from '../types.ts'
 import {
   certifiedHead,
-  genesisTrusted,
-  isEnd,
-  type Keys,
+  trustedGenesis,
+  changesValidatorSet,
+  type ValidatorKeys,
   type LightBlock,
-  type LightHead,
+  type TrustedHead,
   lightBlockOf,
   type SignedHead,
   type SignedHeader,
@@ -24,53 +24,53 @@ import {
   signedHead,
   trustedFrom,
 } from './block.ts'
-import { trustedStart, verifyFit } from './checkpoint.ts'
+import { trustedStart, verifyAgainstCheckpoint } from './checkpoint.ts'
 import type { LightStore } from './store.ts'
-import { type LightRefusal, verifyLink, verifyStep } from './verify.ts'
+import { type LightRejection, verifyLink, verifyHeader } from './verify.ts'
 
 /** The light blocks and validator keys that link the genesis to a head. */
-export interface Way {
+export interface HeaderProof {
   readonly path: readonly SentLightBlock[]
   /**
    * The keys of the head's validators. Empty if the last block of `path` already announces these validators,
    * or if `path` is empty and the genesis lists them.
    */
-  readonly validators: Keys
+  readonly validators: ValidatorKeys
 }
 
 /** Builds the way to a verified head from the store. */
-export function wayTo(head: SignedHead, store: LightStore, trust: Trust): Way {
+export function storedHeaderProof(head: SignedHead, store: LightStore, trust: TrustRoot): HeaderProof {
   const { header } = head
-  const ends = store.blocks().filter((block) => isEnd(block) && block.header.height < header.height)
-  return wayOver(ends, head, store.keysOf(header.validatorsRoot) ?? [], trust)
+  const ends = store.blocks().filter((block) => changesValidatorSet(block) && block.header.height < header.height)
+  return buildHeaderProof(ends, head, store.keysOf(header.validatorsRoot) ?? [], trust)
 }
 
 /** Builds a way that leads through `blocks` to a head. `keys` are the keys of the head's validators. */
-export function wayOver(
+export function buildHeaderProof(
   blocks: readonly LightBlock[],
   { header }: SignedHead,
-  keys: Keys,
-  trust: Trust,
-): Way {
+  keys: ValidatorKeys,
+  trust: TrustRoot,
+): HeaderProof {
   const last = blocks.at(-1)
-  const announced = (last === undefined ? genesisTrusted(trust) : trustedFrom(last)).validators
-  return { path: blocks.map(sentLightBlock), validators: decidesAt(announced, header) ? [] : keys }
+  const announced = (last === undefined ? trustedGenesis(trust) : trustedFrom(last)).validators
+  return { path: blocks.map(sentLightBlock), validators: areValidatorsOf(announced, header) ? [] : keys }
 }
 
 /**
  * Verifies that the way leads from the genesis to the head, and does not contradict or bypass the checkpoint.
  * The trusting period does not apply, and the head may be below the floor, so old receipts stay valid.
  */
-export function verifyWay(
-  { path, validators: given }: Way,
+export function verifySequential(
+  { path, validators: given }: HeaderProof,
   head: CertifiedHead,
-  trust: Trust,
-): Result<SignedHead, LightRefusal> {
-  let trusted = genesisTrusted(trust)
+  trust: TrustRoot,
+): Result<SignedHead, LightRejection> {
+  let trusted = trustedGenesis(trust)
   for (const sent of path) {
     const block = lightBlockOf(sent)
     if (!block.ok) return block
-    const step = verifyWayStep(trusted, block.value, trust)
+    const step = verifySequentialStep(trusted, block.value, trust)
     if (!step.ok) return step
     trusted = trustedFrom(block.value)
   }
@@ -78,18 +78,18 @@ export function verifyWay(
   if (!signed.ok) return signed
   const { header } = signed.value
   const announced = trusted.validators
-  if (given.length > 0 && decidesAt(announced, header))
+  if (given.length > 0 && areValidatorsOf(announced, header))
     return refuse('malformed', 'the keys of validators that were announced already')
   const validators = given.length > 0 ? given : announced
-  const step = verifyWayStep(trusted, { ...signed.value, validators }, trust)
+  const step = verifySequentialStep(trusted, { ...signed.value, validators }, trust)
   return step.ok ? signed : step
 }
 
-function verifyWayStep(trusted: LightHead, next: SignedHeader, trust: Trust): Result<void, LightRefusal> {
-  const step = verifyStep(trusted, next)
+function verifySequentialStep(trusted: TrustedHead, next: SignedHeader, trust: TrustRoot): Result<void, LightRejection> {
+  const step = verifyHeader(trusted, next)
   if (!step.ok) return step
   const start = trustedStart(trust)
-  if (next.header.height <= start.height) return verifyFit(trust, next)
+  if (next.header.height <= start.height) return verifyAgainstCheckpoint(trust, next)
   return trusted.height < start.height ? verifyLink(start, next, 'third') : step
 }
 
@@ -97,7 +97,7 @@ function verifyWayStep(trusted: LightHead, next: SignedHeader, trust: Trust): Re
  * Encodes a head with just enough signatures for a quorum, since extra signatures add nothing to the proof.
  * Keeps all signatures if the head's validators differ from those announced by the way's last block.
  */
-export function withQuorum(head: SignedHead, { path, validators }: Way, trust: Trust): CertifiedHead {
+export function trimToQuorum(head: SignedHead, { path, validators }: HeaderProof, trust: TrustRoot): CertifiedHead {
   if (validators.length > 0) return certifiedHead(head)
   const last = path.at(-1)
   const announced =
@@ -108,6 +108,6 @@ export function withQuorum(head: SignedHead, { path, validators }: Way, trust: T
   return certifiedHead({ ...head, certificate: { ...head.certificate, signatures } })
 }
 
-function decidesAt(keys: Keys, { validatorsRoot: root }: BlockHeader): boolean {
+function areValidatorsOf(keys: ValidatorKeys, { validatorsRoot: root }: BlockHeader): boolean {
   return equalBytes(validatorsRoot(keys), root)
 }

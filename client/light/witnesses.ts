@@ -14,27 +14,27 @@
  * Two different blocks below the checkpoint's floor are no fork, because former validators could then stop
  * every client. The client only refuses to use a block that another peer disputes.
  */
-import { equalBytes, ok, RecentMap, type Refusal, type Result, toHex } from '../../core/base/index.ts'
+import { equalBytes, ok, LruMap, type CodedError, type Result, toHex } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
-import { ADDRESSES_MAX, HEADS_REMEMBERED } from '../limits.ts'
-import type { Peers } from '../peers.ts'
+import { ADDRESSES_MAX, CACHED_HEADS_MAX } from '../limits.ts'
+import type { PeerSet } from '../peers.ts'
 import type { SignedHeader } from './block.ts'
 import type { LightStore } from './store.ts'
 
 /** Remembers and compares the heads that peers have shown. */
-export interface Witnesses {
+export interface ForkDetector {
   /**
    * Compares a peer's verified head with other peers' heads, and stores any fork found. Returns a refusal if
    * the peer lies, and rejects if the peer is silent. If `asks` is false, compares only heads at the same
    * height, and sends no requests.
    */
-  hold(head: SignedHeader, peer: PeerName, asks?: boolean): Promise<Result<void, Refusal>>
+  hold(head: SignedHeader, peer: PeerName, asks?: boolean): Promise<Result<void, CodedError>>
   /**
    * Rejects if other peers show a different certified block in place of an old one, and none shows the same.
    */
   requireUndisputed(old: SignedHeader, peer: PeerName): Promise<void>
   /** Asks a peer for its block at the height of `known`, and compares that block with `known`. */
-  compare(known: SignedHeader, peer: PeerName): Promise<Result<void, Refusal>>
+  compare(known: SignedHeader, peer: PeerName): Promise<Result<void, CodedError>>
   /** Returns the peers whose heads are compared with new ones, if these heads are from `time` or later. */
   since(time: number): readonly PeerName[]
   /** Returns the peer whose head is above those of all others, if there is one. */
@@ -51,9 +51,9 @@ interface Seen {
 /** The requests that a comparison needs. They reject if the peer does not answer. */
 interface Requests {
   /** Returns a peer's verified header at the height of `known`. */
-  show(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, Refusal>>
+  show(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, CodedError>>
   /** Verifies `higher` from `lower`. */
-  link(peer: PeerName, lower: SignedHeader, higher: SignedHeader): Promise<Result<unknown, Refusal>>
+  link(peer: PeerName, lower: SignedHeader, higher: SignedHeader): Promise<Result<unknown, CodedError>>
   /**
    * Takes back the stored blocks of a peer that lied or was silent when its head was compared with `lower`.
    */
@@ -61,12 +61,12 @@ interface Requests {
 }
 
 /** Creates the object that compares peers' heads. */
-export function createWitnesses(
+export function createForkDetector(
   store: LightStore,
-  peers: Pick<Peers, 'leaveOut' | 'doubt' | 'promptly'>,
+  peers: Pick<PeerSet, 'leaveOut' | 'doubt' | 'promptly'>,
   requests: Requests,
   isFreshHead: (head: SignedHeader) => boolean,
-): Witnesses {
+): ForkDetector {
   /** The first head that was seen at each height. When the map is full, the lowest height is dropped. */
   const seen = new Map<number, Seen>()
   /** The highest head of each peer. */
@@ -79,7 +79,7 @@ export function createWitnesses(
   let latest = 0
   const remember = (head: SignedHeader, peer: PeerName): void => {
     latest = Math.max(latest, head.header.time)
-    if (shown.size >= HEADS_REMEMBERED) shown.delete(shown.values().next().value!)
+    if (shown.size >= CACHED_HEADS_MAX) shown.delete(shown.values().next().value!)
     shown.add(`${peer} ${head.id}`)
   }
 
@@ -92,7 +92,7 @@ export function createWitnesses(
     const stored = store.at(height)
     const earlier = seen.get(height) ?? (stored && { head: stored, peer: 'the store' })
     if (earlier === undefined) {
-      if (seen.size >= HEADS_REMEMBERED) seen.delete(Math.min(...seen.keys()))
+      if (seen.size >= CACHED_HEADS_MAX) seen.delete(Math.min(...seen.keys()))
       seen.set(height, { head, peer })
       return false
     }
@@ -101,21 +101,21 @@ export function createWitnesses(
     return true
   }
 
-  const compare = async (known: SignedHeader, peer: PeerName): Promise<Result<void, Refusal>> => {
+  const compare = async (known: SignedHeader, peer: PeerName): Promise<Result<void, CodedError>> => {
     if (shown.has(`${peer} ${known.id}`)) return ok(undefined)
-    const answer = await requests.show(peer, known)
-    if (!answer.ok) return answer
-    remember(answer.value, peer)
-    if (answer.value.id !== known.id) {
+    const response = await requests.show(peer, known)
+    if (!response.ok) return response
+    remember(response.value, peer)
+    if (response.value.id !== known.id) {
       await note(known, 'what is known')
-      await note(answer.value, peer)
+      await note(response.value, peer)
     }
     return ok(undefined)
   }
 
   /** The heads that were verified from another validator set, by the set's root and the head's id. */
-  const linked = new RecentMap<true>(HEADS_REMEMBERED)
-  const verifyDescent = async (lower: SignedHeader, { head, peer }: Seen): Promise<Result<void, Refusal>> => {
+  const linked = new LruMap<true>(CACHED_HEADS_MAX)
+  const verifyDescent = async (lower: SignedHeader, { head, peer }: Seen): Promise<Result<void, CodedError>> => {
     const same = await compare(lower, peer)
     if (!same.ok || store.fork() !== undefined) return same
     const announced = lower.header.nextValidatorsRoot
@@ -127,9 +127,9 @@ export function createWitnesses(
     return same
   }
 
-  const running = new Map<string, Promise<Result<void, Refusal>>>()
+  const running = new Map<string, Promise<Result<void, CodedError>>>()
   /** Checks that a peer's head descends from `lower`. Reads that run at the same time share the check. */
-  const descends = (lower: SignedHeader, higher: Seen): Promise<Result<void, Refusal>> => {
+  const descends = (lower: SignedHeader, higher: Seen): Promise<Result<void, CodedError>> => {
     const name = `${higher.peer} ${lower.id} ${higher.head.id}`
     const check =
       running.get(name) ??
@@ -168,15 +168,15 @@ export function createWitnesses(
         // This peer's head is old, so keep waiting for the other peer, which has a higher head. That higher
         // head could be on a forged chain, so the other peer's answers do not count until it sends its block
         // at this height.
-        const undo = peers.doubt(other.peer, detail)
+        const undo = peers.discardResponse(other.peer, detail)
         const late = await comparison
         undo()
         return late
       })
       if (same.ok) return true
-      peers.leaveOut(other.peer, same.error.detail)
+      peers.ban(other.peer, same.error.detail)
     } catch {
-      peers.doubt(other.peer, detail)
+      peers.discardResponse(other.peer, detail)
       await requests.retract(other.peer, head)
     }
     // Forget the other peer's head until it shows one again, so that it delays the client only once.
@@ -193,7 +193,7 @@ export function createWitnesses(
     return false
   }
 
-  const hold = async (head: SignedHeader, peer: PeerName, asks = true): Promise<Result<void, Refusal>> => {
+  const hold = async (head: SignedHeader, peer: PeerName, asks = true): Promise<Result<void, CodedError>> => {
     const { height } = head.header
     remember(head, peer)
     const own = newest.get(peer)
@@ -207,7 +207,7 @@ export function createWitnesses(
     if (!isHighest && (await sift({ head, peer }))) return ok(undefined)
     const lower = othersThan(peer).find((one) => one.head.header.height < height)
     if (lower === undefined) return ok(undefined)
-    let same: Result<void, Refusal> | undefined
+    let same: Result<void, CodedError> | undefined
     try {
       same = await descends(lower.head, { head, peer })
       return same
@@ -224,9 +224,9 @@ export function createWitnesses(
     let disputing: PeerName | undefined
     for (const other of othersThan(peer)) {
       if (shown.has(`${other.peer} ${old.id}`)) return
-      const answer = await peers.promptly(requests.show(other.peer, old)).catch(() => undefined)
-      if (answer?.ok && answer.value.id === old.id) return remember(old, other.peer)
-      if (answer?.ok) disputing = other.peer
+      const response = await peers.promptly(requests.show(other.peer, old)).catch(() => undefined)
+      if (response?.ok && response.value.id === old.id) return remember(old, other.peer)
+      if (response?.ok) disputing = other.peer
       // Forget a peer that is silent or lies, so that it delays the client only once.
       else newest.delete(other.peer)
     }

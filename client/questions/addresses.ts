@@ -2,11 +2,11 @@
  * Reads the addresses of the current validators. Import this module only on demand: a module that the voters'
  * page imports in both ways splits that page into more files.
  */
-import type { Reader } from '../reads.ts'
+import type { ChainReader } from '../reads.ts'
 import { validatorAddresses } from '../validator-addresses.ts'
 import { readGenesis } from './offices.ts'
 
 /** Returns the certified addresses of the validators of the next block. */
-export async function fetchAddresses(reader: Reader): Promise<readonly string[]> {
+export async function fetchAddresses(reader: ChainReader): Promise<readonly string[]> {
   return validatorAddresses((await readGenesis(reader)).next.validators)
 }

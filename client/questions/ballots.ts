@@ -8,14 +8,14 @@ import { countingIn, isVoid } from '../../core/ledger/index.ts'
 import type { ReadAt, Standing, VoterStatus } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import {
-  existing,
+  requireElection,
   type ProvedBallot,
-  type Reader,
+  type ChainReader,
   readBallot,
   readTransaction,
   requireUuid,
 } from '../reads.ts'
-import type { CertifiedElection, VoterStanding } from '../types.ts'
+import type { CertifiedElection, CertifiedVoter } from '../types.ts'
 import { withoutBlanks } from '../voting/ballot-name.ts'
 import { knownOrRead, readElectionStatus, whyInvalidOf } from './status.ts'
 
@@ -24,19 +24,19 @@ import { knownOrRead, readElectionStatus, whyInvalidOf } from './status.ts'
  * counts. Spares are on the roll, and revoked credentials are struck off: tell voters {@link readStatus}.
  */
 export async function readVoter(
-  reader: Reader,
+  reader: ChainReader,
   uuid: string,
   credential: Uint8Array,
-): Promise<VoterStanding> {
+): Promise<CertifiedVoter> {
   requireUuid(uuid)
   if (credential.length !== 32)
     throw new PsephosError('unknown-credential', 'a public credential has 32 bytes')
-  return standingIn(uuid, await readBallot(reader, { uuid, credential }))
+  return certifiedVoterIn(uuid, await readBallot(reader, { uuid, credential }))
 }
 
 /** Returns what a proof about a credential says. Throws if it proves that there is no such election. */
-export function standingIn(uuid: string, proved: ProvedBallot): VoterStanding {
-  const read = existing(uuid, proved)
+export function certifiedVoterIn(uuid: string, proved: ProvedBallot): CertifiedVoter {
+  const read = requireElection(uuid, proved)
   const { counting, height, time } = read
   const about = { election: uuid, phase: read.election.phase, height, time }
   if (counting === undefined) return { ...about, isOnRoll: false, isStruckOff: false }
@@ -49,7 +49,7 @@ export function standingIn(uuid: string, proved: ProvedBallot): VoterStanding {
 
 /** Reads the status of a public credential after all changes. Pass the election as `known` to save a read. */
 export async function readStatus(
-  reader: Reader,
+  reader: ChainReader,
   uuid: string,
   credential: Uint8Array,
   known?: CertifiedElection,
@@ -59,8 +59,8 @@ export async function readStatus(
 
 /** Like {@link readStatus}, for a credential whose standing is already proved. */
 export async function statusFrom(
-  reader: Reader,
-  standing: VoterStanding,
+  reader: ChainReader,
+  standing: CertifiedVoter,
   credential: Uint8Array,
   known?: CertifiedElection,
 ): Promise<VoterStatus> {
@@ -78,14 +78,14 @@ export async function statusFrom(
  * Looks up a ballot by its tracker (in Belenios' base64), and returns the ballot's position on the board.
  * `position` is missing if the ballot is not on the board. Replaced ballots stay on the board.
  */
-export async function readPlace(
-  reader: Reader,
+export async function readBallotPosition(
+  reader: ChainReader,
   uuid: string,
   tracker: string,
 ): Promise<ReadAt & { readonly position?: number }> {
   requireUuid(uuid)
   const ballotId = ballotIdOf(tracker)
-  const { onBoard, height, time } = existing(uuid, await readBallot(reader, { uuid, ballotId }))
+  const { onBoard, height, time } = requireElection(uuid, await readBallot(reader, { uuid, ballotId }))
   return { ...(onBoard && { position: onBoard.position }), height, time }
 }
 
@@ -101,8 +101,8 @@ export function ballotIdOf(tracker: string): Uint8Array {
  * Reads the status of a ballot. `given` is the ballot's public credential. If `given` is missing, the client
  * fetches the ballot from peers to find the credential. Pass the election as `known` to get its status.
  */
-export async function readStanding(
-  reader: Reader,
+export async function readBallotStatus(
+  reader: ChainReader,
   uuid: string,
   id: Uint8Array,
   given?: Uint8Array,
@@ -111,7 +111,7 @@ export async function readStanding(
   requireUuid(uuid)
   const credential = given ?? (await storedBallot(reader, uuid, id))?.credential
   const proved = await readBallot(reader, { uuid, ballotId: id, ...(credential && { credential }) })
-  const { election, onBoard, counting, height, time } = existing(uuid, proved)
+  const { election, onBoard, counting, height, time } = requireElection(uuid, proved)
   const isOnBoard = onBoard !== undefined
   if (isOnBoard && counting === undefined)
     throw new PsephosError(
@@ -146,7 +146,7 @@ export async function readStanding(
 }
 
 /** Returns the ballot with this id; undefined if no peer has it. */
-async function storedBallot(reader: Reader, uuid: string, id: Uint8Array): Promise<AnyBallot | undefined> {
+async function storedBallot(reader: ChainReader, uuid: string, id: Uint8Array): Promise<AnyBallot | undefined> {
   const found = await readTransaction(reader, id)
   if (found?.kind !== 'ballot' || found.ballot.uuid !== uuid) return undefined
   return equalBytes(ballotId(found.ballot), id) ? found.ballot : undefined
@@ -157,7 +157,7 @@ async function storedBallot(reader: Reader, uuid: string, id: Uint8Array): Promi
  * check that a challenged ballot was not cast.
  */
 export async function readCounting(
-  reader: Reader,
+  reader: ChainReader,
   uuid: string,
   credential: Uint8Array,
 ): Promise<AnyBallot | undefined> {

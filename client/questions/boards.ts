@@ -10,31 +10,31 @@ import {
 } from '../../core/ledger/index.ts'
 import { encodeGrowthRequest, encodeUuid } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
-import { askProved, existing, type Reader, requireUuid, whenLoaded } from '../reads.ts'
-import type { BoardMark, Turnout } from '../types.ts'
+import { queryProved, requireElection, type ChainReader, requireUuid, retryWhileLoading } from '../reads.ts'
+import type { BoardMark, CertifiedTurnout } from '../types.ts'
 
 /**
  * Reads the phase and the numbers of voters and ballots. The answer is small, whatever the size of the
  * election.
  */
-export async function readTurnout(reader: Reader, uuid: string): Promise<Turnout> {
+export async function readTurnout(reader: ChainReader, uuid: string): Promise<CertifiedTurnout> {
   requireUuid(uuid)
-  const proved = await askProved(reader, 'summary', encodeUuid(uuid), {
+  const proved = await queryProved(reader, 'summary', encodeUuid(uuid), {
     decode: decodeSummaryProof,
     verify: ({ header }, proof) => verifySummary(header.stateRoot, uuid, proof),
   })
-  return existing(uuid, proved)
+  return requireElection(uuid, proved)
 }
 
 /**
  * Reads the current board and verifies that it extends the board `earlier`. Fails with `rewritten` if a
  * quorum certified a board that does not extend `earlier`.
  */
-export async function readGrowth(reader: Reader, earlier: BoardMark): Promise<BoardMark> {
+export async function readGrowth(reader: ChainReader, earlier: BoardMark): Promise<BoardMark> {
   const { uuid, ballots } = earlier
   requireUuid(uuid)
-  const proved = await whenLoaded(reader, () =>
-    askProved(reader, 'growth', encodeGrowthRequest({ uuid, ballots }), {
+  const proved = await retryWhileLoading(reader, () =>
+    queryProved(reader, 'growth', encodeGrowthRequest({ uuid, ballots }), {
       decode: decodeBoardGrowthProof,
       verify: ({ header: { height, stateRoot } }, proof) => {
         // A peer that has not reached the height of `earlier` cannot prove that the board grew. It has not
@@ -44,7 +44,7 @@ export async function readGrowth(reader: Reader, earlier: BoardMark): Promise<Bo
       },
     }),
   )
-  const { doesExtend, board, height } = existing(uuid, proved)
+  const { doesExtend, board, height } = requireElection(uuid, proved)
   if (doesExtend) return { uuid, ballotsRoot: board.ballotsRoot, ballots: board.ballots, height }
   const text =
     `ballots of ${uuid} were removed or changed: a quorum certified a board of ${ballots} ballots at ` +

@@ -2,10 +2,10 @@
 import { toHex } from '../../core/base/index.ts'
 import { applies, type ElectionSummary } from '../../core/ledger/index.ts'
 import type { ReadAt } from '../api.ts'
-import type { Proved, Reader } from '../reads.ts'
-import { askForList, askForSelection, askForWholeList, type ListPiece } from './list.ts'
+import type { ProvedValue, ChainReader } from '../reads.ts'
+import { fetchList, fetchSelection, fetchWholeList, type ElectionListPage } from './list.ts'
 
-export interface ElectionList extends ReadAt {
+export interface CertifiedElectionList extends ReadAt {
   /** The elections, in the order in which they were drafted. */
   readonly elections: readonly ElectionSummary[]
   /** The key of each election's administrator, in hexadecimal. */
@@ -22,16 +22,16 @@ export interface ElectionList extends ReadAt {
  * Lists the elections of the network, starting at position `from`. The list is read in pieces; the returned
  * height and time belong to the last piece.
  */
-export async function listElections(reader: Reader, from = 0): Promise<ElectionList> {
-  return listOf(await askForList(reader, from), from)
+export async function listElections(reader: ChainReader, from = 0): Promise<CertifiedElectionList> {
+  return listOf(await fetchList(reader, from), from)
 }
 
 /** Lists the live elections, and more if `newest` is above 0. See `Voter.currentElections`. */
-export async function listCurrentElections(reader: Reader, newest = 0): Promise<ElectionList> {
-  return listOf(await askForSelection(reader, newest > 0 ? Math.ceil(newest) : 0), 0)
+export async function listCurrentElections(reader: ChainReader, newest = 0): Promise<CertifiedElectionList> {
+  return listOf(await fetchSelection(reader, newest > 0 ? Math.ceil(newest) : 0), 0)
 }
 
-function listOf({ head, value }: Proved<ListPiece>, from: number): ElectionList {
+function listOf({ head, value }: ProvedValue<ElectionListPage>, from: number): CertifiedElectionList {
   const { entries, length: total } = value
   return {
     elections: entries.map(({ election }) => election),
@@ -46,9 +46,9 @@ function listOf({ head, value }: Proved<ListPiece>, from: number): ElectionList 
 
 /** Lists the uuids of all elections, even if the list is very long. `version` is that of the protocol. */
 export async function listEveryElection(
-  reader: Reader,
+  reader: ChainReader,
 ): Promise<ReadAt & { readonly uuids: readonly string[]; readonly version: number }> {
-  const { head, value } = await askForWholeList(reader)
+  const { head, value } = await fetchWholeList(reader)
   const { height, time, version = 1 } = head.header
   return { uuids: value.entries.map(({ election }) => election.uuid), height, time, version }
 }

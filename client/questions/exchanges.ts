@@ -2,24 +2,24 @@
  * Reads the certified, complete list of an election's valid exchanges. `core/ledger/record/exchange.ts`
  * defines which exchanges are valid.
  */
-import { type Exchange, exchangeIn, exchangeUuid } from '../../core/election/internal.ts'
+import { type ExchangeTerms, exchangeIn, exchangeUuid } from '../../core/election/internal.ts'
 import { countingExchanges, type ElectionDraft, isDraftedAfter } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { ELECTORATES_AT_ONCE, EXCHANGES_MAX } from '../limits.ts'
-import { electionWithoutVotes, type Reader } from '../reads.ts'
+import { electionWithoutVotes, type ChainReader } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 
 /**
  * A certified exchange. An exchange is stored as an election, and the question of that election holds its
  * parameters.
  */
-export interface CertifiedExchange extends Exchange {
+export interface CertifiedExchange extends ExchangeTerms {
   readonly read: CertifiedElection
 }
 
 /** Reads the exchanges of an election, in order of their numbers. Empty if the election uses no exchange. */
 export async function readExchanges(
-  reader: Reader,
+  reader: ChainReader,
   election: CertifiedElection,
 ): Promise<readonly CertifiedExchange[]> {
   const numbered = await readNumbered(reader, election)
@@ -31,7 +31,7 @@ export async function readExchanges(
 
 /** Reads an election's exchanges by number, until one is missing or was drafted after the election. */
 async function readNumbered(
-  reader: Reader,
+  reader: ChainReader,
   { record }: CertifiedElection,
 ): Promise<readonly CertifiedElection[]> {
   const { uuid } = record.draft
@@ -49,7 +49,7 @@ async function readNumbered(
 }
 
 /** Reads an election without the votes of a large count; undefined if there is none. */
-export async function readIfThere(reader: Reader, uuid: string): Promise<CertifiedElection | undefined> {
+export async function readIfThere(reader: ChainReader, uuid: string): Promise<CertifiedElection | undefined> {
   return electionWithoutVotes(reader, uuid).catch((error: unknown) => {
     if (error instanceof PsephosError && error.code === 'unknown-election') return undefined
     throw error

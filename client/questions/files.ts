@@ -22,17 +22,17 @@ import {
 } from '../../core/ledger/index.ts'
 import { encodeIds } from '../../network/index.ts'
 import { orThrow, PsephosError } from '../error.ts'
-import type { Question } from '../peers.ts'
-import { credible, type Reader } from '../reads.ts'
+import type { PeerQuery } from '../peers.ts'
+import { credibleResponses, type ChainReader } from '../reads.ts'
 
 /** Fetches the organiser's logo; undefined if there is none. */
-export async function fetchLogo(reader: Reader, record: ElectionRecord): Promise<Picture | undefined> {
+export async function fetchLogo(reader: ChainReader, record: ElectionRecord): Promise<Picture | undefined> {
   const file = companionOf(record).appearance?.organiser?.logo
   return file && orThrow(decodePicture(await fetchFile(reader, record, file)))
 }
 
 /** Fetches all statements and pictures; undefined if there are none. */
-export async function fetchBooklet(reader: Reader, record: ElectionRecord): Promise<Booklet | undefined> {
+export async function fetchBooklet(reader: ChainReader, record: ElectionRecord): Promise<Booklet | undefined> {
   const { appearance } = companionOf(record)
   if (appearance?.booklet === undefined) return undefined
   const bytes = await fetchFile(reader, record, appearance.booklet)
@@ -41,7 +41,7 @@ export async function fetchBooklet(reader: Reader, record: ElectionRecord): Prom
 
 /** Fetches the PDF document of a question, counted from 0; undefined if it has none. */
 export async function fetchDocument(
-  reader: Reader,
+  reader: ChainReader,
   record: ElectionRecord,
   question: number,
 ): Promise<Uint8Array | undefined> {
@@ -52,7 +52,7 @@ export async function fetchDocument(
 }
 
 /** Fetches all files in the order of `filesOf`. Checks their hashes, but not their formats. */
-export async function fetchFiles(reader: Reader, record: ElectionRecord): Promise<readonly Uint8Array[]> {
+export async function fetchFiles(reader: ChainReader, record: ElectionRecord): Promise<readonly Uint8Array[]> {
   const files: Uint8Array[] = []
   for (const file of filesOf(companionOf(record).appearance))
     files.push(await fetchFile(reader, record, file))
@@ -60,7 +60,7 @@ export async function fetchFiles(reader: Reader, record: ElectionRecord): Promis
 }
 
 /** Asks for one piece after the other, which leaves room on a slow connection for a voter's other requests. */
-async function fetchFile(reader: Reader, record: ElectionRecord, file: FileReference): Promise<Uint8Array> {
+async function fetchFile(reader: ChainReader, record: ElectionRecord, file: FileReference): Promise<Uint8Array> {
   const pieces: Uint8Array[] = []
   for (const name of pieceNames(file)) {
     const id = pieceId(record, name)
@@ -69,12 +69,12 @@ async function fetchFile(reader: Reader, record: ElectionRecord, file: FileRefer
         'files-missing',
         "the administrator has not published all of the election's files",
       )
-    pieces.push(credible(reader, await reader.peers.ask(pieceQuestion(id, name), 1))[0]!)
+    pieces.push(credibleResponses(reader, await reader.peers.query(pieceQuery(id, name), 1))[0]!)
   }
   return concatAll(pieces)
 }
 
-function pieceQuestion(id: Uint8Array, name: string): Question<Uint8Array> {
+function pieceQuery(id: Uint8Array, name: string): PeerQuery<Uint8Array> {
   return {
     protocol: 'transactions',
     request: encodeIds([id]),

@@ -9,26 +9,26 @@ import { loadArithmetic } from '../../core/crypto/index.ts'
 import { encodeRecord, isPollId, isVoid } from '../../core/ledger/index.ts'
 import type { Election, ElectionDecision } from '../api.ts'
 import { orThrow, PsephosError, type PsephosErrorCode, unlessUnknown } from '../error.ts'
-import { type LightHead, trustedFrom } from '../light/block.ts'
+import { type TrustedHead, trustedFrom } from '../light/block.ts'
 import { FOLLOW_PAUSE_MS, POLL_INTERVAL_MAX_MS } from '../limits.ts'
-import { credible, type Reader, readElection, withVotes } from '../reads.ts'
+import { credibleResponses, type ChainReader, readElection, withVotes } from '../reads.ts'
 import { pollFigures, recordFigures } from '../records/figures.ts'
 import type { CertifiedElection } from '../types.ts'
 import { decide } from '../verdict/decide.ts'
 import { decisionField } from '../verdict/json.ts'
 import { lookUpElection } from '../voting/look-up.ts'
 import { readPoll, readResult, resultOf } from './results.ts'
-import { correctionOf, shownElection } from './shown-election.ts'
-import { Watch } from './watch.ts'
+import { correctionOf, toApiElection } from './shown-election.ts'
+import { ElectionWatch } from './watch.ts'
 
 /** Returns the client's reader. Throws once the client is closed. */
-type OpenReader = () => Reader & { readonly onWarning?: ((warning: string) => void) | undefined }
+type OpenReader = () => ChainReader & { readonly onWarning?: ((warning: string) => void) | undefined }
 
 /** The errors that end when a good peer answers again. */
 const OUTAGES: readonly PsephosErrorCode[] = ['no-peer', 'untrusted-answer']
 
 /** Recomputes the result of an election or a poll, and applies its rules. */
-export async function readDecision(reader: Reader, id: string): Promise<ElectionDecision> {
+export async function readDecision(reader: ChainReader, id: string): Promise<ElectionDecision> {
   const poll = isPollId(id) ? await unlessUnknown(readPoll(reader, id)) : undefined
   if (poll?.otherQuestions !== undefined) {
     const why = `the questions, rules or order of answers differ in ${poll.otherQuestions.join(', ')}`
@@ -49,7 +49,7 @@ export async function* followElection(
 ): AsyncGenerator<Election> {
   const { reader, unlessEnded, patiently } = following(open, signal)
   let read = await unlessEnded(async () => withVotes(reader, await lookUpElection(reader, uuid)))
-  const watch = new Watch(reader, 'record', read.height, false)
+  const watch = new ElectionWatch(reader, 'record', read.height, false)
   const nextRecord = async (): Promise<void> => {
     const known = encodeRecord(read.record)
     while (equalBytes(known, encodeRecord(read.record))) {
@@ -78,8 +78,8 @@ export async function* followElection(
   }
 }
 
-async function decidedElection(reader: Reader, read: CertifiedElection): Promise<Election> {
-  const election = Object.assign(shownElection(read), await correctionOf(reader, read.record))
+async function decidedElection(reader: ChainReader, read: CertifiedElection): Promise<Election> {
+  const election = Object.assign(toApiElection(read), await correctionOf(reader, read.record))
   if (read.record.result === undefined) return election
   await loadArithmetic()
   return Object.assign(election, resultOf(read) && decisionField(decide(recordFigures(read.record))))
@@ -94,11 +94,11 @@ export async function* followBlocks(
   open: OpenReader,
   from?: number,
   signal?: AbortSignal,
-): AsyncGenerator<LightHead> {
+): AsyncGenerator<TrustedHead> {
   if (from !== undefined && !(Number.isSafeInteger(from) && from >= 1))
     throw new RangeError(`"from" is ${from}; give the height of a block, which is a whole number from 1 on`)
   const { reader, unlessEnded, patiently } = following(open, signal)
-  const sync = async (): Promise<LightHead> => orThrow(await reader.light.sync(signal && { signal })).head
+  const sync = async (): Promise<TrustedHead> => orThrow(await reader.light.sync(signal && { signal })).head
   let head = await unlessEnded(sync)
   for (let height = from ?? Math.max(1, head.height); ; height++) {
     for (let pauseMs = FOLLOW_PAUSE_MS; head.height < height; pauseMs = POLL_INTERVAL_MAX_MS) {
@@ -109,9 +109,9 @@ export async function* followBlocks(
   }
 }
 
-async function readHeader(reader: Reader, height: number, signal?: AbortSignal): Promise<LightHead> {
-  const question = { ...reader.light.headerQuestion(height), signal }
-  return trustedFrom(credible(reader, await reader.peers.ask(question, 1))[0]!)
+async function readHeader(reader: ChainReader, height: number, signal?: AbortSignal): Promise<TrustedHead> {
+  const query = { ...reader.light.headerQuery(height), signal }
+  return trustedFrom(credibleResponses(reader, await reader.peers.query(query, 1))[0]!)
 }
 
 /** Returns a reader whose pauses end with the signal or the client, and two ways to read that end so, too. */

@@ -10,7 +10,7 @@
  * Pages, desk and commands begin with a *selection* (`core/ledger/proofs/selection.ts`), also merged
  * from two peers. With fewer answers they read the list as above, so that one peer cannot hide an election.
  */
-import { ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
 import {
   decodeSummaryProof,
   type ElectionSummary,
@@ -23,14 +23,14 @@ import {
 import { encodeElectionsRequest } from '../../network/index.ts'
 import type { SignedHead } from '../light/block.ts'
 import {
-  ANSWER_BYTES_MAX,
+  RESPONSE_BYTES_MAX,
   ELECTIONS_MAX,
-  ELECTIONS_PIECE_MIN,
+  ELECTIONS_PAGE_MIN,
   READ_PEERS,
   WHOLE_LIST_MAX,
 } from '../limits.ts'
-import type { Answers, Peers, Question } from '../peers.ts'
-import { askCertified, askNewest, checkProof, credible, type Proved, type Reader } from '../reads.ts'
+import type { PeerResponses, PeerSet, PeerQuery } from '../peers.ts'
+import { queryCertified, queryNewest, checkProof, credibleResponses, type ProvedValue, type ChainReader } from '../reads.ts'
 
 interface ProvenElection {
   readonly place: number
@@ -39,7 +39,7 @@ interface ProvenElection {
 }
 
 /** A piece of the election list, in the list's order, and the length of the whole list. */
-export interface ListPiece {
+export interface ElectionListPage {
   readonly entries: readonly ProvenElection[]
   readonly length: number
 }
@@ -54,13 +54,13 @@ interface LongList {
   live: readonly number[]
 }
 
-const longLists = new WeakMap<Peers, LongList>()
+const longLists = new WeakMap<PeerSet, LongList>()
 
 /**
  * Reads the election list, starting at position `from`. Returns it with the head that certifies the last
  * piece.
  */
-export async function askForList(reader: Reader, from: number): Promise<Proved<ListPiece>> {
+export async function fetchList(reader: ChainReader, from: number): Promise<ProvedValue<ElectionListPage>> {
   const long = longLists.get(reader.peers) ?? { length: 0, scanned: 0, live: [] }
   if (long.length - from <= WHOLE_LIST_MAX) {
     const whole = await readToEnd(reader, from)
@@ -68,41 +68,41 @@ export async function askForList(reader: Reader, from: number): Promise<Proved<L
     long.length = whole.value.length
     longLists.set(reader.peers, long)
   }
-  const live = (await askForLive(reader, long)) ?? (await scanForLive(reader, long))
-  const newest = await readToEnd(reader, long.length - ELECTIONS_PIECE_MIN)
+  const live = (await fetchLive(reader, long)) ?? (await scanForLive(reader, long))
+  const newest = await readToEnd(reader, long.length - ELECTIONS_PAGE_MIN)
   const { entries, length } = newest.value
   const older = live.filter(({ place }) => place >= from && place < entries[0]!.place)
   return { head: newest.head, value: { entries: [...older, ...entries], length } }
 }
 
 /** Reads a selection of the list; see `selectionFrom` for `newest`. The result may have further elections. */
-export async function askForSelection(reader: Reader, newest: number): Promise<Proved<ListPiece>> {
-  if (newest > NEWEST_MAX) return askForWholeList(reader)
-  const pieces: Proved<ListPiece>[] = []
+export async function fetchSelection(reader: ChainReader, newest: number): Promise<ProvedValue<ElectionListPage>> {
+  if (newest > NEWEST_MAX) return fetchWholeList(reader)
+  const pages: ProvedValue<ElectionListPage>[] = []
   for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
     let isRefused = false
     const ofOlderNode = async (): Promise<never> => {
       isRefused = true
       throw new Error('lists no selection')
     }
-    const question = { ...pieceQuestion(reader, selectionFrom(newest) + from), ofOlderNode }
-    const answered = await askCertified(reader, question, READ_PEERS)
-    const answers = isRefused && answered.answers.length === 0 ? [] : credible(reader, answered)
-    if (!rulesOutHiding(reader, answered)) return askForList(reader, 0)
-    pieces.push(...answers)
+    const query = { ...pageQuery(reader, selectionFrom(newest) + from), ofOlderNode }
+    const answered = await queryCertified(reader, query, READ_PEERS)
+    const answers = isRefused && answered.answers.length === 0 ? [] : credibleResponses(reader, answered)
+    if (!rulesOutHiding(reader, answered)) return fetchList(reader, 0)
+    pages.push(...answers)
     from = Math.min(...answers.filter(({ value }) => !isAtEnd(value)).map(({ value }) => endOf(value)))
   }
   // A peer that is behind does not vouch for the elections that were drafted since.
-  const lengths = pieces.map(({ value }) => value.length)
+  const lengths = pages.map(({ value }) => value.length)
   const shortest = Math.min(...lengths)
-  if (shortest < Math.max(...lengths)) pieces.push(await askForList(reader, Math.max(0, shortest - 1)))
-  return merged(pieces)
+  if (shortest < Math.max(...lengths)) pages.push(await fetchList(reader, Math.max(0, shortest - 1)))
+  return merged(pages)
 }
 
 /** Whether no single peer can have kept an election out of these answers. */
 function rulesOutHiding(
-  { light, peers }: Reader,
-  { answers, lies, silent }: Answers<Proved<ListPiece>>,
+  { light, peers }: ChainReader,
+  { answers, lies, silent }: PeerResponses<ProvedValue<ElectionListPage>>,
 ): boolean {
   if (answers.length !== 1) return answers.length >= READ_PEERS
   const { entries, length } = answers[0]!.value.value
@@ -113,8 +113,8 @@ function rulesOutHiding(
 }
 
 /** Returns all elections of these pieces, each as the newest piece has it. */
-function merged(pieces: readonly Proved<ListPiece>[]): Proved<ListPiece> {
-  const oldestFirst = [...pieces].sort((a, b) => a.head.header.height - b.head.header.height)
+function merged(pages: readonly ProvedValue<ElectionListPage>[]): ProvedValue<ElectionListPage> {
+  const oldestFirst = [...pages].sort((a, b) => a.head.header.height - b.head.header.height)
   const found = new Map(
     oldestFirst.flatMap(({ value }) => value.entries.map((one) => [one.place, one] as const)),
   )
@@ -123,17 +123,17 @@ function merged(pieces: readonly Proved<ListPiece>[]): Proved<ListPiece> {
 }
 
 /** Reads the whole list, however long it is. */
-export function askForWholeList(reader: Reader): Promise<Proved<ListPiece>> {
+export function fetchWholeList(reader: ChainReader): Promise<ProvedValue<ElectionListPage>> {
   return readToEnd(reader, 0, Number.POSITIVE_INFINITY)
 }
 
-/** Reads consecutive pieces. Stops early if the rest of the list has more than `most` elections. */
-async function readToEnd(reader: Reader, from: number, most = WHOLE_LIST_MAX): Promise<Proved<ListPiece>> {
+/** Reads consecutive pieces. Stops early if the rest of the list has more than `max` elections. */
+async function readToEnd(reader: ChainReader, from: number, max = WHOLE_LIST_MAX): Promise<ProvedValue<ElectionListPage>> {
   const entries: ProvenElection[] = []
   for (;;) {
-    const { head, value } = await askNewest(reader, pieceQuestion(reader, from + entries.length))
+    const { head, value } = await queryNewest(reader, pageQuery(reader, from + entries.length))
     entries.push(...value.entries)
-    if (isAtEnd(value) || value.length - from > most)
+    if (isAtEnd(value) || value.length - from > max)
       return { head, value: { entries, length: value.length } }
   }
 }
@@ -142,12 +142,12 @@ async function readToEnd(reader: Reader, from: number, most = WHOLE_LIST_MAX): P
  * Asks peers for the live (unfinished) elections. Undefined if too few peers answer, for example because
  * peers of earlier releases refuse the request.
  */
-async function askForLive(reader: Reader, long: LongList): Promise<readonly ProvenElection[] | undefined> {
+async function fetchLive(reader: ChainReader, long: LongList): Promise<readonly ProvenElection[] | undefined> {
   const found = new Map<number, ProvenElection>()
   for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
-    const answered = await askCertified(reader, pieceQuestion(reader, LIVE_FROM + from), READ_PEERS)
+    const answered = await queryCertified(reader, pageQuery(reader, LIVE_FROM + from), READ_PEERS)
     if (!rulesOutHiding(reader, answered)) return undefined
-    const oldestFirst = credible(reader, answered).sort((a, b) => a.head.header.height - b.head.header.height)
+    const oldestFirst = credibleResponses(reader, answered).sort((a, b) => a.head.header.height - b.head.header.height)
     from = Number.POSITIVE_INFINITY
     for (const { value } of oldestFirst) {
       for (const entry of value.entries) found.set(entry.place, entry)
@@ -162,11 +162,11 @@ async function askForLive(reader: Reader, long: LongList): Promise<readonly Prov
  * Finds the live (unfinished) elections by reading the list piece by piece. Skips the elections that are
  * known to have ended.
  */
-async function scanForLive(reader: Reader, long: LongList): Promise<readonly ProvenElection[]> {
+async function scanForLive(reader: ChainReader, long: LongList): Promise<readonly ProvenElection[]> {
   const live: ProvenElection[] = []
   for (let next = 0; ; ) {
     const from = long.live.find((place) => place >= next) ?? Math.max(next, long.scanned - 1)
-    const { value } = await askNewest(reader, pieceQuestion(reader, from))
+    const { value } = await queryNewest(reader, pageQuery(reader, from))
     live.push(...value.entries.filter(isLive))
     next = endOf(value)
     long.live = [...live.map(({ place }) => place), ...long.live.filter((place) => place >= next)]
@@ -176,18 +176,18 @@ async function scanForLive(reader: Reader, long: LongList): Promise<readonly Pro
   }
 }
 
-function pieceQuestion(reader: Reader, from: number): Question<Proved<ListPiece>> {
+function pageQuery(reader: ChainReader, from: number): PeerQuery<ProvedValue<ElectionListPage>> {
   return {
     protocol: 'elections',
     request: encodeElectionsRequest({ from }),
     chunksMax: ELECTIONS_MAX,
-    bytesMax: ANSWER_BYTES_MAX,
+    bytesMax: RESPONSE_BYTES_MAX,
     // The first chunk contains the first proof and the signed block header. All proofs are verified against
     // that header.
     check: ([first, ...others], peer) =>
       checkProof(reader, first, peer, {
         decode: (proof) => ok([proof, ...others]),
-        verify: (head, proofs) => verifyPiece(head, from, proofs),
+        verify: (head, proofs) => verifyPage(head, from, proofs),
       }),
   }
 }
@@ -196,11 +196,11 @@ function pieceQuestion(reader: Reader, from: number): Question<Proved<ListPiece>
  * Verifies the proofs for one piece of the list. Refuses a piece with too few elections, because a peer could
  * use small pieces to delay the client.
  */
-function verifyPiece(
+function verifyPage(
   { header }: SignedHead,
   from: number,
   proofs: readonly Uint8Array[],
-): Result<ListPiece, Refusal> {
+): Result<ElectionListPage, CodedError> {
   const entries: ProvenElection[] = []
   const isOfLive = Math.floor(from / LIVE_FROM) === 1
   let [next, length] = [from % LIVE_FROM, 0]
@@ -219,18 +219,18 @@ function verifyPiece(
     entries.push(entry)
     next = place + 1
   }
-  return next === length || entries.length >= ELECTIONS_PIECE_MIN
+  return next === length || entries.length >= ELECTIONS_PAGE_MIN
     ? ok({ entries, length })
     : refuse('bad-proof', `lists ${entries.length} elections and leaves out the rest of ${length}`)
 }
 
 /** Returns the position after the last election of a piece. */
-function endOf({ entries }: ListPiece): number {
+function endOf({ entries }: ElectionListPage): number {
   return (entries.at(-1)?.place ?? -1) + 1
 }
 
-function isAtEnd(piece: ListPiece): boolean {
-  return endOf(piece) >= piece.length
+function isAtEnd(page: ElectionListPage): boolean {
+  return endOf(page) >= page.length
 }
 
 function isLive({ election }: ProvenElection): boolean {

@@ -3,7 +3,7 @@
 import type { AnyElection } from '../../core/election/index.ts'
 import { type StatedMethod, statedMethod } from '../../core/election/internal.ts'
 import type { Question } from '../api.ts'
-import { shownQuestion } from './shown.ts'
+import { toApiQuestion } from './shown.ts'
 
 export interface QuestionMethod extends StatedMethod {
   /**
@@ -60,22 +60,22 @@ function numbersOf({
 /**
  * Says why the counting method would reject a voter's numbers for one question; undefined if they are valid.
  */
-export function numbersProblem(
-  { numbers, most, isBlankAllowed, hasEqualPlaces }: QuestionMethod,
+export function uncountableReason(
+  { numbers, most: max, isBlankAllowed, hasEqualPlaces }: QuestionMethod,
   answer: readonly number[],
 ): string | undefined {
   if (answer.every((number) => number === 0))
     return isBlankAllowed ? undefined : 'the answer is empty, and a blank vote is not allowed'
   const highest = Math.max(...answer)
-  if (highest > most) return `${highest} is given to an answer, the highest number allowed is ${most}`
+  if (highest > max) return `${highest} is given to an answer, the highest number allowed is ${max}`
   if (numbers === 'grades' && answer.includes(0)) return 'an answer has no grade, but each one needs a grade'
   if (numbers !== 'ranking' || hasEqualPlaces) return undefined
-  const places = answer.filter((place) => place > 0).sort((a, b) => a - b)
-  const wrong = places.findIndex((place, i) => place !== i + 1)
+  const ranks = answer.filter((rank) => rank > 0).sort((a, b) => a - b)
+  const wrong = ranks.findIndex((rank, i) => rank !== i + 1)
   if (wrong < 0) return undefined
-  return places[wrong]! < wrong + 1
-    ? `two answers have place ${places[wrong]}`
-    : `place ${wrong + 1} is missing, but place ${places[wrong]} is given`
+  return ranks[wrong]! < wrong + 1
+    ? `two answers have place ${ranks[wrong]}`
+    : `place ${wrong + 1} is missing, but place ${ranks[wrong]} is given`
 }
 
 /**
@@ -87,9 +87,9 @@ export function uncountableIn(
   answers: readonly (readonly number[])[],
 ): string | undefined {
   for (const [index, question] of questions.entries()) {
-    const method = methodOf(shownQuestion(question))
-    const problem = method && numbersProblem(method, answers[index]!)
-    if (problem !== undefined) return `question ${index + 1}: ${problem}`
+    const method = methodOf(toApiQuestion(question))
+    const error = method && uncountableReason(method, answers[index]!)
+    if (error !== undefined) return `question ${index + 1}: ${error}`
   }
   return undefined
 }

@@ -22,16 +22,16 @@ import { latestCopy } from './series.ts'
 import { isUnsettled } from './status.ts'
 
 /** A meeting as far as it has come. */
-export interface Proceedings {
+export interface MeetingProceedings {
   readonly id: string
   readonly roster: CertifiedElection
   /** The uuids of all motions that the meeting can have. */
   readonly uuids: readonly string[]
   /** The motions in order, up to the first number that is not drafted. */
-  readonly motions: readonly Motion[]
+  readonly motions: readonly MeetingMotion[]
 }
 
-export interface Motion extends CertifiedElection {
+export interface MeetingMotion extends CertifiedElection {
   /** Counts from 1. */
   readonly number: number
   readonly stage: MotionStage
@@ -55,8 +55,8 @@ export type MotionStage =
 export async function followMeeting(
   client: Pick<Client, 'election'>,
   id: string,
-  before?: Proceedings,
-): Promise<Proceedings> {
+  before?: MeetingProceedings,
+): Promise<MeetingProceedings> {
   const roster = isSeriesId(id) ? await client.election(memberUuid(id, 0)) : undefined
   if (roster === undefined || !isRoster(roster.record))
     throw new PsephosError('unknown-election', `"${id}" is not the id of a meeting`)
@@ -116,7 +116,7 @@ function stageOf({ record, time }: CertifiedElection): MotionStage {
 }
 
 /** Whether the motion is still to be opened or closed. */
-export function isOnFloor(motion: Motion): boolean {
+export function isOnFloor(motion: MeetingMotion): boolean {
   return !hasEnded(motion.record) && motion.stage !== 'counting'
 }
 
@@ -124,6 +124,6 @@ export function isOnFloor(motion: Motion): boolean {
  * Returns the first motion on the floor, or else the last motion. So the administrator cannot push a motion
  * aside by drafting the next one.
  */
-export function currentMotion(motions: readonly Motion[]): Motion | undefined {
+export function currentMotion(motions: readonly MeetingMotion[]): MeetingMotion | undefined {
   return motions.find(isOnFloor) ?? motions.at(-1)
 }

@@ -17,15 +17,15 @@ import {
 } from '../../core/ledger/index.ts'
 import { readOldBlocks } from '../blocks.ts'
 import { lonePeriodOf } from '../custody/lone.ts'
-import { askProved, type Reader } from '../reads.ts'
+import { queryProved, type ChainReader } from '../reads.ts'
 import type { CertifiedGenesis, CertifiedGovernance, CertifiedValidators } from '../types.ts'
 
 /**
  * Reads the validators of the next block. Also reads which validators have been convicted of signing
  * conflicting messages.
  */
-export async function readValidators(reader: Reader): Promise<CertifiedValidators> {
-  const { head, value } = await askProved(reader, 'validators', new Uint8Array(0), {
+export async function readValidators(reader: ChainReader): Promise<CertifiedValidators> {
+  const { head, value } = await queryProved(reader, 'validators', new Uint8Array(0), {
     decode: decodeValidatorsProof,
     verify: ({ header }, proof) => verifyValidators(header, proof),
   })
@@ -33,8 +33,8 @@ export async function readValidators(reader: Reader): Promise<CertifiedValidator
 }
 
 /** Reads the validators' decisions, and the motions that wait for approvals. */
-export async function readGovernance(reader: Reader): Promise<CertifiedGovernance> {
-  const { head, value } = await askProved(reader, 'governance', new Uint8Array(0), {
+export async function readGovernance(reader: ChainReader): Promise<CertifiedGovernance> {
+  const { head, value } = await queryProved(reader, 'governance', new Uint8Array(0), {
     decode: decodeGovernanceProof,
     verify: ({ header }, proof) => verifyGovernance(header, proof),
   })
@@ -45,13 +45,13 @@ export async function readGovernance(reader: Reader): Promise<CertifiedGovernanc
  * Reads the current and former holders of each office, including those who joined after the genesis file was
  * written.
  */
-export async function readGenesis(reader: Reader): Promise<CertifiedGenesis> {
+export async function readGenesis(reader: ChainReader): Promise<CertifiedGenesis> {
   return officesAfter(reader, await readGovernance(reader))
 }
 
 /** Like {@link readGenesis}, for amendments that are already proved. */
 export async function officesAfter(
-  reader: Reader,
+  reader: ChainReader,
   governance: Parameters<typeof certifiedGenesis>[1],
 ): Promise<CertifiedGenesis> {
   const offices = certifiedGenesis(reader.trust.genesis, governance)

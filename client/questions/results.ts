@@ -26,9 +26,9 @@ import {
 import { encodeUuid } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { ELECTORATES_AT_ONCE } from '../limits.ts'
-import { askProved, electionCheck, type Reader, readElection } from '../reads.ts'
+import { queryProved, electionCheck, type ChainReader, readElection } from '../reads.ts'
 import type { gapInSum } from '../result/figures.ts'
-import type { CertifiedElection, CertifiedPoll, Electorate } from '../types.ts'
+import type { CertifiedElection, CertifiedPoll, CertifiedElectorate } from '../types.ts'
 import { withOtherQuestions } from './same-questions.ts'
 import { latestCopy } from './series.ts'
 
@@ -37,7 +37,7 @@ import { latestCopy } from './series.ts'
  * follow from the decryptions.
  */
 export async function readResult(
-  reader: Reader,
+  reader: ChainReader,
   uuid: string,
 ): Promise<CertifiedElection & { readonly result: Counts }> {
   const [read] = await Promise.all([readElection(reader, uuid), loadArithmetic()])
@@ -64,7 +64,7 @@ export function resultOf({ record, ceremony, height }: CertifiedElection): Count
  * Reads a poll by its id, with the results available so far and their sum. Fails with `unknown-election` if
  * the poll does not exist, if an electorate is missing, or if an ordinary election took the same id first.
  */
-export async function readPoll(reader: Reader, id: string): Promise<CertifiedPoll> {
+export async function readPoll(reader: ChainReader, id: string): Promise<CertifiedPoll> {
   if (!isPollId(id))
     throw new PsephosError('unknown-election', `"${id.slice(0, 64)}" is not the id of a poll`)
   await requireNoEarlierElection(reader, id)
@@ -79,7 +79,7 @@ export async function readPoll(reader: Reader, id: string): Promise<CertifiedPol
     holders.push(await holderOf(reader, read))
   // Voided figures stay public, but they are never added to those of a repeated vote.
   const isRepeated = holders.some(({ read }) => hasResult(read.record))
-  const electorates = names.value.electorates.map((name, number): Electorate => {
+  const electorates = names.value.electorates.map((name, number): CertifiedElectorate => {
     const { read, corrected } = holders[number]!
     const [result, paper] =
       isRepeated && isVoided(read.record) ? [] : [resultOf(read), agreedTotals(read.record)]
@@ -120,7 +120,7 @@ type Holder = Awaited<ReturnType<typeof latestCopy>>
  * Follows an electorate to its copy. Before protocol version 5, a copy can ask other questions, and stands
  * alone.
  */
-async function holderOf(reader: Reader, read: CertifiedElection): Promise<Holder> {
+async function holderOf(reader: ChainReader, read: CertifiedElection): Promise<Holder> {
   if (read.record.ending?.electorates === undefined) return { read, corrected: [] }
   return latestCopy((uuid) => readElection(reader, uuid), read)
 }
@@ -134,20 +134,20 @@ function wordingOf(record: ElectionRecord): string {
  * Throws if an ordinary election took the poll's id before electorate 0 was drafted. This early check needs
  * only electorate 0.
  */
-async function requireNoEarlierElection(reader: Reader, id: string): Promise<void> {
-  const election = await placeOf(reader, id)
+async function requireNoEarlierElection(reader: ChainReader, id: string): Promise<void> {
+  const election = await locationText(reader, id)
   if (election === undefined) return
-  const first = await placeOf(reader, electorateUuid(id, 0))
+  const first = await locationText(reader, electorateUuid(id, 0))
   if (first === undefined || isIdTaken(election, [first])) throw idTaken(id)
 }
 
 /** Throws if an ordinary election took the poll's id before all of the poll's electorates were drafted. */
-async function requireOwnId(reader: Reader, id: string, electorates: number): Promise<void> {
-  const election = await placeOf(reader, id)
+async function requireOwnId(reader: ChainReader, id: string, electorates: number): Promise<void> {
+  const election = await locationText(reader, id)
   if (election === undefined) return
   const places: number[] = []
   for (let number = 0; number < electorates && !isIdTaken(election, places); number++) {
-    const place = await placeOf(reader, electorateUuid(id, number))
+    const place = await locationText(reader, electorateUuid(id, number))
     if (place === undefined) throw new PsephosError('no-peer', `no peer that answers has all of poll ${id}`)
     places.push(place)
   }
@@ -162,8 +162,8 @@ function idTaken(id: string): PsephosError {
  * Reads the certified position of an election in the list of all elections. Undefined if the election does
  * not exist.
  */
-async function placeOf(reader: Reader, uuid: string): Promise<number | undefined> {
-  const { value, proof } = await askProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
+async function locationText(reader: ChainReader, uuid: string): Promise<number | undefined> {
+  const { value, proof } = await queryProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
   return value && proof.record?.index
 }
 
@@ -173,7 +173,7 @@ async function placeOf(reader: Reader, uuid: string): Promise<number | undefined
  * draft large elections under the ids that come after the last electorate, and the client would download
  * them.
  */
-async function readAll(reader: Reader, id: string): Promise<readonly CertifiedElection[]> {
+async function readAll(reader: ChainReader, id: string): Promise<readonly CertifiedElection[]> {
   const reads: CertifiedElection[] = []
   while (reads.length < MAX_ELECTORATES) {
     const numbers = Array.from({ length: ELECTORATES_AT_ONCE }, (_, i) => reads.length + i)
@@ -206,7 +206,7 @@ function sumOf([first, ...others]: readonly Counts[]): Counts | undefined {
 export function gapOf({
   read: { record },
   result,
-}: Pick<Electorate, 'read' | 'result'>): ReturnType<typeof gapInSum> {
+}: Pick<CertifiedElectorate, 'read' | 'result'>): ReturnType<typeof gapInSum> {
   if ((isVoided(record) ? result : record.result) === undefined) return 'result'
   return lacksTotals(record) ? 'paper' : undefined
 }

@@ -5,9 +5,9 @@
  */
 import { anyQuestionsJson } from '../../core/election/index.ts'
 import { companionOf, type ElectionRecord, isCopy } from '../../core/ledger/index.ts'
-import type { Figures } from '../result/figures.ts'
+import type { ElectionFigures } from '../result/figures.ts'
 
-type Asking = ElectionRecord | Pick<Figures, 'questions' | 'rules'>
+type Asking = ElectionRecord | Pick<ElectionFigures, 'questions' | 'rules'>
 
 /** Whether all these elections have the same questions, the same order of answers and the same rules. */
 export function haveSameQuestions(elections: readonly Asking[]): boolean {

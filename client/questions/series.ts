@@ -1,5 +1,5 @@
 /** Reads the elections of a series, and follows cancelled elections to their corrected copies. */
-import type { Series } from '../../core/election/rules/index.ts'
+import type { ElectionSeries } from '../../core/election/rules/index.ts'
 import { isSeriesId, membershipOf, memberUuid, memberUuids } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import type { CertifiedElection } from '../types.ts'
@@ -17,7 +17,7 @@ export interface SeriesMember {
 
 export interface CertifiedSeries {
   readonly id: string
-  readonly series: Series
+  readonly series: ElectionSeries
   /** The members that are drafted, in order. Ballot papers can be missing, but motions have no gap. */
   readonly members: readonly SeriesMember[]
 }

@@ -22,9 +22,9 @@ import {
   statusOf,
 } from '../../core/ledger/index.ts'
 import type { ChangedPlans, Election, ListedElection, PaperCount, Votes, WithdrawnAnswer } from '../api.ts'
-import { electionWithoutVotes, type Reader } from '../reads.ts'
+import { electionWithoutVotes, type ChainReader } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
-import { shownQuestion } from './shown.ts'
+import { toApiQuestion } from './shown.ts'
 import { splitTelephone } from './telephone.ts'
 
 const records = new WeakMap<Election, ElectionRecord>()
@@ -52,7 +52,7 @@ function pollOf(uuid: string): Pick<Election, 'poll'> {
   return poll === undefined ? {} : { poll }
 }
 
-export function shownElection({ record, height, time }: CertifiedElection): Election {
+export function toApiElection({ record, height, time }: CertifiedElection): Election {
   const { draft, phase, reason, voted, ballots, result } = record
   const { uuid, name, description, questions } = draft
   const paper = agreedTotals(record)
@@ -66,7 +66,7 @@ export function shownElection({ record, height, time }: CertifiedElection): Elec
     phase,
     status: statusOf(record),
     ...(reason !== undefined && { reason }),
-    questions: questions.map(shownQuestion),
+    questions: questions.map(toApiQuestion),
     opensAt: openingOf(record),
     closesAt: closingOf(record),
     ...changedPlans(record),
@@ -138,7 +138,7 @@ function withdrawnAnswers(record: ElectionRecord): readonly WithdrawnAnswer[] {
 
 /** Reads why the election that this one replaces has ended. Empty unless the registrars accepted this copy. */
 export async function correctionOf(
-  reader: Reader,
+  reader: ChainReader,
   copy: ElectionRecord,
 ): Promise<Pick<Election, 'correction'>> {
   const { corrects } = companionOf(copy)

@@ -8,7 +8,7 @@ import type { Question } from '../api.ts'
  */
 const UNKNOWN = { blank: false, min: 1, max: 0 } as const
 
-export function shownQuestion(question: AnyQuestion): Question {
+export function toApiQuestion(question: AnyQuestion): Question {
   if (isLists(question))
     return {
       question: question.question,

@@ -19,11 +19,11 @@ import {
   statusOf,
 } from '../../core/ledger/index.ts'
 import type { VoterStatus, WhyInvalid } from '../api.ts'
-import { electionSince, electionWithoutVotes, type Reader } from '../reads.ts'
+import { electionSince, electionWithoutVotes, type ChainReader } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 
 /** A credential on an election's roll, as proved at one height. */
-export interface ProvedEntry {
+export interface ProvedCredential {
   readonly election: string
   readonly credential: Uint8Array
   readonly place: number
@@ -33,7 +33,7 @@ export interface ProvedEntry {
 
 /** Returns `known` if it is this election, and otherwise reads the election. */
 export async function knownOrRead(
-  reader: Reader,
+  reader: ChainReader,
   uuid: string,
   known?: CertifiedElection,
 ): Promise<CertifiedElection> {
@@ -42,8 +42,8 @@ export async function knownOrRead(
 
 /** Returns why a credential on the roll cannot vote. Pass the election as `known` to save a read. */
 export async function whyInvalidOf(
-  reader: Reader,
-  { election, credential, place, isStruckOff, height }: ProvedEntry,
+  reader: ChainReader,
+  { election, credential, place, isStruckOff, height }: ProvedCredential,
   known?: CertifiedElection,
 ): Promise<WhyInvalid | undefined> {
   let read = await knownOrRead(reader, election, known)
@@ -78,7 +78,7 @@ export function electionStatusAt(
 
 /** Like {@link electionStatusAt}, but reads the election if only that shows whether a result is declared. */
 export async function readElectionStatus(
-  reader: Reader,
+  reader: ChainReader,
   proved: Parameters<typeof electionStatusAt>[0],
   known?: CertifiedElection,
 ): Promise<ReturnType<typeof electionStatusAt>> {

@@ -2,9 +2,9 @@
 import { type Ceremony, type ElectionRecord, isVoid, statusOf } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { POLL_INTERVAL_MAX_MS, POLL_INTERVAL_MS, READ_ANYWAY_MS } from '../limits.ts'
-import { type Reader, readElection } from '../reads.ts'
+import { type ChainReader, readElection } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
-import { Watch } from './watch.ts'
+import { ElectionWatch } from './watch.ts'
 
 /**
  * Waits until `condition` is true for an election. Keeps waiting if the election does not exist yet or no
@@ -12,14 +12,14 @@ import { Watch } from './watch.ts'
  * again while the election is unchanged, so it may depend on a signal or on the time.
  */
 export async function waitFor(
-  reader: Reader,
+  reader: ChainReader,
   uuid: string,
   condition: (record: ElectionRecord, ceremony: Ceremony) => boolean,
   timeoutMs: number,
 ): Promise<CertifiedElection> {
   const from = reader.now()
   const deadline = from + timeoutMs
-  let watch: Watch | undefined
+  let watch: ElectionWatch | undefined
   try {
     for (;;) {
       const read = await readElection(reader, uuid).catch((error: unknown) => {
@@ -46,7 +46,7 @@ export async function waitFor(
         await reader.sleep(pauseMs)
         continue
       }
-      watch ??= new Watch(reader, 'record', read.height, false)
+      watch ??= new ElectionWatch(reader, 'record', read.height, false)
       const isDue = (): boolean => watch!.changedAt() > read.height || condition(read.record, read.ceremony)
       await watch.next({ subjects: [uuid], pauseMs, maxMs: Math.min(maxMs, READ_ANYWAY_MS), isDue })
     }

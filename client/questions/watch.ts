@@ -7,9 +7,9 @@
  * All waiting is done by short calls of the reader's `sleep`, one after the other. So no timer outlives a
  * wait, and a caller can end the wait by making `sleep` throw.
  */
-import { ok, remembered } from '../../core/base/index.ts'
+import { ok, memoize } from '../../core/base/index.ts'
 import {
-  type Changes,
+  type WatchResponse,
   decodeChanges,
   encodeWatchRequest,
   MAX_WATCH_MS,
@@ -29,11 +29,11 @@ import {
   WATCHED_PROOFS_MS,
   WATCHES_MAX,
 } from '../limits.ts'
-import type { Peers } from '../peers.ts'
-import { oneChunk, type Reader } from '../reads.ts'
-import type { News, Received } from '../request.ts'
+import type { PeerSet } from '../peers.ts'
+import { oneChunk, type ChainReader } from '../reads.ts'
+import type { ChangeHint, UncheckedResponse } from '../request.ts'
 
-export interface Wait {
+export interface WatchWait {
   /** The uuids of the elections. The id of a poll or a series stands for its members, and '' for all. */
   readonly subjects: readonly string[]
   /** The look-up that the caller will make if its election changes. See {@link Watch.newsOf}. */
@@ -61,7 +61,7 @@ interface Lane {
 }
 
 /** The watches of a client that may hold requests now. */
-const holdersOf = remembered((_: Peers) => new Set<Watch>())
+const holdersOf = memoize((_: PeerSet) => new Set<ElectionWatch>())
 
 /** The page, if the client runs in a browser. */
 interface Page extends EventTarget {
@@ -69,8 +69,8 @@ interface Page extends EventTarget {
 }
 
 /** A watch for changes above the height `since`. The caller must `release` it. */
-export class Watch {
-  readonly #reader: Reader
+export class ElectionWatch {
+  readonly #reader: ChainReader
   readonly #scope: WatchScope
   readonly #since: number
   readonly #page: Page | undefined
@@ -83,14 +83,14 @@ export class Watch {
   #unnamedAt: number
   #subjects: readonly string[] = []
   #voter: VoterRequest | undefined
-  #proofs: (Received & { readonly uuid: string; readonly height: number }) | undefined
+  #proofs: (UncheckedResponse & { readonly uuid: string; readonly height: number }) | undefined
   #lanesNeeded = READ_PEERS
   #searchAt = Number.NEGATIVE_INFINITY
   /** Whether the caller should read once, to find out if the connection works. */
   #isInDoubt = false
 
   /** A watch for a screen rests while its page is hidden. Others go on. */
-  constructor(reader: Reader, scope: WatchScope, since: number, isForScreen = true) {
+  constructor(reader: ChainReader, scope: WatchScope, since: number, isForScreen = true) {
     this.#page = isForScreen ? (globalThis as { document?: Page }).document : undefined
     this.#reader = reader
     this.#scope = scope
@@ -116,7 +116,7 @@ export class Watch {
   }
 
   /** Returns what helps to look the voter up in an election that has changed at the height `since`. */
-  newsOf(uuid: string, since: number): News {
+  newsOf(uuid: string, since: number): ChangeHint {
     const proofs = this.#proofs?.uuid === uuid && this.#proofs.height >= since ? this.#proofs : undefined
     if (proofs !== undefined) this.#proofs = undefined
     const late = [...this.#lanes].filter(([, { isLate }]) => isLate)
@@ -124,7 +124,7 @@ export class Watch {
   }
 
   /** Waits until the caller should read again. The peers go on holding their requests afterwards. */
-  async next({ subjects, voter, pauseMs, maxMs = READ_ANYWAY_MS, isDue }: Wait): Promise<void> {
+  async next({ subjects, voter, pauseMs, maxMs = READ_ANYWAY_MS, isDue }: WatchWait): Promise<void> {
     const { now, sleep } = this.#reader
     const until = now() + maxMs
     this.#voter = voter
@@ -199,8 +199,8 @@ export class Watch {
   async #search(): Promise<void> {
     const { peers, now } = this.#reader
     this.#searchAt = Number.POSITIVE_INFINITY
-    // This question only dials and sends nothing, because `ask` would count a peer that waits as late.
-    const { answers, silent } = await peers.ask(
+    // This question only dials and sends nothing, because `query` would count a peer that waits as late.
+    const { answers, silent } = await peers.query(
       {
         protocol: 'watch',
         request: new Uint8Array(0),
@@ -242,19 +242,19 @@ export class Watch {
       })
       .catch(() => [])
     if (request.signal.aborted) return
-    const answer = oneChunk(chunk, decodeChanges)
+    const response = oneChunk(chunk, decodeChanges)
     // A peer that is still behind after a whole wait is of no use.
-    if (!answer.ok || answer.value.height < lane.since) return this.#fail(peer)
+    if (!response.ok || response.value.height < lane.since) return this.#fail(peer)
     lane.request = undefined
-    lane.since = answer.value.height
+    lane.since = response.value.height
     if (voter !== undefined && chunks.length > 0)
       this.#proofs = { uuid: voter.uuid, height: lane.since, peer, chunks }
     // Pause before the next request, so that the nodes first answer other telephones.
-    if (this.#voter !== undefined && answer.value.changed.length > 0) lane.askedAt = this.#reader.now()
-    this.#note(answer.value)
+    if (this.#voter !== undefined && response.value.changed.length > 0) lane.askedAt = this.#reader.now()
+    this.#note(response.value)
   }
 
-  #note({ height, changed, isComplete }: Changes): void {
+  #note({ height, changed, isComplete }: WatchResponse): void {
     for (const one of changed) this.#named.set(one.uuid, Math.max(one.height, this.namedAt(one.uuid)))
     if (!isComplete) this.#unnamedAt = Math.max(this.#unnamedAt, height)
     if (this.#named.size <= WATCHED_NAMES_MAX) return

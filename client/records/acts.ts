@@ -14,15 +14,15 @@ import {
 } from '../../core/ledger/index.ts'
 import type { CertifiedGenesis } from '../types.ts'
 import { requestPhrase } from './changes.ts'
-import { type ActPhrase, entriesPhrase, inAttempt, phrase, worded } from './phrases.ts'
+import { type ActPhrase, entriesPhrase, inAttempt, phrase, withPhraseText } from './phrases.ts'
 import { actFields, type SignatureTransaction, signatureIn } from './registrars.ts'
-import type { Act, Actor, ActTransaction } from './types.ts'
+import type { RecordedAct, ActAuthor, ActTransaction } from './types.ts'
 
 /**
  * The data for looking up the name of an act's author: the office holders at each height, and the election's
  * draft.
  */
-export interface Registers {
+export interface ActAuthors {
   readonly genesis: CertifiedGenesis
   readonly draft: ElectionDraft
   /** Whether the draft allows spare codes, so that not every entry of a roll is a voter. */
@@ -30,12 +30,12 @@ export interface Registers {
 }
 
 /** Returns the act that a transaction represents. `id` is the transaction's id in hexadecimal. */
-export function actOf(transaction: ActTransaction, id: string, height: number, registers: Registers): Act {
-  const act = (office: Actor['office'], key: Uint8Array, told: ActPhrase, more: Partial<Act> = {}): Act => {
+export function actOf(transaction: ActTransaction, id: string, height: number, registers: ActAuthors): RecordedAct {
+  const act = (office: ActAuthor['office'], key: Uint8Array, told: ActPhrase, more: Partial<RecordedAct> = {}): RecordedAct => {
     const by = actorOf(office, key, height, registers)
-    return { kind: transaction.kind, ...worded(told), by, height, transaction: id, ...more }
+    return { kind: transaction.kind, ...withPhraseText(told), by, height, transaction: id, ...more }
   }
-  const step = (told: ActPhrase): Act => {
+  const step = (told: ActPhrase): RecordedAct => {
     const { attempt, trustee } = transaction as Extract<Transaction, { readonly attempt: number }>
     return act('trustee', trustee, inAttempt(told, attempt), { attempt })
   }
@@ -62,7 +62,7 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
     case 'ticketStrike':
     case 'change':
     case 'request': {
-      const holds = (office: Actor['office']): boolean =>
+      const holds = (office: ActAuthor['office']): boolean =>
         registers.genesis.nameOf(office, transaction.registrar, height) !== undefined
       // The administrator signs a succession if no registrar remains.
       const office = !holds('registrar') && holds('administrator') ? 'administrator' : 'registrar'
@@ -118,7 +118,7 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
   }
 }
 
-type Told = readonly [told: ActPhrase, more: Partial<Act>]
+type Told = readonly [told: ActPhrase, more: Partial<RecordedAct>]
 
 function signatureAct({ rollHash, spares = [], fingerprint }: TransactionOf<'rollSignature'>): Told {
   const roll = { hash: toHex(rollHash), ...(fingerprint && { fingerprint: toHex(fingerprint) }) }
@@ -159,11 +159,11 @@ function strikeAct({ kind, voters }: Strike, isRetraction: boolean): Told {
  * the name that was registered for the office holder at that height.
  */
 function actorOf(
-  office: Actor['office'],
+  office: ActAuthor['office'],
   key: Uint8Array,
   height: number,
-  { genesis, draft }: Registers,
-): Actor {
+  { genesis, draft }: ActAuthors,
+): ActAuthor {
   const publicKey = toHex(key)
   const name =
     office === 'trustee'

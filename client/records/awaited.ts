@@ -10,7 +10,7 @@ import {
   statusOf,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
-import { electionWithoutVotes, type Reader, withVotes } from '../reads.ts'
+import { electionWithoutVotes, type ChainReader, withVotes } from '../reads.ts'
 import type { CertifiedElection, ElectionWithCeremony, ExchangeCeremony } from '../types.ts'
 
 /**
@@ -29,12 +29,12 @@ export function awaitedExchanges(
  * Reads an election, and the key ceremony of each exchange that the election is waiting for (see
  * `awaitedExchanges`). If an exchange cannot be read, the result has only the ceremonies read so far.
  */
-export async function askWithExchanges(reader: Reader, uuid: string): Promise<CertifiedElection> {
-  return withVotes(reader, await askWithoutVotes(reader, uuid))
+export async function fetchWithExchanges(reader: ChainReader, uuid: string): Promise<CertifiedElection> {
+  return withVotes(reader, await fetchWithoutVotes(reader, uuid))
 }
 
 /** Like {@link askWithExchanges}, but omits the decrypted rankings and grades of a large count. */
-export async function askWithoutVotes(reader: Reader, uuid: string): Promise<CertifiedElection> {
+export async function fetchWithoutVotes(reader: ChainReader, uuid: string): Promise<CertifiedElection> {
   const read = await electionWithoutVotes(reader, uuid)
   const exchanges: ExchangeCeremony[] = []
   try {

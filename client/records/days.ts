@@ -13,7 +13,7 @@ import { closingOf, decodeTransaction, isEncodedBallot, openingOf } from '../../
 import { MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
 import { readOldBlocks, type VerifiedBlock } from '../blocks.ts'
 import { DAY_BALLOTS_MIN, DAY_ROWS_MAX, QUIET_BLOCKS_MAX } from '../limits.ts'
-import { type Reader, readBallot } from '../reads.ts'
+import { type ChainReader, readBallot } from '../reads.ts'
 import { firstBlockAt } from './proving.ts'
 import type { BallotDays, ElectionRecords } from './types.ts'
 
@@ -24,7 +24,7 @@ const DAY_MS = 86_400_000
  * only repeats the total. `opening` is the height at which the voting began.
  */
 export async function readDays(
-  reader: Reader,
+  reader: ChainReader,
   { read, genesis }: Pick<ElectionRecords, 'read' | 'genesis'>,
   opening: number,
 ): Promise<readonly BallotDays[]> {
@@ -74,7 +74,7 @@ function midnights(from: number, to: number): readonly number[] {
  * `QUIET_BLOCKS_MAX` blocks.
  */
 async function ballotsBefore(
-  reader: Reader,
+  reader: ChainReader,
   uuid: string,
   before: { readonly height: number; readonly ballots: number },
   upTo: number,

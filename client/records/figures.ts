@@ -30,18 +30,18 @@ import { splitVotes, statedRules } from '../archive/figures.ts'
 import { haveSameQuestions } from '../questions/same-questions.ts'
 import { readDescription } from '../questions/translations.ts'
 import {
-  type Figures,
-  type Finality,
+  type ElectionFigures,
+  type ResultFinality,
   lacksPaperDetails,
   lacksPaperTotals,
   type PaperFigures,
 } from '../result/figures.ts'
 import { formerPaperGap } from '../result/former-rule.ts'
-import type { Gap } from '../result/gap.ts'
+import type { VerdictGap } from '../result/gap.ts'
 import type { CertifiedPoll } from '../types.ts'
 
 /** Returns the figures that the validators certified. */
-export function recordFigures(record: ElectionRecord): Figures {
+export function recordFigures(record: ElectionRecord): ElectionFigures {
   const { draft, ballots, voted, votedWeight } = record
   const roll = eligibleOf(record)
   const withdrawn = [...withdrawalsOf(record)].sort(byPlaceOnBallot)
@@ -72,7 +72,7 @@ export function recordFigures(record: ElectionRecord): Figures {
  * Returns the figures for people to read. An electorate's rankings then name no winner even if its poll has no
  * rules. Released JSON and declarations have that winner, so they use {@link recordFigures}.
  */
-export function shownFigures(record: ElectionRecord): Figures {
+export function shownFigures(record: ElectionRecord): ElectionFigures {
   const figures = recordFigures(record)
   return isElectorate(record) && figures.numbers ? { gap: 'part-of-poll', ...figures } : figures
 }
@@ -84,7 +84,7 @@ function isElectorate(record: ElectionRecord): boolean {
   return (pollIdIn(draft.uuid) ?? ending?.electorates ?? pollIdIn(original ?? '')) !== undefined
 }
 
-function declaredFigures(record: ElectionRecord): Pick<Figures, 'finality' | 'lots'> {
+function declaredFigures(record: ElectionRecord): Pick<ElectionFigures, 'finality' | 'lots'> {
   if (record.ending === undefined || !hasResult(record)) return {}
   const { declaration } = record.ending
   if (declaration === undefined) return { finality: { status: 'provisional' } }
@@ -92,7 +92,7 @@ function declaredFigures(record: ElectionRecord): Pick<Figures, 'finality' | 'lo
   return { finality: { status: 'declared', time, remark: reason }, ...(lots.length > 0 && { lots }) }
 }
 
-function uncertainFigures(record: ElectionRecord): Partial<Figures> {
+function uncertainFigures(record: ElectionRecord): Partial<ElectionFigures> {
   if (record.result === undefined || !applies('endings', record)) return {}
   const isReconciled = applies('reconciliation', record)
   if (!isReconciled && statusOf(record) === 'declared') return {}
@@ -146,7 +146,7 @@ function paperFigures(record: ElectionRecord): PaperFigures | undefined {
  * Whether a result lacks the votes on paper, because the registrars have not agreed on the totals yet or
  * because the totals lack the rankings and grades.
  */
-export function lacksPaperVotes(figures: Pick<Figures, 'paper' | 'questions'>): boolean {
+export function lacksPaperVotes(figures: Pick<ElectionFigures, 'paper' | 'questions'>): boolean {
   return lacksPaperTotals(figures) || (lacksPaperDetails(figures) && figures.questions.some(isNumbers))
 }
 
@@ -154,18 +154,18 @@ export function lacksPaperVotes(figures: Pick<Figures, 'paper' | 'questions'>): 
  * Adds up the figures of a poll's electorates that have a result. Undefined if none has, or if the electorates
  * differ in their questions or rules. Voided results are never added to others.
  */
-export function addFigures(electorates: readonly Figures[]): Figures | undefined {
+export function addFigures(electorates: readonly ElectionFigures[]): ElectionFigures | undefined {
   const counted = electorates.filter(({ result }) => result !== undefined)
-  const standing = counted.filter(({ gap }) => gap !== 'voided')
-  const all = standing.length > 0 ? standing : counted
+  const remaining = counted.filter(({ gap }) => gap !== 'voided')
+  const all = remaining.length > 0 ? remaining : counted
   const [first, ...others] = all
   if (first === undefined || !haveSameQuestions(electorates)) return undefined
   const { gap: _, isPart, finality: __, lots, uncertain: ___, isReconciled, ...shared } = first
   const uncertainParts = all.filter(({ uncertain }) => uncertain !== undefined)
   const finality = pollFinality(all)
   const gap = all.length < counted.length ? 'electorates' : pollGap(electorates)
-  const add = (of: (figures: Figures) => number): number => all.reduce((sum, one) => sum + of(one), 0)
-  const weigh = (of: (figures: Figures) => bigint): bigint => all.reduce((sum, one) => sum + of(one), 0n)
+  const add = (of: (figures: ElectionFigures) => number): number => all.reduce((sum, one) => sum + of(one), 0)
+  const weigh = (of: (figures: ElectionFigures) => bigint): bigint => all.reduce((sum, one) => sum + of(one), 0n)
   return {
     ...shared,
     ...(gap && { gap }),
@@ -192,12 +192,12 @@ export function addFigures(electorates: readonly Figures[]): Figures | undefined
   }
 }
 
-function areAlike(electorates: readonly Figures[], part: (figures: Figures) => unknown): boolean {
+function areAlike(electorates: readonly ElectionFigures[], part: (figures: ElectionFigures) => unknown): boolean {
   return new Set(electorates.map((one) => JSON.stringify(part(one)))).size === 1
 }
 
 /** A poll's result is declared once that of each electorate is. */
-function pollFinality(electorates: readonly Figures[]): Finality | undefined {
+function pollFinality(electorates: readonly ElectionFigures[]): ResultFinality | undefined {
   const all = electorates.map(({ finality }) => finality)
   if (all.includes(undefined) && !all.some((one) => one?.status === 'provisional')) return undefined
   const declared = all.filter((one) => one?.status === 'declared')
@@ -205,7 +205,7 @@ function pollFinality(electorates: readonly Figures[]): Finality | undefined {
   return declared.reduce((last, one) => (one.time > last.time ? one : last))
 }
 
-function pollGap(electorates: readonly Figures[]): Gap | undefined {
+function pollGap(electorates: readonly ElectionFigures[]): VerdictGap | undefined {
   const faulty = electorates.find(({ gap }) => gap !== undefined && gap !== 'part-of-poll')
   if (faulty !== undefined) return faulty.gap
   if (electorates.some(({ result }) => result === undefined)) return 'electorates'
@@ -214,7 +214,7 @@ function pollGap(electorates: readonly Figures[]): Gap | undefined {
 }
 
 /** Adds up the figures of a certified poll, as {@link addFigures} does. */
-export function pollFigures({ electorates, otherQuestions }: CertifiedPoll): Figures | undefined {
+export function pollFigures({ electorates, otherQuestions }: CertifiedPoll): ElectionFigures | undefined {
   if (otherQuestions !== undefined) return undefined
   return addFigures(electorates.map(({ read }) => recordFigures(read.record)))
 }
@@ -223,7 +223,7 @@ export function pollFigures({ electorates, otherQuestions }: CertifiedPoll): Fig
  * Adds up a poll's figures like {@link pollFigures}, but also includes the paper totals of electorates that
  * have no result yet. The CSV and JSON outputs use these sums.
  */
-export function publishedPollFigures(poll: CertifiedPoll): Figures | undefined {
+export function publishedPollFigures(poll: CertifiedPoll): ElectionFigures | undefined {
   const figures = pollFigures(poll)
   if (figures === undefined || poll.paper === undefined) return figures
   const totals = { ...figures.paper?.totals, ...poll.paper }
@@ -234,7 +234,7 @@ export function publishedPollFigures(poll: CertifiedPoll): Figures | undefined {
  * Adds up the paper ballots of all elections. If an election has no paper totals yet, the sum shows fewer
  * paper ballots than struck-off voters.
  */
-function addPaper(all: readonly Figures[]): PaperFigures {
+function addPaper(all: readonly ElectionFigures[]): PaperFigures {
   const papers = all.flatMap(({ paper }) => (paper === undefined ? [] : [paper]))
   const totals = papers.flatMap((paper) => (paper.totals === undefined ? [] : [paper.totals]))
   const [first] = totals

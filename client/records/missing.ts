@@ -26,7 +26,7 @@ import {
 import type { CertifiedElection } from '../types.ts'
 import { workParts } from './mixing.ts'
 import { agreementsIn, seatOfAuthor } from './registrars.ts'
-import type { Act, ActKind } from './types.ts'
+import type { RecordedAct, ActKind } from './types.ts'
 
 /**
  * Declares that an act must exist. `name` describes the act in error messages. `of` tells apart acts of the
@@ -61,7 +61,7 @@ const STEP_OF_FAULT: Readonly<Record<CeremonyFaultKind, number>> = {
 }
 
 /** Describes each act that must exist according to the record but is missing from `acts`. */
-export function missingActs(read: CertifiedElection, acts: readonly Act[]): readonly string[] {
+export function missingActs(read: CertifiedElection, acts: readonly RecordedAct[]): readonly string[] {
   const { record, ceremony } = read
   const { draft, roll, rolls, paper } = record
   const keyOf = (kind: ActKind, author = '', of: string | number = ''): string => `${kind} ${author} ${of}`
@@ -80,7 +80,7 @@ export function missingActs(read: CertifiedElection, acts: readonly Act[]): read
     for (const signer of signers)
       expect('rollSignature', signer, `the signature of ${registrarOf(signer)} under the roll`, toHex(hash))
   // The authors of the following acts may be successors, so their keys are not compared.
-  const expectAny = (name: string, isAct: (act: Act) => boolean): void => {
+  const expectAny = (name: string, isAct: (act: RecordedAct) => boolean): void => {
     if (!acts.some(isAct)) missing.push(name)
   }
   if (record.returnKey !== undefined)
@@ -164,7 +164,7 @@ export function accuserOf({ kind, place, other }: CeremonyFault): number | undef
 /**
  * Describes the lists of struck-off voters that exist according to the record but are missing from `acts`.
  */
-function strikes(record: ElectionRecord, acts: readonly Act[]): readonly string[] {
+function strikes(record: ElectionRecord, acts: readonly RecordedAct[]): readonly string[] {
   const lists = acts.filter(({ kind }) => ['rollStrike', 'ticketStrike', 'strikeRetraction'].includes(kind))
   const missingOf = (areTickets: boolean, numbers: readonly number[] = []): readonly string[] =>
     numbers.flatMap((stated, seat) => {
@@ -181,7 +181,7 @@ function strikes(record: ElectionRecord, acts: readonly Act[]): readonly string[
 /**
  * Describes the signatures and retractions under requests, other than strikes, that are missing from `acts`.
  */
-function requests(record: ElectionRecord, acts: readonly Act[]): readonly string[] {
+function requests(record: ElectionRecord, acts: readonly RecordedAct[]): readonly string[] {
   const agreements = agreementsIn(record, acts)
   const seats = acts.map((act) => (act.request === undefined ? -1 : seatOfAuthor(record, act)))
   const unsigned = agreements.find(
@@ -202,7 +202,7 @@ function requests(record: ElectionRecord, acts: readonly Act[]): readonly string
 }
 
 /** Describes the shuffles and decryptions of finished ticket batches that are missing from `acts`. */
-function openedTickets({ tickets }: ElectionRecord, acts: readonly Act[]): readonly string[] {
+function openedTickets({ tickets }: ElectionRecord, acts: readonly RecordedAct[]): readonly string[] {
   if (tickets === undefined) return []
   const isOpen = new Set(tickets.open.map(({ number }) => number))
   const done = Array.from({ length: tickets.batches }, (_, i) => i + 1).filter(
@@ -224,7 +224,7 @@ function openedTickets({ tickets }: ElectionRecord, acts: readonly Act[]): reado
  * Describes the parts of the accepted roll that are missing from `acts`. A part counts only if it has the
  * right size, because the registrar may earlier have sent other parts under the same hash.
  */
-function rollParts({ roll }: ElectionRecord, acts: readonly Act[]): readonly string[] {
+function rollParts({ roll }: ElectionRecord, acts: readonly RecordedAct[]): readonly string[] {
   if (roll === undefined) return []
   const [hash, registrar] = [toHex(roll.hash), toHex(roll.registrar)]
   const parts = new Map<number, number>()

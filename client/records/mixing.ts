@@ -16,8 +16,8 @@ import {
   statusOf,
 } from '../../core/ledger/index.ts'
 import type { ElectionWithCeremony } from '../types.ts'
-import { type ActPhrase, phrase, worded } from './phrases.ts'
-import type { Act } from './types.ts'
+import { type ActPhrase, phrase, withPhraseText } from './phrases.ts'
+import type { RecordedAct } from './types.ts'
 
 interface Work {
   readonly owner: number
@@ -60,10 +60,10 @@ export function workParts(record: ElectionRecord): readonly (Work & { readonly i
 interface Publication {
   readonly author: string | undefined
   readonly hash: string
-  readonly parts: Act[]
+  readonly parts: RecordedAct[]
 }
 
-function publicationsIn(acts: readonly Act[]): readonly Publication[] {
+function publicationsIn(acts: readonly RecordedAct[]): readonly Publication[] {
   const all: Publication[] = []
   const latest = new Map<string | undefined, Publication>()
   for (const act of acts) {
@@ -71,7 +71,7 @@ function publicationsIn(acts: readonly Act[]): readonly Publication[] {
     const author = act.by?.publicKey
     const { hash, index } = act.work
     const begun = latest.get(author)
-    const publication = index > 0 && begun?.hash === hash ? begun : { author, hash, parts: [] as Act[] }
+    const publication = index > 0 && begun?.hash === hash ? begun : { author, hash, parts: [] as RecordedAct[] }
     if (publication !== begun) all.push(publication)
     publication.parts.push(act)
     latest.set(author, publication)
@@ -80,7 +80,7 @@ function publicationsIn(acts: readonly Act[]): readonly Publication[] {
 }
 
 /** Finds the publications that are accepted or still incomplete, according to the record. */
-function standingsOf(
+function statusesOf(
   { record, ceremony }: ElectionWithCeremony,
   all: readonly Publication[],
 ): ReadonlyMap<Publication | undefined, Work['what'] | 'going-on'> {
@@ -123,9 +123,9 @@ function standingsOf(
 }
 
 /** Merges the parts of each shuffle or decryption into one act, which takes the position of the last part. */
-export function joinedWork(election: ElectionWithCeremony, acts: readonly Act[]): readonly Act[] {
+export function joinedWork(election: ElectionWithCeremony, acts: readonly RecordedAct[]): readonly RecordedAct[] {
   const all = publicationsIn(acts)
-  const standings = standingsOf(election, all)
+  const standings = statusesOf(election, all)
   const byLastPart = new Map(all.map((publication) => [publication.parts.at(-1), publication]))
   return acts.flatMap((act) => {
     const { work, ...rest } = act
@@ -133,7 +133,7 @@ export function joinedWork(election: ElectionWithCeremony, acts: readonly Act[])
     const publication = byLastPart.get(act)
     if (publication === undefined) return []
     const parts = publication.parts.length
-    const inParts = (act: ActPhrase) => worded(parts === 1 ? act : phrase('inParts', { act, parts }))
+    const inParts = (act: ActPhrase) => withPhraseText(parts === 1 ? act : phrase('inParts', { act, parts }))
     const standing = standings.get(publication)
     if (standing === undefined) return [{ ...rest, ...inParts(phrase('workRejected')) }]
     if (standing !== 'going-on') {
@@ -142,7 +142,7 @@ export function joinedWork(election: ElectionWithCeremony, acts: readonly Act[])
     }
     const isAwaited = statusOf(election.record) === 'decrypting'
     const told = election.record.review ? phrase('workAnnounced') : phrase('workBegun', { parts, isAwaited })
-    return [{ ...rest, ...worded(told) }]
+    return [{ ...rest, ...withPhraseText(told) }]
   })
 }
 

@@ -8,12 +8,12 @@ import { idSubject } from '../../network/index.ts'
 import { readOldBlocks } from '../blocks.ts'
 import { errorOf } from '../error.ts'
 import { BLOCKS_WITH_LIKE_IDS_MAX, LIGHT_PEERS_MAX } from '../limits.ts'
-import type { Reader } from '../reads.ts'
+import type { ChainReader } from '../reads.ts'
 import { readHeights } from './read.ts'
 
 /** Returns the ids of all motions up to height `upTo` whose first 8 digits match those of `id`. */
 export async function readMotionsLike(
-  reader: Reader,
+  reader: ChainReader,
   id: Uint8Array,
   upTo: number,
 ): Promise<readonly Uint8Array[]> {

@@ -23,10 +23,10 @@ import {
 import { PsephosError } from '../error.ts'
 import { readCounting, readVoter } from '../questions/ballots.ts'
 import { type CertifiedExchange, readExchanges } from '../questions/exchanges.ts'
-import { type Reader, readTransaction } from '../reads.ts'
+import { type ChainReader, readTransaction } from '../reads.ts'
 import { signatureIn } from './registrars.ts'
 import { madeStrikes } from './strikes.ts'
-import type { Act, ElectionRecords } from './types.ts'
+import type { RecordedAct, ElectionRecords } from './types.ts'
 
 /** Maximum number of requests that are sent to peers in parallel. */
 const AT_ONCE = 8
@@ -36,7 +36,7 @@ const AT_ONCE = 8
  * voters who voted on paper. Throws `urn-wrong` if a signature is missing or a proof fails.
  */
 export async function readOpened(
-  reader: Reader,
+  reader: ChainReader,
   history: Pick<ElectionRecords, 'read' | 'genesis' | 'acts'>,
 ): Promise<ReadonlySet<string>> {
   const { read: election, acts } = history
@@ -56,7 +56,7 @@ export async function readOpened(
     acts.flatMap(({ batch }) => (batch === undefined || isOpen.has(batch) ? [] : [batch])),
   )
   for (const batch of batches) {
-    const own = (kind: Act['kind']): readonly Act[] =>
+    const own = (kind: RecordedAct['kind']): readonly RecordedAct[] =>
       acts.filter((act) => act.batch === batch && act.kind === kind)
     const shuffles = await transactionsOf(reader, own('ticketShuffle'), 'ticketShuffle')
     const decryptions = await transactionsOf(reader, own('ticketDecryption'), 'ticketDecryption')
@@ -99,8 +99,8 @@ function wrong(batch: number, detail: string): PsephosError {
 
 /** Fetches the transactions of acts. Each must have one of these kinds. */
 async function transactionsOf<K extends Transaction['kind']>(
-  reader: Reader,
-  acts: readonly Act[],
+  reader: ChainReader,
+  acts: readonly RecordedAct[],
   ...kinds: readonly K[]
 ): Promise<readonly TransactionOf<K>[]> {
   return inGroups(acts, async ({ kind, transaction: id = '', height }) => {
@@ -115,7 +115,7 @@ async function transactionsOf<K extends Transaction['kind']>(
  * main exchange was abandoned.
  */
 async function exchangeOf(
-  reader: Reader,
+  reader: ChainReader,
   exchanges: readonly CertifiedExchange[],
   ticket: Uint8Array | undefined,
 ): Promise<CertifiedExchange | undefined> {
@@ -130,7 +130,7 @@ async function exchangeOf(
 }
 
 function ballotsOf(
-  reader: Reader,
+  reader: ChainReader,
   { read }: CertifiedExchange,
   tickets: readonly Uint8Array[],
 ): Promise<readonly AnyBallot[]> {
@@ -142,8 +142,8 @@ function ballotsOf(
 }
 
 async function inGroups<T, R>(all: readonly T[], ask: (one: T) => Promise<R>): Promise<readonly R[]> {
-  const answers: R[] = []
+  const responses: R[] = []
   for (let from = 0; from < all.length; from += AT_ONCE)
-    answers.push(...(await Promise.all(all.slice(from, from + AT_ONCE).map(ask))))
-  return answers
+    responses.push(...(await Promise.all(all.slice(from, from + AT_ONCE).map(ask))))
+  return responses
 }

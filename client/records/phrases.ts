@@ -3,12 +3,12 @@
  * for that message. Its `text` is that phrase in English.
  */
 import type { Cause, ElectionDraft, Act as LedgerAct } from '../../core/ledger/index.ts'
-import { type CauseWords, causeText, type StoredCause, storedCauseText } from '../causes/index.ts'
-import { type ChangeWords, changeText, ENGLISH_CHANGES } from '../changes/index.ts'
+import { type CauseLocale, causeText, type StoredCause, storedCauseText } from '../causes/index.ts'
+import { type ChangeLocale, changeText, ENGLISH_CHANGES } from '../changes/index.ts'
 import { TEXTS, type Texts } from '../compiled/acts.ts'
 import { TEXTS as CAUSES } from '../compiled/causes.ts'
 
-export interface ActWords extends ChangeWords, CauseWords {
+export interface ActLocale extends ChangeLocale, CauseLocale {
   readonly acts: Texts
 }
 
@@ -33,7 +33,7 @@ type ValuesOf<Message> = Message extends (values: infer V) => string
   ? [values: { readonly [K in keyof V]: string extends V[K] ? PhraseValue | number : V[K] }]
   : []
 
-export interface WordedPhrase {
+export interface PhraseWithText {
   /** The phrase in English, with times in UTC. */
   readonly text: string
   /** Continues a sentence that begins with the author's name. Without an author, it is a whole sentence. */
@@ -44,32 +44,32 @@ export function phrase<K extends keyof Messages>(key: K, ...values: ValuesOf<Mes
   return { key, values: (values as readonly ActPhrase['values'][])[0] ?? {} }
 }
 
-export function worded(phrase: ActPhrase): WordedPhrase {
+export function withPhraseText(phrase: ActPhrase): PhraseWithText {
   const english = { ...ENGLISH_CHANGES, timeZone: 'UTC', acts: TEXTS, causes: CAUSES }
   return { text: phraseText(phrase, english), phrase }
 }
 
 /** Describes an act without its author. English screens show exactly the text that commands print. */
-export function actSentence({ text, phrase }: WordedPhrase, words: ActWords): string {
-  return words.acts.tag === 'en' ? text : phraseText(phrase, words)
+export function actSentence({ text, phrase }: PhraseWithText, locale: ActLocale): string {
+  return locale.acts.tag === 'en' ? text : phraseText(phrase, locale)
 }
 
-function phraseText(value: PhraseValue, words: ActWords): string {
-  const { phrases } = words.acts
-  if (typeof value === 'string') return words.name(value)
-  if ('code' in value) return causeText(value, words)
-  if ('sentence' in value) return storedCauseText(value, words)
-  if ('change' in value) return changeText(value.change, value, words)
-  if ('statedReason' in value) return words.changes.reason({ reason: words.name(value.statedReason) })
+function phraseText(value: PhraseValue, locale: ActLocale): string {
+  const { phrases } = locale.acts
+  if (typeof value === 'string') return locale.name(value)
+  if ('code' in value) return causeText(value, locale)
+  if ('sentence' in value) return storedCauseText(value, locale)
+  if ('change' in value) return changeText(value.change, value, locale)
+  if ('statedReason' in value) return locale.changes.reason({ reason: locale.name(value.statedReason) })
   if ('items' in value) {
-    const [head = '', ...rest] = value.items.map((item) => phraseText(item, words))
+    const [head = '', ...rest] = value.items.map((item) => phraseText(item, locale))
     return rest.reduce((first, second) => phrases[value.joinedBy]({ first, second }), head)
   }
   const message = phrases[value.key]
   if (typeof message === 'string') return message
   const values = Object.entries(value.values).map(([name, one]) => [
     name,
-    typeof one === 'number' || typeof one === 'boolean' ? one : phraseText(one, words),
+    typeof one === 'number' || typeof one === 'boolean' ? one : phraseText(one, locale),
   ])
   return message(Object.fromEntries(values))
 }

@@ -2,9 +2,9 @@
 import { equalBytes, ok } from '../../core/base/index.ts'
 import { validatorsRoot } from '../../core/ledger/index.ts'
 import { certifiedHead, type SignedHead } from '../light/block.ts'
-import { lightBlocksOf, lightQuestion } from '../light/climb.ts'
-import type { Question } from '../peers.ts'
-import { credible, type Reader } from '../reads.ts'
+import { lightBlocksOf, lightBlockQuery } from '../light/climb.ts'
+import type { PeerQuery } from '../peers.ts'
+import { credibleResponses, type ChainReader } from '../reads.ts'
 import type { CertifiedGenesis } from '../types.ts'
 import type { ProvingBlock } from './types.ts'
 
@@ -27,7 +27,7 @@ export function provingBlock(head: SignedHead, genesis: CertifiedGenesis): Provi
  * `time`, and the block at `upTo` must not be.
  */
 export async function firstBlockAt(
-  reader: Reader,
+  reader: ChainReader,
   time: number,
   { above, upTo }: { readonly above: number; readonly upTo: number },
   genesis: CertifiedGenesis,
@@ -43,10 +43,10 @@ export async function firstBlockAt(
 }
 
 /** Reads the certified header of an existing block. */
-async function readHeader(reader: Reader, height: number, genesis: CertifiedGenesis): Promise<ProvingBlock> {
+async function readHeader(reader: ChainReader, height: number, genesis: CertifiedGenesis): Promise<ProvingBlock> {
   const request = { from: height - 1, to: height }
-  const question: Question<ProvingBlock> = {
-    ...lightQuestion(request),
+  const query: PeerQuery<ProvingBlock> = {
+    ...lightBlockQuery(request),
     check: async (chunks, peer) => {
       const shown = lightBlocksOf(chunks, request)
       if (!shown.ok) return shown
@@ -54,5 +54,5 @@ async function readHeader(reader: Reader, height: number, genesis: CertifiedGene
       return head.ok ? ok(provingBlock(head.value, genesis)) : head
     },
   }
-  return credible(reader, await reader.peers.ask(question, 1))[0]!
+  return credibleResponses(reader, await reader.peers.query(query, 1))[0]!
 }

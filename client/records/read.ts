@@ -25,17 +25,17 @@ import {
 } from '../../network/index.ts'
 import { readOldBlocks, type VerifiedBlock } from '../blocks.ts'
 import { errorOf } from '../error.ts'
-import { ANSWER_BYTES_MAX, LIGHT_PEERS_MAX, READ_PEERS } from '../limits.ts'
-import { type Question, unanswered } from '../peers.ts'
+import { RESPONSE_BYTES_MAX, LIGHT_PEERS_MAX, READ_PEERS } from '../limits.ts'
+import { type PeerQuery, noResponseError } from '../peers.ts'
 import { readGenesis, readValidators } from '../questions/offices.ts'
-import { electionSince, oneChunk, type Reader } from '../reads.ts'
+import { electionSince, oneChunk, type ChainReader } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
-import { actOf, type Registers } from './acts.ts'
+import { actOf, type ActAuthors } from './acts.ts'
 import { readDays } from './days.ts'
 import { missingActs } from './missing.ts'
 import { firstBlockAt, provingBlock } from './proving.ts'
-import { storyOf, type Turns, turnsOf } from './story.ts'
-import type { Act, ActTransaction, ElectionRecords, ProvingBlock } from './types.ts'
+import { timelineOf, type TransitionHeights, transitionsOf } from './story.ts'
+import type { RecordedAct, ActTransaction, ElectionRecords, ProvingBlock } from './types.ts'
 
 /** Maximum number of missing acts that an error message names. Further missing acts are only counted. */
 const NAMED = 4
@@ -44,7 +44,7 @@ const NAMED = 4
  * Reads all acts on the chain that concern an election, each certified by its block. Fails with
  * `records-incomplete` if the peers leave some out.
  */
-export async function readRecords(reader: Reader, uuid: string): Promise<ElectionRecords> {
+export async function readRecords(reader: ChainReader, uuid: string): Promise<ElectionRecords> {
   const { collection, convictions, ...found } = await findActs(reader, uuid)
   return complete(reader, found, collection, convictions)
 }
@@ -55,7 +55,7 @@ export async function readRecords(reader: Reader, uuid: string): Promise<Electio
  * `height`.
  */
 export async function readActs(
-  reader: Reader,
+  reader: ChainReader,
   uuid: string,
   height = 0,
 ): Promise<Pick<ElectionRecords, 'read' | 'genesis' | 'acts'>> {
@@ -68,7 +68,7 @@ interface FoundActs extends Pick<ElectionRecords, 'read' | 'genesis'> {
   readonly convictions: readonly Conviction[]
 }
 
-async function findActs(reader: Reader, uuid: string, since = 0): Promise<FoundActs> {
+async function findActs(reader: ChainReader, uuid: string, since = 0): Promise<FoundActs> {
   const read = await electionSince(reader, uuid, since)
   const validators = await readValidators(reader)
   const convictions = validators.convictions.filter(({ height }) => height <= read.height)
@@ -97,7 +97,7 @@ type Collection = ReturnType<typeof createCollection>
  * Collects the acts of one election from certified blocks, which may arrive in any order. Evidence against a
  * validator counts as an act only if it led to one of the `convictions`.
  */
-function createCollection(registers: Registers, convictions: readonly Conviction[]) {
+function createCollection(registers: ActAuthors, convictions: readonly Conviction[]) {
   const { uuid } = registers.draft
   const isAct = (transaction: Transaction, id: Uint8Array): transaction is ActTransaction => {
     if (transaction.kind === 'evidence') return convictions.some(({ evidence }) => equalBytes(evidence, id))
@@ -109,12 +109,12 @@ function createCollection(registers: Registers, convictions: readonly Conviction
   // each of its lists of struck-off voters.
   const credentials = new Map<string, string>()
   const shared = (hex: string): string => credentials.get(hex) ?? credentials.set(hex, hex).get(hex)!
-  const compact = (act: Act): Act => ({
+  const compact = (act: RecordedAct): RecordedAct => ({
     ...act,
     ...(act.struck && { struck: act.struck.map(shared) }),
     ...(act.retracted && { retracted: act.retracted.map(shared) }),
   })
-  const taken = new Map<number, readonly Act[]>()
+  const taken = new Map<number, readonly RecordedAct[]>()
   /** The blocks that contain acts, by height. */
   const blocks = new Map<number, ProvingBlock>()
   return {
@@ -122,14 +122,14 @@ function createCollection(registers: Registers, convictions: readonly Conviction
     /** Whether the block at this height is already in the collection. */
     has: (height: number): boolean => taken.has(height),
     /** Returns all acts collected so far, in the order of the chain. */
-    acts: (): readonly Act[] => [...taken].sort(([a], [b]) => a - b).flatMap(([, acts]) => acts),
+    acts: (): readonly RecordedAct[] => [...taken].sort(([a], [b]) => a - b).flatMap(([, acts]) => acts),
     /**
      * Adds a block, and returns whether it contains an act of the election. Set `isMeanwhile` if the block is
      * known to date from the time of the election. Otherwise a block whose only acts are evidence against
      * validators is not added.
      */
     take: ({ height, transactions, head }: VerifiedBlock, isMeanwhile = false): boolean => {
-      const acts: Act[] = []
+      const acts: RecordedAct[] = []
       for (const bytes of transactions) {
         // Ballots are not decoded, so this client does not look at who voted.
         const transaction = isEncodedBallot(bytes) ? undefined : decodeTransaction(bytes)
@@ -152,7 +152,7 @@ function createCollection(registers: Registers, convictions: readonly Conviction
  * peers that listed it have lied. They are dropped, and any block that only they listed is skipped.
  */
 async function collect(
-  reader: Reader,
+  reader: ChainReader,
   { record, height: last }: CertifiedElection,
   peers: number,
   collection: Collection,
@@ -169,7 +169,7 @@ async function collect(
         if (collection.take(block)) continue
         for (const peer of named.get(block.height) ?? []) {
           liars.add(peer)
-          reader.peers.leaveOut(peer, `claims that block ${block.height} has acts of election ${uuid}`)
+          reader.peers.ban(peer, `claims that block ${block.height} has acts of election ${uuid}`)
         }
       }
       heights = heights.filter(isWanted)
@@ -196,25 +196,25 @@ interface Page {
 
 /** Asks peers which blocks have acts. */
 export async function readHeights(
-  reader: Reader,
+  reader: ChainReader,
   request: { readonly uuid: string; readonly from: number },
   peers: number,
 ): Promise<Page> {
-  const question: Question<readonly number[]> = {
+  const query: PeerQuery<readonly number[]> = {
     protocol: 'acts',
     // Keep waiting for slow peers, because nothing proves that a peer has named all heights.
     settles: () => false,
     request: encodeActsRequest(request),
     chunksMax: 1,
-    bytesMax: ANSWER_BYTES_MAX,
+    bytesMax: RESPONSE_BYTES_MAX,
     check: ([chunk]) => {
       const heights = oneChunk(chunk, decodeHeights)
       if (!heights.ok || (heights.value[0] ?? request.from) >= request.from) return heights
       return refuse('malformed', `names heights below ${request.from}, where the question began`)
     },
   }
-  const found = await reader.peers.ask(question, peers)
-  if (found.answers.length === 0) throw errorOf(unanswered(found))
+  const found = await reader.peers.query(query, peers)
+  if (found.answers.length === 0) throw errorOf(noResponseError(found))
   const ends = found.answers.map(({ value }) =>
     value.length < MAX_ACT_HEIGHTS ? Number.MAX_SAFE_INTEGER - 1 : value.at(-1)!,
   )
@@ -230,7 +230,7 @@ export async function readHeights(
  * time of the election.
  */
 async function complete(
-  reader: Reader,
+  reader: ChainReader,
   { read, genesis }: Pick<ElectionRecords, 'read' | 'genesis'>,
   collection: Collection,
   convictions: readonly Conviction[],
@@ -243,9 +243,9 @@ async function complete(
     if (height < first || height > last || collection.has(height)) continue
     for await (const block of readOldBlocks(reader, { from: height, count: 1 })) collection.take(block, true)
   }
-  const turns: { -readonly [K in keyof Turns]: number } = {}
+  const turns: { -readonly [K in keyof TransitionHeights]: number } = {}
   const blocks = new Map(collection.blocks)
-  for (const [turn, time] of turnsOf(read)) {
+  for (const [turn, time] of transitionsOf(read)) {
     const block = await firstBlockAt(reader, time, { above: first, upTo: read.height }, genesis)
     turns[turn] = block.height
     blocks.set(block.height, block)
@@ -253,7 +253,7 @@ async function complete(
   return {
     read,
     genesis,
-    acts: storyOf(read, collection.acts(), turns),
+    acts: timelineOf(read, collection.acts(), turns),
     blocks: [...blocks.values()].sort((a, b) => a.height - b.height),
     days: turns.opening === undefined ? [] : await readDays(reader, { read, genesis }, turns.opening),
   }

@@ -1,6 +1,6 @@
 /** Collects the figures that registrars compare with their own lists before they release a count. */
 import {
-  type Awaited,
+  type CountAwaits,
   agreedTotals,
   awaitsCount,
   countDeadlineOf,
@@ -14,7 +14,7 @@ import {
   votersOnPaper,
 } from '../../core/ledger/index.ts'
 
-export interface Reconciliation {
+export interface ReconciliationFigures {
   /** The people who may vote; missing until the roll is accepted. */
   readonly eligible?: number
   /** All electronic ballots that were cast. */
@@ -42,7 +42,7 @@ export interface Reconciliation {
   /** Whether a declaration must wait for paper totals. */
   readonly lacksPaperTotals: boolean
   /** Why the count has not begun. Set while the election is `closed`. */
-  readonly awaits?: Awaited
+  readonly awaits?: CountAwaits
   /** The time at which the wait ends at the latest. Missing if only the release can end it. */
   readonly deadline?: number
   readonly isReleased: boolean
@@ -50,7 +50,7 @@ export interface Reconciliation {
 }
 
 /** Returns the reconciliation of an election in any status. */
-export function reconciliationOf(record: ElectionRecord): Reconciliation {
+export function reconciliationOf(record: ElectionRecord): ReconciliationFigures {
   const { ending, tickets } = record
   const { awaits, release, unfinishedStrikes: cutOffStrikes = 0 } = ending ?? {}
   const { leastBallots } = provisionsOf(record)

@@ -17,14 +17,14 @@ import {
   type TransactionOf,
   type WholeAct,
 } from '../../core/ledger/index.ts'
-import type { Act, ActRequest } from './types.ts'
+import type { RecordedAct, ActRequest } from './types.ts'
 
 export type SignatureTransaction = TransactionOf<
   'rollStrike' | 'ticketStrike' | 'paperTotals' | 'change' | 'request'
 >
 
 /** A registrar's signature under an act in one election, or its retraction. */
-export interface Signature {
+export interface RegistrarSignature {
   readonly act: LedgerAct
   readonly isRetraction: boolean
   /** Missing for the strikes and paper totals of earlier versions, which neither expire nor have a reason. */
@@ -42,7 +42,7 @@ interface Terms {
 }
 
 /** Returns what a transaction signs for this election, which it must name. */
-export function signatureIn(transaction: SignatureTransaction, uuid: string): Signature {
+export function signatureIn(transaction: SignatureTransaction, uuid: string): RegistrarSignature {
   switch (transaction.kind) {
     case 'rollStrike':
       return { act: { kind: 'strike', voters: transaction.credentials, step: 0 }, isRetraction: false }
@@ -77,7 +77,7 @@ export function actFields(act: LedgerAct): Pick<ActRequest, 'kind'> {
 }
 
 /** Returns the seat that the author of an act has or had among the registrars; -1 if there is none. */
-export function seatOfAuthor(record: ElectionRecord, { by }: Act): number {
+export function seatOfAuthor(record: ElectionRecord, { by }: RecordedAct): number {
   return by?.office === 'registrar' ? everSeatOf(record, fromHex(by.publicKey)!) : -1
 }
 
@@ -92,7 +92,7 @@ export function withSuccessions(record: ElectionRecord, count: number): Election
 }
 
 /** An act that had enough signatures, according to the record. */
-export interface Agreement {
+export interface RegistrarAgreement {
   /** Names the act in error messages. */
   readonly name: string
   /** A release has no `figures`, because the count changes the board that they cover. */
@@ -108,12 +108,12 @@ export interface Agreement {
 }
 
 /** Lists the acts that a record states as made, apart from strikes and the roll. */
-export function agreementsIn(record: ElectionRecord, acts: readonly Act[]): readonly Agreement[] {
+export function agreementsIn(record: ElectionRecord, acts: readonly RecordedAct[]): readonly RegistrarAgreement[] {
   const requests = new Map<string, readonly number[]>()
-  for (const [place, { request, by }] of acts.entries()) {
+  for (const [index, { request, by }] of acts.entries()) {
     if (request === undefined || by === undefined) continue
     const key = JSON.stringify(request)
-    requests.set(key, [...(requests.get(key) ?? []), place])
+    requests.set(key, [...(requests.get(key) ?? []), index])
   }
   const byKind = (kind: string): readonly (readonly number[])[] =>
     [...requests.values()].filter(([first]) => acts[first!]!.request!.kind === kind)
@@ -125,7 +125,7 @@ export function agreementsIn(record: ElectionRecord, acts: readonly Act[]): read
     )
     // Requests can look alike in the record, for example if they differ only in their other elections.
     const signed = alike.filter((places) =>
-      signers.every((seat) => places.some((place) => seatOfAuthor(record, acts[place]!) === seat)),
+      signers.every((seat) => places.some((index) => seatOfAuthor(record, acts[index]!) === seat)),
     )
     const timely = signed.findLast((places) => acts[places.at(-1)!]!.signedAt === time)
     return { ...stated, places: timely ?? signed.at(-1) ?? alike.at(-1) ?? [] }
@@ -136,8 +136,8 @@ function isSameValue(one: unknown, other: unknown): boolean {
   return typeof one === 'object' ? JSON.stringify(one) === JSON.stringify(other) : one === other
 }
 
-function statedIn(record: ElectionRecord): readonly Omit<Agreement, 'places'>[] {
-  const stated = madeChanges(record).map((made, i): Omit<Agreement, 'places'> => {
+function statedIn(record: ElectionRecord): readonly Omit<RegistrarAgreement, 'places'>[] {
+  const stated = madeChanges(record).map((made, i): Omit<RegistrarAgreement, 'places'> => {
     const { request, signers, time, hadBallot } = made
     const { change: act, ...terms } = request
     return { name: `change ${i + 1}`, act, terms, signers, time, hadBallot }
@@ -164,8 +164,8 @@ function statedIn(record: ElectionRecord): readonly Omit<Agreement, 'places'>[] 
 /** Lists the acts that took strikes back. The record has only their ids, so the rest comes from `acts`. */
 function unstrikesIn(
   { unstrikes }: ElectionRecord,
-  acts: readonly Act[],
-): readonly Omit<Agreement, 'places'>[] {
+  acts: readonly RecordedAct[],
+): readonly Omit<RegistrarAgreement, 'places'>[] {
   const keysIn = (list: unknown = []) => (list as readonly string[]).map((key) => fromHex(key)!)
   return (unstrikes ?? []).map(({ signers, time, ...made }, i) => {
     const id = toHex(made.id)
@@ -183,6 +183,6 @@ function unstrikesIn(
 }
 
 /** Whether an agreement is one of the record's list of changes. */
-export function isChange({ act }: Agreement): boolean {
+export function isChange({ act }: RegistrarAgreement): boolean {
   return act.kind !== 'release' && isPlanChange(act)
 }

@@ -29,12 +29,12 @@ import type { CertifiedElection } from '../types.ts'
 import { isChangeable, requestPhrase } from './changes.ts'
 import { accuserOf } from './missing.ts'
 import { faultOfMixing, joinedWork } from './mixing.ts'
-import { type ActPhrase, inAttempt, phrase, worded } from './phrases.ts'
-import { type Agreement, agreementsIn, seatOfAuthor } from './registrars.ts'
-import type { Act } from './types.ts'
+import { type ActPhrase, inAttempt, phrase, withPhraseText } from './phrases.ts'
+import { type RegistrarAgreement, agreementsIn, seatOfAuthor } from './registrars.ts'
+import type { RecordedAct } from './types.ts'
 
 /** Heights of the first blocks that reached the times at which the clock moved an election. */
-export interface Turns {
+export interface TransitionHeights {
   readonly opening?: number
   readonly closing?: number
   /** From protocol version 5 on: the beginning of the count, and the end of its time. */
@@ -46,13 +46,13 @@ export interface Turns {
  * An act with its sort key. For a transaction, `order` is its index in the list of acts. A derived event gets
  * a fractional `order`, which places it between two acts.
  */
-interface Placed {
-  readonly act: Act
+interface OrderedAct {
+  readonly act: RecordedAct
   readonly order: number
 }
 
 /** Returns the turns that an election has made, with their times. The caller looks up their blocks. */
-export function turnsOf(read: CertifiedElection): readonly (readonly [keyof Turns, number])[] {
+export function transitionsOf(read: CertifiedElection): readonly (readonly [keyof TransitionHeights, number])[] {
   const { record, ceremony } = read
   const { board, course = {}, ending } = record
   const opening = ['opening', openingOf(record)] as const
@@ -69,15 +69,15 @@ export function turnsOf(read: CertifiedElection): readonly (readonly [keyof Turn
 }
 
 /** Returns all events of an election in order. `all` must hold every act that has a transaction, in order. */
-export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Turns): readonly Act[] {
+export function timelineOf(read: CertifiedElection, all: readonly RecordedAct[], turns: TransitionHeights): readonly RecordedAct[] {
   const acts = joinedWork(read, all)
   const { record, ceremony } = read
   const { roll, board, voted } = record
-  const placed: Placed[] = acts.map((act, order) => ({ act, order }))
-  const add = (kind: Act['kind'], told: ActPhrase, place: number): void => {
+  const placed: OrderedAct[] = acts.map((act, order) => ({ act, order }))
+  const add = (kind: RecordedAct['kind'], told: ActPhrase, place: number): void => {
     placed.push(after(acts, place, kind, told))
   }
-  const addAt = (kind: Act['kind'], told: ActPhrase, height: number | undefined): void => {
+  const addAt = (kind: RecordedAct['kind'], told: ActPhrase, height: number | undefined): void => {
     placed.push(before(acts, height, kind, told))
   }
   const hash = roll && toHex(roll.hash)
@@ -120,7 +120,7 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
     else if (fault === undefined) add('abandoned', told, whenReady)
     else {
       const { act, order } = leftOut(read, acts, fault)
-      placed.push({ act: { ...act, kind: 'abandoned', ...worded(told) }, order })
+      placed.push({ act: { ...act, kind: 'abandoned', ...withPhraseText(told) }, order })
     }
   }
   if (statusOf(record) === 'failed') placed.push(failure(record, acts, turns))
@@ -129,15 +129,15 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
 }
 
 /** Replaces the phrases which say that nothing can change. */
-function asChangeable(act: Act): Act {
+function asChangeable(act: RecordedAct): RecordedAct {
   if (act.kind !== 'draft' && act.kind !== 'frozen') return act
   const told = phrase(act.kind === 'draft' ? 'changeableDraft' : 'changeableFrozen')
-  return { ...act, ...worded(told), isChangeable: true }
+  return { ...act, ...withPhraseText(told), isChangeable: true }
 }
 
 function rollPhrase(
   { signers, voters }: NonNullable<ElectionRecord['roll']>,
-  signature: Act | undefined,
+  signature: RecordedAct | undefined,
 ): ActPhrase {
   const spares = signature?.roll?.spares ?? 0
   const entries =
@@ -150,10 +150,10 @@ function rollPhrase(
 /** Returns the events of the closing and of the count's beginning. They are one if the count did not wait. */
 function countEvents(
   read: CertifiedElection,
-  acts: readonly Act[],
-  { closing, count = closing }: Turns,
+  acts: readonly RecordedAct[],
+  { closing, count = closing }: TransitionHeights,
   isExchange: boolean,
-): readonly Placed[] {
+): readonly OrderedAct[] {
   const { record } = read
   const { ballots, voted, mixing, ending } = record
   const ended = phrase(isExchange ? 'exchangeEnded' : 'ended', { ballots })
@@ -172,7 +172,7 @@ function countEvents(
 }
 
 /** Returns the event of sealed ballots. If the count had to open tickets first, it follows the last of them. */
-function sealing(record: ElectionRecord, acts: readonly Act[], count: number | undefined): readonly Placed[] {
+function sealing(record: ElectionRecord, acts: readonly RecordedAct[], count: number | undefined): readonly OrderedAct[] {
   const { sealed } = record.reconciliation ?? {}
   if (sealed === undefined) return []
   const told = phrase('sealed', { ballots: sealed.ballots, least: provisionsOf(record).leastBallots ?? 0 })
@@ -184,7 +184,7 @@ function sealing(record: ElectionRecord, acts: readonly Act[], count: number | u
 }
 
 /** Returns the event that ends a failed count. Some causes leave no trace of their block. */
-function failure(record: ElectionRecord, acts: readonly Act[], turns: Turns): Placed {
+function failure(record: ElectionRecord, acts: readonly RecordedAct[], turns: TransitionHeights): OrderedAct {
   const told = phrase('failed', { cause: storedCause(record) })
   if (turns.timeout !== undefined) return before(acts, turns.timeout, 'failed', told)
   const givenUp = agreementsIn(record, acts)
@@ -202,7 +202,7 @@ function failure(record: ElectionRecord, acts: readonly Act[], turns: Turns): Pl
 }
 
 /** Returns an event for each act that had enough signatures, after the last of them. */
-function agreedEvents(record: ElectionRecord, acts: readonly Act[]): readonly Placed[] {
+function agreedEvents(record: ElectionRecord, acts: readonly RecordedAct[]): readonly OrderedAct[] {
   return agreementsIn(record, acts).flatMap((agreement) => {
     const { places, signers } = agreement
     const last = places.at(-1)
@@ -218,9 +218,9 @@ function agreedEvents(record: ElectionRecord, acts: readonly Act[]): readonly Pl
 
 function agreedPhrase(
   record: ElectionRecord,
-  { act, terms: { reason = '' }, hadBallot }: Agreement,
+  { act, terms: { reason = '' }, hadBallot }: RegistrarAgreement,
   signers: readonly string[],
-): readonly [Act['kind'], ActPhrase] {
+): readonly [RecordedAct['kind'], ActPhrase] {
   const names = { items: signers, joinedBy: 'and' } as const
   switch (act.kind) {
     case 'release':
@@ -256,7 +256,7 @@ function agreedPhrase(
  * right before the first act of the next attempt. If there is no such act, the event comes after the last act
  * of the failed attempt.
  */
-function leftOut({ record }: CertifiedElection, acts: readonly Act[], fault: CeremonyFault): Placed {
+function leftOut({ record }: CertifiedElection, acts: readonly RecordedAct[], fault: CeremonyFault): OrderedAct {
   const { attempt } = fault
   // The ceremony cannot continue without a mandatory trustee.
   const isMandatory = fault.place < record.draft.mandatoryTrustees.length
@@ -279,9 +279,9 @@ function leftOut({ record }: CertifiedElection, acts: readonly Act[], fault: Cer
  */
 function passedOver(
   { record, ceremony }: CertifiedElection,
-  acts: readonly Act[],
+  acts: readonly RecordedAct[],
   closing: number,
-): readonly Placed[] {
+): readonly OrderedAct[] {
   const { draft, mixing } = record
   const lastShuffle = acts.findLastIndex(({ kind }) => kind === 'shuffled')
   const whileShuffling = mixing?.turn === 0 ? acts.slice(0, lastShuffle + 1) : acts
@@ -294,7 +294,7 @@ function passedOver(
     if (fault.kind !== 'silent' && cause >= 0) return after(acts, cause, 'passedOver', told)
     const next = acts.findIndex((act) => act.height >= closing)
     return {
-      act: { kind: 'passedOver', ...worded(told), height: closing, bound: 'earliest' },
+      act: { kind: 'passedOver', ...withPhraseText(told), height: closing, bound: 'earliest' },
       order: next < 0 ? acts.length + 0.1 : next - 0.4,
     }
   })
@@ -321,20 +321,20 @@ function endOf({ attempt, faults }: CertifiedElection['ceremony']): CeremonyFaul
 }
 
 /** Returns an event that is sorted directly after the act that caused it, in the same block. */
-function after(acts: readonly Act[], place: number, kind: Act['kind'], told: ActPhrase): Placed {
+function after(acts: readonly RecordedAct[], place: number, kind: RecordedAct['kind'], told: ActPhrase): OrderedAct {
   const cause = acts[place]
   assert(cause !== undefined, 'what follows from an act has that act before it')
-  return { act: { kind, ...worded(told), height: cause.height }, order: place + 0.1 }
+  return { act: { kind, ...withPhraseText(told), height: cause.height }, order: place + 0.1 }
 }
 
 /** Returns an event that the clock causes, such as the opening. It comes before all acts of its block. */
 function before(
-  acts: readonly Act[],
+  acts: readonly RecordedAct[],
   height: number | undefined,
-  kind: Act['kind'],
+  kind: RecordedAct['kind'],
   told: ActPhrase,
-): Placed {
+): OrderedAct {
   assert(height !== undefined, 'the first block of a time was found')
   const next = acts.findIndex((act) => act.height >= height)
-  return { act: { kind, ...worded(told), height }, order: next < 0 ? acts.length : next - 0.5 }
+  return { act: { kind, ...withPhraseText(told), height }, order: next < 0 ? acts.length : next - 0.5 }
 }

@@ -12,7 +12,7 @@ import {
   type WaitingStrike,
 } from '../../core/ledger/index.ts'
 import { agreementsIn, seatOfAuthor, withSuccessions } from './registrars.ts'
-import type { Act, ElectionRecords } from './types.ts'
+import type { RecordedAct, ElectionRecords } from './types.ts'
 
 type History = Pick<ElectionRecords, 'acts' | 'genesis'>
 
@@ -33,15 +33,15 @@ function voterOf(record: ElectionRecord, hex: string): string | undefined {
 export function madeStrikes(
   record: ElectionRecord,
   { acts, genesis }: History,
-  votersOf: (act: Act) => readonly string[] | undefined,
+  votersOf: (act: RecordedAct) => readonly string[] | undefined,
 ): Set<string> {
   const agreements = agreementsIn(record, acts)
   const agreedAt = new Map(agreements.map(({ places, act }) => [places.at(-1), act]))
   const successions = agreements.filter(({ act }) => act.kind === 'succeed')
   const made = new Set<string>()
   const waiting = new Map<string, WaitingStrike | undefined>()
-  for (const [place, act] of acts.entries()) {
-    const agreed = agreedAt.get(place)
+  for (const [index, act] of acts.entries()) {
+    const agreed = agreedAt.get(index)
     if (agreed?.kind === 'unstrike') {
       for (const key of agreed.voters) made.delete(voterOf(record, toHex(key)) ?? '')
       for (const key of agreed.tickets) made.delete(toHex(key))
@@ -51,7 +51,7 @@ export function madeStrikes(
     if (voters === undefined || seat < 0) continue
     // In an older election, a signature outlasts its key and never lapses: its act has no `signedAt`.
     const isStrict = applies('requests', record)
-    const passed = successions.filter(({ places }) => isStrict && (places.at(-1) ?? place) < place)
+    const passed = successions.filter(({ places }) => isStrict && (places.at(-1) ?? index) < index)
     const then = withSuccessions(record, passed.length)
     const { registrars } = genesis.at(act.height)
     const vacant = registrarsOf(then).flatMap((key, own) =>

@@ -4,12 +4,12 @@
  */
 
 import { errorOf } from '../error.ts'
-import { electionWithoutVotes, type Reader } from '../reads.ts'
+import { electionWithoutVotes, type ChainReader } from '../reads.ts'
 import { readActs } from './read.ts'
 import { namedByEnough } from './strikes.ts'
 
 /** Returns the current public credentials, in hexadecimal, of the voters that enough registrars have struck off. */
-export async function readStruckOff(reader: Reader, uuid: string): Promise<ReadonlySet<string>> {
+export async function readStruckOff(reader: ChainReader, uuid: string): Promise<ReadonlySet<string>> {
   const { paper } = (await electionWithoutVotes(reader, uuid)).record
   if (paper === undefined || paper.struck === 0) return new Set()
   const history = await readActs(reader, uuid)

@@ -1,7 +1,7 @@
 /** Shortens the list of an election's acts for display. */
 
-import { entriesPhrase, phrase, worded } from './phrases.ts'
-import type { Act } from './types.ts'
+import { entriesPhrase, phrase, withPhraseText } from './phrases.ts'
+import type { RecordedAct } from './types.ts'
 
 /**
  * Maximum number of consecutive acts that are shown individually, if they are parts of a roll or lists of
@@ -13,8 +13,8 @@ const PARTS_TOLD_MAX = 8
  * Shortens the list of acts for display. A long series of roll parts, or of lists of struck-off voters,
  * becomes one line. Machine-readable output is not shortened.
  */
-export function actsForPeople(acts: readonly Act[]): readonly Act[] {
-  const runs: Act[][] = []
+export function condenseActs(acts: readonly RecordedAct[]): readonly RecordedAct[] {
+  const runs: RecordedAct[][] = []
   for (const act of acts) {
     const run = runs.at(-1)
     const last = run?.at(-1)
@@ -39,6 +39,6 @@ export function actsForPeople(acts: readonly Act[]): readonly Act[] {
       act.kind === 'rollChunk'
         ? phrase('rollParts', { parts: run.length, entries: entriesPhrase(voters, act.roll?.hasSpares) })
         : phrase('inLists', { act: strikes, lists: run.length })
-    return [{ ...act, ...worded(told) }]
+    return [{ ...act, ...withPhraseText(told) }]
   })
 }

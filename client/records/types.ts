@@ -3,7 +3,7 @@ import type { ElectionAct, Act as LedgerAct, Lot, Transaction } from '../../core
 import type { CertifiedHead } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../types.ts'
-import type { WordedPhrase } from './phrases.ts'
+import type { PhraseWithText } from './phrases.ts'
 
 /**
  * The transactions that an election's records show: its own transactions, and evidence against validators
@@ -39,7 +39,7 @@ export type ActKind =
   | ('countBegun' | 'sealed' | 'failed')
 
 /** The author of an act. */
-export interface Actor {
+export interface ActAuthor {
   readonly office: 'administrator' | 'registrar' | 'trustee' | 'validator'
   /** The name of the office holder at that time; for a trustee, the name in the draft. */
   readonly name: string
@@ -50,9 +50,9 @@ export interface Actor {
 /**
  * One step in the history of an election: a transaction, or an event that follows from the ledger's rules.
  */
-export interface Act extends WordedPhrase {
+export interface RecordedAct extends PhraseWithText {
   readonly kind: ActKind
-  readonly by?: Actor
+  readonly by?: ActAuthor
   /** Height of the block that contains the act. */
   readonly height: number
   /**
@@ -157,7 +157,7 @@ export interface ElectionRecords {
   /** The holders of each office. */
   readonly genesis: CertifiedGenesis
   /** The acts, oldest first. */
-  readonly acts: readonly Act[]
+  readonly acts: readonly RecordedAct[]
   /** The blocks that `acts` refer to, in ascending order. */
   readonly blocks: readonly ProvingBlock[]
   /**

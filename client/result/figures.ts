@@ -4,17 +4,17 @@
  */
 
 import type { AnyQuestion, Counts } from '../../core/election/index.ts'
-import type { Organiser, Quorum, Rules } from '../../core/election/rules/index.ts'
+import type { ElectionOrganiser, TurnoutQuorum, ElectionRules } from '../../core/election/rules/index.ts'
 import type { Lot, PaperTotals, UncertainBallots, Withdrawal } from '../../core/ledger/index.ts'
-import type { Numbers } from '../counting/counted.ts'
-import type { Gap } from './gap.ts'
+import type { DecryptedNumbers } from '../counting/counted.ts'
+import type { VerdictGap } from './gap.ts'
 
 /** The figures of an election, or the sum of several elections with the same questions. */
-export interface Figures {
+export interface ElectionFigures {
   readonly uuid: string
   readonly name: string
   readonly description: string
-  readonly organiser?: Organiser
+  readonly organiser?: ElectionOrganiser
   readonly questions: readonly AnyQuestion[]
   /** The vote totals, one row per question. The row of a ranked or graded question is empty. */
   readonly result?: Counts
@@ -22,7 +22,7 @@ export interface Figures {
    * The decrypted ballots of each ranked or graded question, and an empty row for each other question.
    * Missing if there is no result yet, or no ranked or graded question.
    */
-  readonly numbers?: readonly Numbers[]
+  readonly numbers?: readonly DecryptedNumbers[]
   /** The people on the roll. Figures from a record leave out unused spares and revoked credentials. */
   readonly roll?: { readonly voters: number; readonly totalWeight: bigint; readonly isWeighted: boolean }
   readonly ballots: number
@@ -32,23 +32,23 @@ export interface Figures {
   /** Undefined if no voter was struck off and no paper ballot was counted. */
   readonly paper?: PaperFigures
   /** The rules that decide the election, if its draft has any. */
-  readonly rules?: Rules
+  readonly rules?: ElectionRules
   /** Set if `roll` comes from an archive and may include spare codes, so that the turnout is unknown. */
   readonly mayHaveSpares?: true
   /** The candidates that have withdrawn, in the order of the ballot. Missing if there are none. */
   readonly withdrawn?: readonly Withdrawal[]
   /** Set if these figures must not lead to a verdict. */
-  readonly gap?: Gap
+  readonly gap?: VerdictGap
   /** Set if the rules are those of a poll, but the figures lack some of its electorates. */
   readonly isPart?: true
   /** The lots of the declaration. Set them to see what a declaration would decide. */
   readonly lots?: readonly Lot[]
   /** Missing without a result, in an archive's figures, and before protocol version 5. */
-  readonly finality?: Finality
+  readonly finality?: ResultFinality
   /** Missing if there are none, in a sum, and in a final result from before protocol version 6. */
   readonly uncertain?: UncertainBallots
   /** In a poll's sum, the figures of the electorates that have uncertain ballots. */
-  readonly uncertainParts?: readonly Figures[]
+  readonly uncertainParts?: readonly ElectionFigures[]
   /** Set if the declaration accepts the uncertain ballots. Set it to see what that would decide. */
   readonly isAccepted?: true
   /** Set for a result of protocol version 6 or later, to which `former-rule.ts` does not apply. */
@@ -56,12 +56,12 @@ export interface Figures {
 }
 
 /** Whether a result can still change. `remark` is the registrars' own text, and may be empty. */
-export type Finality =
+export type ResultFinality =
   | { readonly status: 'provisional' }
   | { readonly status: 'declared'; readonly time: number; readonly remark: string }
 
 export interface QuorumFigures {
-  readonly counts: Quorum['counts']
+  readonly counts: TurnoutQuorum['counts']
   readonly needed: bigint
   readonly reached: bigint
 }
@@ -116,7 +116,7 @@ export function gapInSum(figures: WithPaper & { readonly result?: unknown }): 'r
 }
 
 /** Whether the paper totals are missing, or have no rankings, invalid ballots and weight. */
-export function lacksPaperDetails(figures: Pick<Figures, 'paper'>): boolean {
+export function lacksPaperDetails(figures: Pick<ElectionFigures, 'paper'>): boolean {
   return (
     lacksPaperTotals(figures) || (hasPaperBallots(figures) && figures.paper?.totals?.details === undefined)
   )
@@ -126,6 +126,6 @@ export function lacksPaperDetails(figures: Pick<Figures, 'paper'>): boolean {
  * Returns the eligible voters that the rules state. Undefined for a part of a poll, because its rules state
  * those of all electorates together.
  */
-export function statedEligible({ rules, isPart }: Figures): Rules['eligible'] {
+export function statedEligible({ rules, isPart }: ElectionFigures): ElectionRules['eligible'] {
   return isPart ? undefined : rules?.eligible
 }

@@ -2,20 +2,20 @@
  * The cases in which paper ballots withhold the verdict of an election that was drafted before protocol
  * version 6. Declared results depend on them, so they never change. `../verdict/uncertain.ts` replaces them.
  */
-import type { Figures, QuorumFigures } from './figures.ts'
-import type { Gap } from './gap.ts'
+import type { ElectionFigures, QuorumFigures } from './figures.ts'
+import type { VerdictGap } from './gap.ts'
 
 /** Returns the gap that the paper ballots of an election, or of a poll's electorates, have by this rule. */
-export function formerPaperGap(parts: readonly Figures[]): Gap | undefined {
+export function formerPaperGap(parts: readonly ElectionFigures[]): VerdictGap | undefined {
   if (parts.every(({ isReconciled }) => isReconciled)) return undefined
   if (hasExcessBallots(parts)) return 'paper-weight'
   return parts.some(mayCountTwice) ? 'strikes' : undefined
 }
 
 /** Whether the quorum depends on counting either the paper ballots or the struck-off voters. */
-export function isQuorumInDoubt(
+export function isQuorumUncertain(
   { counts, needed, reached }: QuorumFigures,
-  { paper, isReconciled }: Figures,
+  { paper, isReconciled }: ElectionFigures,
 ): boolean {
   if (isReconciled || paper?.totals === undefined) return false
   const { ballots, details } = paper.totals
@@ -28,7 +28,7 @@ export function isQuorumInDoubt(
 }
 
 /** Whether voters whose strikes came too late may count both electronically and on paper. */
-function mayCountTwice({ paper }: Pick<Figures, 'paper'>): boolean {
+function mayCountTwice({ paper }: Pick<ElectionFigures, 'paper'>): boolean {
   return paper?.isCutOff === true && (paper.totals?.ballots ?? 0) > paper.struck
 }
 
@@ -40,7 +40,7 @@ function mayCountTwice({ paper }: Pick<Figures, 'paper'>): boolean {
  * without `eligible` declare the roll complete, unless voters outside it are struck off. If the number of
  * voters is unknown, an excess counts only beside half-signed strikes, which allow a double vote.
  */
-function hasExcessBallots(parts: readonly Figures[]): boolean {
+function hasExcessBallots(parts: readonly ElectionFigures[]): boolean {
   const people: Use[] = []
   const weights: Use[] = []
   for (const { roll, voted, votedWeight = 0n, paper, rules } of parts) {

@@ -1,7 +1,7 @@
 /** Imports nothing, because the library's type declarations include this file. */
 
 /** The reason why a verdict is withheld. */
-export type Gap =
+export type VerdictGap =
   /** The count of the paper ballots is missing. */
   | 'paper'
   /** Paper ballots without a strike, strikes without a paper ballot, or sealed ballots could change it. */

@@ -5,6 +5,6 @@
  */
 export * from './figures.ts'
 export * from './former-rule.ts'
-export type { Gap } from './gap.ts'
+export type { VerdictGap } from './gap.ts'
 export * from './model.ts'
 export * from './rows.ts'

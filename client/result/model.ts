@@ -6,12 +6,12 @@
 
 import type { Question } from '../../core/election/index.ts'
 import type { ListsQuestion, NumbersQuestion } from '../../core/election/internal.ts'
-import type { Numbers } from '../counting/counted.ts'
-import { type Figures, lacksPaperDetails, lacksPaperTotals, statedEligible } from './figures.ts'
-import { type Amounts, amountsOf, type ResultRow, voteRows } from './rows.ts'
+import type { DecryptedNumbers } from '../counting/counted.ts'
+import { type ElectionFigures, lacksPaperDetails, lacksPaperTotals, statedEligible } from './figures.ts'
+import { type VoteAmounts, amountsOf, type ResultRow, voteRows } from './rows.ts'
 
 /** The result of an election, or the summed result of a poll's electorates. */
-export interface ElectionResult {
+export interface ResultModel {
   /**
    * Whether the votes have been decrypted. Until then, the rows only list the answers, and their vote counts
    * are meaningless.
@@ -31,7 +31,7 @@ export interface ElectionResult {
  * A column of votes in a result table. Without paper totals there is only one column: `votes`, or
  * `weightedVotes` if voters have weights.
  */
-export type VoteColumn = 'votes' | 'weightedVotes' | keyof Amounts
+export type VoteColumn = 'votes' | 'weightedVotes' | keyof VoteAmounts
 
 export type QuestionResult = VotesResult | NumbersResult
 
@@ -47,7 +47,7 @@ export interface NumbersResult {
   readonly kind: 'numbers'
   readonly question: NumbersQuestion
   /** The electronic ballots, then the paper ballots that registrars have stated. */
-  readonly ballots: Numbers
+  readonly ballots: DecryptedNumbers
   /** Whether paper ballots are known to exist that `ballots` lacks. */
   readonly lacksPaper: boolean
 }
@@ -71,9 +71,9 @@ export interface ResultTurnout {
   /** The base of the turnout: the voters on the roll, or the greater number that the rules state. */
   readonly eligible?: number
   /** Voters who voted, also by a sealed ballot. A struck-off voter counts only as having voted on paper. */
-  readonly voters: Amounts
+  readonly voters: VoteAmounts
   /** Ballots, including replaced ones, but not the electronic ballots of voters who are struck off. */
-  readonly ballots: Amounts
+  readonly ballots: VoteAmounts
   /** All electronic ballots that were cast. */
   readonly cast: number
   /** Electronic ballots that a later ballot of the same voter replaced. */
@@ -89,7 +89,7 @@ export interface ResultTurnout {
  * Computes the result from figures. Pass `archive` as `source` if the figures come from an archive, because
  * an archive does not show whether people voted on paper.
  */
-export function resultModel(figures: Figures, source: 'network' | 'archive' = 'network'): ElectionResult {
+export function resultModel(figures: ElectionFigures, source: 'network' | 'archive' = 'network'): ResultModel {
   const { result, paper } = figures
   const lacksPaper = lacksPaperDetails(figures)
   const paperCounts = paper?.totals?.counts
@@ -111,13 +111,13 @@ export function resultModel(figures: Figures, source: 'network' | 'archive' = 'n
   }
 }
 
-function allNumbers({ numbers, paper }: Figures, question: number): Numbers {
+function allNumbers({ numbers, paper }: ElectionFigures, question: number): DecryptedNumbers {
   const piles = paper?.totals?.details?.numbers[question] ?? []
   const onPaper = piles.flatMap((pile) => Array.from({ length: pile.count }, () => pile.numbers))
   return [...(numbers?.[question] ?? []), ...onPaper]
 }
 
-function columnsOf({ roll, paper }: Figures): readonly VoteColumn[] {
+function columnsOf({ roll, paper }: ElectionFigures): readonly VoteColumn[] {
   if (paper?.totals !== undefined) return ['electronic', 'paper', 'sum']
   return [roll?.isWeighted === true ? 'weightedVotes' : 'votes']
 }
@@ -126,7 +126,7 @@ function columnsOf({ roll, paper }: Figures): readonly VoteColumn[] {
  * Returns the total weight of all voters who voted. Undefined if voters have weights, and the paper
  * totals do not state the weight of the paper ballots.
  */
-function baseVotes({ voted, votedWeight, roll, paper }: Figures): bigint | undefined {
+function baseVotes({ voted, votedWeight, roll, paper }: ElectionFigures): bigint | undefined {
   if (paper?.totals === undefined) return votedWeight
   const { ballots, details } = paper.totals
   if (roll?.isWeighted !== true) return BigInt(voted + ballots)
@@ -135,7 +135,7 @@ function baseVotes({ voted, votedWeight, roll, paper }: Figures): bigint | undef
 }
 
 /** Computes the turnout, at any phase of an election. */
-export function turnoutOf(figures: Figures): ResultTurnout {
+export function turnoutOf(figures: ElectionFigures): ResultTurnout {
   const { ballots, voted, votedWeight, paper, mayHaveSpares } = figures
   const roll = mayHaveSpares ? undefined : figures.roll
   const stated = statedEligible(figures)?.people ?? 0

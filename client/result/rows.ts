@@ -7,7 +7,7 @@ import type { Question } from '../../core/election/index.ts'
 import type { ListsQuestion } from '../../core/election/internal.ts'
 
 /** A number of votes, ballots or voters, split into electronic and paper. */
-export interface Amounts {
+export interface VoteAmounts {
   readonly electronic: bigint
   /** The amount on paper; missing if it is unknown or nobody voted on paper. */
   readonly paper?: bigint
@@ -15,7 +15,7 @@ export interface Amounts {
 }
 
 /** Returns the electronic and the paper amount with their sum. */
-export function amountsOf(electronic: bigint | number, paper?: bigint | number): Amounts {
+export function amountsOf(electronic: bigint | number, paper?: bigint | number): VoteAmounts {
   const sum = BigInt(electronic) + BigInt(paper ?? 0)
   return { electronic: BigInt(electronic), ...(paper !== undefined && { paper: BigInt(paper) }), sum }
 }
@@ -28,7 +28,7 @@ export type RowLabel =
   | { readonly kind: 'blank' }
 
 /** One row of a result. `choice` is its index in the question's counts, where blank votes come first. */
-export type ResultRow = RowLabel & Amounts & { readonly choice: number }
+export type ResultRow = RowLabel & VoteAmounts & { readonly choice: number }
 
 /**
  * Returns the rows of a question in the order of the ballot: candidates follow their list, and the blank vote
@@ -74,7 +74,7 @@ export function rowName(row: RowLabel, blank: string): string {
 }
 
 /** Returns the numbers of a row, in the order of `ElectionResult.columns`. */
-export function rowCells({ electronic, paper, sum }: Amounts): readonly bigint[] {
+export function rowCells({ electronic, paper, sum }: VoteAmounts): readonly bigint[] {
   return paper === undefined ? [sum] : [electronic, paper, sum]
 }
 

@@ -4,22 +4,22 @@ import {
   BASE_PARTS,
   type BasePart,
   baseOf,
-  type Choosing,
+  type BaseQuestion,
   type ContestRule,
   type ListsRule,
   type Majority,
   majoritiesOf,
   type QuestionRule,
-  type Rules,
-  type Share,
+  type ElectionRules,
+  type RequiredShare,
   type StatedBase,
 } from '../../core/election/rules/index.ts'
 import { votesText } from '../format/index.ts'
 import { amountText } from './money.ts'
-import { type RuleTexts, type RuleWords, weightText } from './words.ts'
+import { type RuleTexts, type RuleLocale, weightText } from './words.ts'
 
 /** The answers of a question. A question with lists has a row for each list, which begins with its name. */
-export interface Answers {
+export interface QuestionAnswers {
   readonly answers: readonly (string | readonly string[])[]
 }
 
@@ -31,41 +31,41 @@ export interface NamedBase {
 
 /** Returns the sentences that state a question's rule, the most important first. */
 export function ruleLines(
-  question: Answers,
+  question: QuestionAnswers,
   rule: QuestionRule | undefined,
-  words: RuleWords,
+  locale: RuleLocale,
 ): readonly string[] {
   if (rule === undefined) return []
-  const { rules: t } = words
-  const names = answerNames(question).map(words.name)
-  const portion = (majority: Majority): string => majorityText(majority, rule.kind, words)
+  const { rules: t } = locale
+  const names = answerNames(question).map(locale.name)
+  const portion = (majority: Majority): string => majorityText(majority, rule.kind, locale)
   switch (rule.kind) {
     case 'none':
       return []
     case 'motion':
       return [
         ...rule.majorities.map((majority) => t.motionNeeds({ portion: portion(majority) })),
-        ...meaningLines(question, rule, words),
+        ...meaningLines(question, rule, locale),
       ]
     case 'seats':
       return [
         t.seats({ count: rule.seats }),
         t.mostVotes,
         ...(rule.majority === undefined ? [] : [t.winnerNeeds({ portion: portion(rule.majority) })]),
-        ...meaningLines(question, rule, words),
-        tieLine(rule, names, words),
+        ...meaningLines(question, rule, locale),
+        tieLine(rule, names, locale),
       ]
     case 'lists':
-      return listLines(question, rule, words)
+      return listLines(question, rule, locale)
     case 'budget':
       return [
-        t.budget({ amount: amountText(rule.amount, rule, words) }),
+        t.budget({ amount: amountText(rule.amount, rule, locale) }),
         t.tooCostly[rule.tooCostly],
         ...(rule.minimumVotes === undefined
           ? []
-          : [t.minimumVotes({ votes: weightText(rule.minimumVotes, words) })]),
-        ...meaningLines(question, rule, words),
-        tieLine(rule, names, words),
+          : [t.minimumVotes({ votes: weightText(rule.minimumVotes, locale) })]),
+        ...meaningLines(question, rule, locale),
+        tieLine(rule, names, locale),
       ]
     case 'ranked':
       return [t.mistakes[rule.mistakes]]
@@ -74,9 +74,9 @@ export function ruleLines(
 
 /** Says which answers cannot win, or which are for and against a motion unless their names make that plain. */
 export function meaningLines(
-  question: Answers,
+  question: QuestionAnswers,
   rule: QuestionRule | undefined,
-  { rules: t, name, format }: RuleWords,
+  { rules: t, name, format }: RuleLocale,
 ): readonly string[] {
   if (rule !== undefined && 'cannotWin' in rule) {
     const names = rule.cannotWin.map((answer) => name(answerNames(question)[answer]!))
@@ -89,12 +89,12 @@ export function meaningLines(
 
 /** Spells out what {@link ruleLines} only imply, for officers who compare a rule with their statutes. */
 export function impliedLines(
-  question: Answers & Choosing,
+  question: QuestionAnswers & BaseQuestion,
   rule: QuestionRule | undefined,
-  words: RuleWords,
+  locale: RuleLocale,
 ): readonly string[] {
   if (rule === undefined) return []
-  const { rules: t, format } = words
+  const { rules: t, format } = locale
   const abstentions = abstentionsOf(rule, question)
   const lines = majoritiesOf(rule).flatMap(({ base }) => {
     const { counts, plus } = baseOf(base, rule.kind)
@@ -103,7 +103,7 @@ export function impliedLines(
     )
     const of = t.of[namedBase(base, rule.kind).name]
     return [
-      ...(parts.length > 0 ? [t.leftOut({ of, parts: partsText(parts, words) })] : []),
+      ...(parts.length > 0 ? [t.leftOut({ of, parts: partsText(parts, locale) })] : []),
       ...(counts !== 'eligible' && (question.max ?? 1) > 1
         ? [counts === 'ballots' ? t.ballotOnce : t.eachVote]
         : []),
@@ -111,19 +111,19 @@ export function impliedLines(
   })
   if (!('seats' in rule) && rule.kind !== 'budget') return lines
   const names = answerNames(question).filter((_, answer) => !abstentions.includes(answer))
-  return [...lines, t.canWin({ names: format.all(names.map(words.name)) })]
+  return [...lines, t.canWin({ names: format.all(names.map(locale.name)) })]
 }
 
-function listLines(question: Answers, rule: ListsRule, words: RuleWords): readonly string[] {
-  const { rules: t } = words
+function listLines(question: QuestionAnswers, rule: ListsRule, locale: RuleLocale): readonly string[] {
+  const { rules: t } = locale
   const { seats, method, candidates, unfilled } = rule
   const hasCandidates = typeof question.answers[0] !== 'string'
   return [
     t.seats({ count: seats }),
     t.proportional({ method: t.methods[method] }),
-    ...majoritiesOf(rule).map((one) => t.listNeeds({ portion: majorityText(one, rule.kind, words) })),
-    ...meaningLines(question, rule, words),
-    tieLine(rule, answerNames(question).map(words.name), words),
+    ...majoritiesOf(rule).map((one) => t.listNeeds({ portion: majorityText(one, rule.kind, locale) })),
+    ...meaningLines(question, rule, locale),
+    tieLine(rule, answerNames(question).map(locale.name), locale),
     ...(hasCandidates ? [t.candidates[candidates], t.unfilled[unfilled]] : []),
   ]
 }
@@ -131,7 +131,7 @@ function listLines(question: Answers, rule: ListsRule, words: RuleWords): readon
 function tieLine(
   { tieOrder, cannotWin = [] }: ContestRule,
   names: readonly string[],
-  { rules: t, format }: RuleWords,
+  { rules: t, format }: RuleLocale,
 ): string {
   if (tieOrder === undefined) return t.tiesOpen
   const order = tieOrder.filter((answer) => !cannotWin.includes(answer))
@@ -142,9 +142,9 @@ function tieLine(
 const FRACTIONAL = 2.5
 
 /** Returns the sentences that hold for the whole election: its quorum, and who counts as eligible. */
-export function quorumLines(rules: Rules | undefined, words: RuleWords): readonly string[] {
+export function quorumLines(rules: ElectionRules | undefined, locale: RuleLocale): readonly string[] {
   if (rules === undefined) return []
-  const { rules: t, format } = words
+  const { rules: t, format } = locale
   const { quorum, eligible, weightScale } = rules
   const lines: string[] = []
   if (quorum !== undefined) {
@@ -153,7 +153,7 @@ export function quorumLines(rules: Rules | undefined, words: RuleWords): readonl
     const portion =
       typeof needs === 'number'
         ? t.atLeast[counts]({ count: scale ? FRACTIONAL : needs, number: votesText(needs, scale, format) })
-        : portionText(needs, t.of[counts === 'people' ? 'people' : 'eligible'], words)
+        : portionText(needs, t.of[counts === 'people' ? 'people' : 'eligible'], locale)
     lines.push(t.quorum({ portion }))
   }
   if (eligible !== undefined)
@@ -169,17 +169,17 @@ export function quorumLines(rules: Rules | undefined, words: RuleWords): readonl
 }
 
 /** Whether a quorum or a majority is a share of the eligible voters. */
-export function dependsOnEligible({ quorum, questions }: Rules): boolean {
+export function dependsOnEligible({ quorum, questions }: ElectionRules): boolean {
   const majorities = questions.flatMap(majoritiesOf)
   return typeof quorum?.needs === 'object' || majorities.some(({ base }) => base === 'eligible')
 }
 
 /** Writes a share with its base, such as `at least 2/3 of the valid ballots`. */
-export function majorityText(majority: Majority, kind: QuestionRule['kind'], words: RuleWords): string {
-  return portionText(majority, baseText(namedBase(majority.base, kind), words), words)
+export function majorityText(majority: Majority, kind: QuestionRule['kind'], locale: RuleLocale): string {
+  return portionText(majority, baseText(namedBase(majority.base, kind), locale), locale)
 }
 
-function portionText(share: Share, of: string, { rules: t, format }: RuleWords): string {
+function portionText(share: RequiredShare, of: string, { rules: t, format }: RuleLocale): string {
   const isMore = share.comparison === 'more-than'
   const isHalf = 2 * share.numerator === share.denominator
   if (isMore && isHalf) return t.moreThanHalf({ of })
@@ -195,16 +195,16 @@ export function namedBase(base: StatedBase, kind: QuestionRule['kind']): NamedBa
 }
 
 /** Writes a base, such as `of the valid ballots, also counting blank ballots`. */
-export function baseText({ name, plus }: NamedBase, words: RuleWords): string {
-  const of = words.rules.of[name]
-  return plus === undefined ? of : words.rules.plus({ of, parts: partsText(plus, words) })
+export function baseText({ name, plus }: NamedBase, locale: RuleLocale): string {
+  const of = locale.rules.of[name]
+  return plus === undefined ? of : locale.rules.plus({ of, parts: partsText(plus, locale) })
 }
 
-function partsText(parts: readonly BasePart[], { rules: t, format }: RuleWords): string {
+function partsText(parts: readonly BasePart[], { rules: t, format }: RuleLocale): string {
   return format.all(parts.map((part) => t.parts[part]))
 }
 
 /** Returns the name of each answer, or of each list. */
-export function answerNames({ answers }: Answers): readonly string[] {
+export function answerNames({ answers }: QuestionAnswers): readonly string[] {
   return answers.map((answer) => (typeof answer === 'string' ? answer : (answer[0] ?? '')))
 }

@@ -1,17 +1,17 @@
 /** Writes the amounts of a budget. */
 import { type BudgetRule, hasCents, type QuestionRule } from '../../core/election/rules/index.ts'
-import type { RuleWords } from './words.ts'
+import type { RuleLocale } from './words.ts'
 
-type Words = Pick<RuleWords, 'format'>
+type MoneyLocale = Pick<RuleLocale, 'format'>
 
 /** Writes an amount such as `25,000 EUR`. If one amount of the budget has cents, all are written with them. */
-export function amountText(amount: number, rule: BudgetRule, { format }: Words): string {
+export function amountText(amount: number, rule: BudgetRule, { format }: MoneyLocale): string {
   return `${format.number(amount, hasCents(rule) ? 2 : 0)} ${rule.currency}`
 }
 
 /** Writes what an answer costs; undefined if it is not a project of a budget. */
-export function costText(answer: number, rule: QuestionRule | undefined, words: Words): string | undefined {
+export function costText(answer: number, rule: QuestionRule | undefined, locale: MoneyLocale): string | undefined {
   if (rule?.kind !== 'budget' || rule.cannotWin?.includes(answer)) return undefined
   const cost = rule.costs[answer]
-  return cost === undefined ? undefined : amountText(cost, rule, words)
+  return cost === undefined ? undefined : amountText(cost, rule, locale)
 }

@@ -1,15 +1,15 @@
 /** The texts of rules. The build compiles the English ones from `apps/locales/en/rules.json`. */
 
-import type { Rules } from '../../core/election/rules/index.ts'
+import type { ElectionRules } from '../../core/election/rules/index.ts'
 import { TEXTS, type Texts } from '../compiled/rules.ts'
-import { createFormat, type Format, votesText } from '../format/index.ts'
+import { createFormat, type LocaleFormat, votesText } from '../format/index.ts'
 
 export type RuleTexts = Texts
 
 /** The texts of rules in one language, with that language's formatter. */
-export interface RuleWords {
+export interface RuleLocale {
   readonly rules: RuleTexts
-  readonly format: Format
+  readonly format: LocaleFormat
   /** Prepares an answer for use inside a sentence, for example so that it keeps its writing direction. */
   readonly name: (name: string) => string
   /** The `weightScale` of the election's rules. */
@@ -17,14 +17,14 @@ export interface RuleWords {
 }
 
 /** Returns words that write numbers of votes in the unit of these rules. */
-export function wordsFor<Words extends RuleWords>(rules: Rules | undefined, words: Words): Words {
-  return { ...words, weightScale: rules?.weightScale }
+export function localeForRules<Words extends RuleLocale>(rules: ElectionRules | undefined, locale: Words): Words {
+  return { ...locale, weightScale: rules?.weightScale }
 }
 
 /** Writes a weight, or a sum of weights, as a number of votes. */
-export function weightText(weight: number | bigint, { weightScale, format }: RuleWords): string {
+export function weightText(weight: number | bigint, { weightScale, format }: RuleLocale): string {
   return votesText(weight, weightScale, format)
 }
 
 /** The English words. */
-export const ENGLISH_RULES: RuleWords = { rules: TEXTS, format: createFormat('en'), name: (name) => name }
+export const ENGLISH_RULES: RuleLocale = { rules: TEXTS, format: createFormat('en'), name: (name) => name }

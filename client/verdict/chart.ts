@@ -1,12 +1,12 @@
 /** Chooses the one figure of each answer that the table of a vote shows as a bar. */
-import { decimalText, type Fraction, standingAnswers } from '../../core/election/counting/index.ts'
-import type { Counted } from '../counting/counted.ts'
+import { decimalText, type Fraction, remainingAnswers } from '../../core/election/counting/index.ts'
+import type { CountedNumbers } from '../counting/counted.ts'
 import { votesText } from '../counting/parts.ts'
-import type { DecidedQuestion, Decision } from './types.ts'
+import type { DecidedQuestion, DecidedElection } from './types.ts'
 import type { QuestionView, VotesTable } from './view-types.ts'
-import { countWordsOf, type VerdictWords } from './words.ts'
+import { countLocaleOf, type VerdictLocale } from './words.ts'
 
-export interface Chart {
+export interface VerdictChart {
   /** Says what the figures are, unless they are plain votes, and how many answers are left out. */
   readonly captions: readonly string[]
   readonly bars: readonly ChartBar[]
@@ -28,30 +28,30 @@ export interface ChartBar {
 export function chartOf(
   { verdict }: DecidedQuestion,
   { table }: QuestionView,
-  decision: Decision,
-  words: VerdictWords,
+  decision: DecidedElection,
+  locale: VerdictLocale,
   maxBars: number,
-): Chart | undefined {
+): VerdictChart | undefined {
   const chart =
     verdict.kind === 'count'
-      ? countChart(verdict.counted, words)
-      : table && votesChart(table, decision, maxBars === Infinity, words)
+      ? countChart(verdict.counted, locale)
+      : table && votesChart(table, decision, maxBars === Infinity, locale)
   if (chart === undefined) return undefined
   if (verdict.kind === 'count' && maxBars === Infinity)
-    return { ...chart, captions: [...chart.captions, ...restLines(verdict.counted, words)] }
+    return { ...chart, captions: [...chart.captions, ...restLines(verdict.counted, locale)] }
   const needed = chart.bars.findLastIndex(({ isWinner, isTied }) => isWinner || isTied) + 2
   const bars = chart.bars.slice(0, Math.max(maxBars, needed))
   const count = chart.bars.length - bars.length
   if (count < 2) return chart
-  return { ...chart, bars, captions: [...chart.captions, words.verdict.overview.more({ count })] }
+  return { ...chart, bars, captions: [...chart.captions, locale.verdict.overview.more({ count })] }
 }
 
 function votesChart(
   { rows, columns, lines }: VotesTable,
-  decision: Decision,
+  decision: DecidedElection,
   isComplete: boolean,
-  { verdict: t, name: named }: VerdictWords,
-): Chart {
+  { verdict: t, name: named }: VerdictLocale,
+): VerdictChart {
   const bars = rows.flatMap(({ kind, name, mark, cells, bar, isWinner }): ChartBar | never[] => {
     const isChoice = kind === 'answer' || kind === 'list'
     if (kind === 'candidate' || (!isChoice && !isComplete && bar === undefined)) return []
@@ -71,8 +71,8 @@ function votesChart(
 
 /** Names the answers that dropped out before the round of a chart, and counts the invalid ballots. */
 function restLines(
-  { answers, outcome }: Counted,
-  { verdict, counting, format, name }: VerdictWords,
+  { answers, outcome }: CountedNumbers,
+  { verdict, counting, format, name }: VerdictLocale,
 ): readonly string[] {
   const earlier = outcome.kind === 'rounds' && outcome.seats === 1 ? outcome.rounds.slice(0, -1) : []
   const out = earlier.flatMap(({ excluded }, i) =>
@@ -82,9 +82,9 @@ function restLines(
   return length === 0 ? out : [...out, `${verdict.invalid}: ${format.number(length)}`]
 }
 
-function countChart(counted: Counted, words: VerdictWords): Chart | undefined {
+function countChart(counted: CountedNumbers, locale: VerdictLocale): VerdictChart | undefined {
   const { answers, outcome, settings, grades, openTie } = counted
-  const { counting: t, format, name } = words
+  const { counting: t, format, name } = locale
   if (outcome.valid === 0) return undefined
   const bar = (answer: number, value: string, part: number, whole: number): ChartBar => ({
     name: name(answers[answer]!),
@@ -93,7 +93,7 @@ function countChart(counted: Counted, words: VerdictWords): Chart | undefined {
     isWinner: outcome.winners.includes(answer),
     isTied: openTie?.answers.includes(answer) ?? false,
   })
-  const chart = (caption: string, bars: readonly ChartBar[]): Chart => ({
+  const chart = (caption: string, bars: readonly ChartBar[]): VerdictChart => ({
     captions: [caption],
     bars,
     lines: [],
@@ -101,10 +101,10 @@ function countChart(counted: Counted, words: VerdictWords): Chart | undefined {
   const amounts = (all: readonly (Fraction | undefined)[]): ChartBar[] => {
     const sizes = all.map((one) => (one ? Number(decimalText(one, 3)) : 0))
     const sum = sizes.reduce((total, size) => total + size, 0)
-    return standingAnswers(settings)
+    return remainingAnswers(settings)
       .filter((i) => all[i] !== undefined)
       .map((i) => ({
-        ...bar(i, votesText(all[i]!, countWordsOf(words)), sizes[i]!, sum),
+        ...bar(i, votesText(all[i]!, countLocaleOf(locale)), sizes[i]!, sum),
         share: outcome.kind === 'rounds' && sizes.every(Number.isInteger) ? format.share(sizes[i]!, sum) : '',
       }))
       .sort((one, other) => Number(other.isWinner) - Number(one.isWinner) || other.length! - one.length!)
@@ -113,7 +113,7 @@ function countChart(counted: Counted, words: VerdictWords): Chart | undefined {
     case 'rounds': {
       // The last round decides a single seat. Only the first has the votes of all of several winners.
       const round = outcome.seats === 1 ? outcome.rounds.length : 1
-      const caption = words.verdict.overview.round({ round, rounds: outcome.rounds.length })
+      const caption = locale.verdict.overview.round({ round, rounds: outcome.rounds.length })
       return chart(caption, amounts(outcome.rounds[round - 1]?.votes ?? []))
     }
     case 'points':
@@ -132,7 +132,7 @@ function countChart(counted: Counted, words: VerdictWords): Chart | undefined {
         const votes = outcome.pairs[one]![other]!
         return bar(one, format.number(votes), votes, outcome.valid)
       }
-      return chart(words.verdict.overview.headToHead, [against(first, second), against(second, first)])
+      return chart(locale.verdict.overview.headToHead, [against(first, second), against(second, first)])
     }
   }
 }

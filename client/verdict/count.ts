@@ -1,7 +1,7 @@
 /** Gives the verdict on a ranked or graded question, with the lot if the question has one for its ties. */
-import { type DecisiveTie, decisiveTie, type Tie } from '../../core/election/counting/index.ts'
+import { type DecisiveTie, decisiveTie, type BrokenTie } from '../../core/election/counting/index.ts'
 import { statedMethod } from '../../core/election/internal.ts'
-import { type Counted, countNumbers } from '../counting/counted.ts'
+import { type CountedNumbers, countNumbers } from '../counting/counted.ts'
 import { withdrawnAnswers } from './rows.ts'
 import type { CountVerdict, DecidedNumbers } from './types.ts'
 
@@ -11,7 +11,7 @@ export type RuledNumbers = Omit<DecidedNumbers, 'verdict'>
 export function countByRule(
   { question, ballots, rule, withdrawn }: RuledNumbers,
   tieOrder?: readonly number[],
-): Counted | undefined {
+): CountedNumbers | undefined {
   return countNumbers(question, ballots, {
     ...(rule.kind === 'ranked' && { mistakes: rule.mistakes }),
     ...(withdrawn.length > 0 && { withdrawn: withdrawnAnswers(withdrawn) }),
@@ -22,7 +22,7 @@ export function countByRule(
 /** Turns the count of {@link countByRule} into a verdict. A lot must name all tied answers to decide. */
 export function countVerdict(
   ruled: RuledNumbers,
-  first: Counted,
+  first: CountedNumbers,
   invalid: bigint,
   lot: readonly number[] = [],
 ): CountVerdict {
@@ -34,7 +34,7 @@ export function countVerdict(
   return { kind: 'count', status, counted: { ...counted, outcome } }
 }
 
-function countWithLot(ruled: RuledNumbers, first: Counted, drawn: readonly number[]): Counted {
+function countWithLot(ruled: RuledNumbers, first: CountedNumbers, drawn: readonly number[]): CountedNumbers {
   const tie = decisiveTie(first, ruled.ballots)
   if (tie === undefined) return { ...first, lot: [] }
   const lot = drawn.filter((answer) => tie.answers.includes(answer))
@@ -43,9 +43,9 @@ function countWithLot(ruled: RuledNumbers, first: Counted, drawn: readonly numbe
 }
 
 /** Cuts a count off at its open tie, so that no screen shows what the order of the answers would decide. */
-function untilTie(counted: Counted, { answers, certain }: DecisiveTie): Counted {
+function untilTie(counted: CountedNumbers, { answers, certain }: DecisiveTie): CountedNumbers {
   const { winners, ties } = counted.outcome
-  const isOpen = ({ by, answers: tied }: Tie): boolean =>
+  const isOpen = ({ by, answers: tied }: BrokenTie): boolean =>
     by === 'order' && tied.filter((answer) => answers.includes(answer)).length > 1
   const open = Math.max(0, ties.findIndex(isOpen))
   const outcome = { ...counted.outcome, winners: certain, ties: ties.slice(0, open) }

@@ -9,7 +9,7 @@ import {
   baseOf,
   majoritiesOf,
   type QuestionRule,
-  type Quorum,
+  type TurnoutQuorum,
 } from '../../core/election/rules/index.ts'
 import {
   apportionSeats,
@@ -17,21 +17,21 @@ import {
   electAnswers,
   fundProjects,
   groupsByVotes,
-  type Hurdle,
+  type MajorityHurdle,
   hurdlesOf,
   neededFor,
   sizeOf,
-  type Totals,
-  type Votes,
+  type BaseTotals,
+  type SummedVotes,
   verdictStands,
 } from '../../core/election/verdict/index.ts'
 import type { Withdrawal } from '../../core/ledger/index.ts'
 import {
-  type ElectionResult,
-  type Figures,
+  type ResultModel,
+  type ElectionFigures,
   formerPaperGap,
-  type Gap,
-  isQuorumInDoubt,
+  type VerdictGap,
+  isQuorumUncertain,
   lacksPaperDetails,
   type NumbersResult,
   type QuorumFigures,
@@ -46,11 +46,11 @@ import type {
   DecidedNumbers,
   DecidedQuestion,
   DecidedVotes,
-  Decision,
+  DecidedElection,
   NoDecision,
   NoVerdict,
 } from './types.ts'
-import { type Bounds, boundsOf, canChangeQuorum, type Tally } from './uncertain.ts'
+import { type UncertaintyBounds, boundsOf, canChangeQuorum, type FiguresWithRows } from './uncertain.ts'
 
 const NO_VERDICT: NoVerdict = { kind: 'none', status: 'none', equal: [] }
 
@@ -62,13 +62,13 @@ interface Setting {
   readonly lot: readonly number[] | undefined
   /** Replaces the question's verdict. */
   readonly obstacle: NoDecision | NoVerdict | undefined
-  readonly whole: Tally
+  readonly whole: FiguresWithRows
   /** Missing if no ballot is uncertain. */
-  readonly doubt: Bounds | undefined
+  readonly doubt: UncertaintyBounds | undefined
 }
 
 /** Decides an election or a poll. Pass `archive` as `source` if the figures come from an archive. */
-export function decide(figures: Figures, source: 'network' | 'archive' = 'network'): Decision {
+export function decide(figures: ElectionFigures, source: 'network' | 'archive' = 'network'): DecidedElection {
   const result = resultModel(figures, source)
   const { rules, paper } = figures
   const bounds = boundsOf(figures)
@@ -107,13 +107,13 @@ export function decide(figures: Figures, source: 'network' | 'archive' = 'networ
   }
 }
 
-function eligibleWeight(figures: Figures): bigint {
+function eligibleWeight(figures: ElectionFigures): bigint {
   const onRoll = figures.roll?.totalWeight ?? 0n
   const stated = BigInt(statedEligible(figures)?.weight ?? 0)
   return stated > onRoll ? stated : onRoll
 }
 
-function isWeightUnderstated({ roll, rules }: Figures): boolean {
+function isWeightUnderstated({ roll, rules }: ElectionFigures): boolean {
   if (roll === undefined || rules?.eligible === undefined) return false
   const { quorum, questions, eligible } = rules
   const isNeeded = dependsOnEligible({ questions, ...(quorum?.counts === 'weights' && { quorum }) })
@@ -123,17 +123,17 @@ function isWeightUnderstated({ roll, rules }: Figures): boolean {
 }
 
 /** Whether a rule needs the eligible voters, and voters on paper show that there are more of them. */
-function hasUncountedVoters({ roll, rules, paper }: Figures): boolean {
+function hasUncountedVoters({ roll, rules, paper }: ElectionFigures): boolean {
   if (roll === undefined || rules === undefined || paper?.offRoll === undefined) return false
   return dependsOnEligible(rules) && roll.voters + paper.offRoll > (rules.eligible?.people ?? 0)
 }
 
 /** Counts sealed ballots, too, because only their content is unknown. */
 function quorumFigures(
-  { counts, needs }: Quorum,
-  figures: Figures,
-  { turnout, base }: ElectionResult,
-  bounds: Bounds | undefined,
+  { counts, needs }: TurnoutQuorum,
+  figures: ElectionFigures,
+  { turnout, base }: ResultModel,
+  bounds: UncertaintyBounds | undefined,
 ): QuorumFigures {
   const eligible = counts === 'people' ? BigInt(turnout.eligible ?? 0) : eligibleWeight(figures)
   return {
@@ -143,23 +143,23 @@ function quorumFigures(
   }
 }
 
-function gapOf(figures: Figures, result: ElectionResult, quorum: QuorumFigures | undefined): Gap | undefined {
+function gapOf(figures: ElectionFigures, result: ResultModel, quorum: QuorumFigures | undefined): VerdictGap | undefined {
   if (figures.gap !== undefined) return figures.gap
   if (result.lacksPaperTotals) return 'paper'
   const former = formerPaperGap([figures])
   if (former !== undefined || figures.rules === undefined) return former
   if (lacksPaperDetails(figures)) return 'paper'
   if (figures.roll === undefined || result.base === undefined) return 'unverified'
-  return quorum !== undefined && isQuorumInDoubt(quorum, figures) ? 'paper-turnout' : undefined
+  return quorum !== undefined && isQuorumUncertain(quorum, figures) ? 'paper-turnout' : undefined
 }
 
-function obstacleOf(gap: Gap | undefined, quorum: QuorumFigures | undefined): NoDecision | undefined {
+function obstacleOf(gap: VerdictGap | undefined, quorum: QuorumFigures | undefined): NoDecision | undefined {
   if (gap !== undefined) return withheld(gap)
   const isMissed = quorum !== undefined && quorum.reached < quorum.needed
   return isMissed ? { kind: 'no-quorum', status: 'no-quorum' } : undefined
 }
 
-function withheld(gap: Gap): NoDecision {
+function withheld(gap: VerdictGap): NoDecision {
   return { kind: 'withheld', status: 'withheld', gap }
 }
 
@@ -180,7 +180,7 @@ function decideVotes(result: VotesResult, setting: Setting): DecidedVotes {
   return stands ? decided : { ...decided, isUncertain: true }
 }
 
-function votesIn({ figures, result }: Tally, out: readonly number[], { index, withdrawn }: Setting): Votes {
+function votesIn({ figures, result }: FiguresWithRows, out: readonly number[], { index, withdrawn }: Setting): SummedVotes {
   const asked = result.questions[index] as VotesResult
   const rows = answerRows(asked)
   return {
@@ -201,12 +201,12 @@ function votesIn({ figures, result }: Tally, out: readonly number[], { index, wi
 }
 
 /** Returns the weight of the paper ballots that are invalid in a question; undefined if it is unknown. */
-function invalidIn({ paper }: Figures, question: number): bigint | undefined {
+function invalidIn({ paper }: ElectionFigures, question: number): bigint | undefined {
   return paper?.totals?.ballots ? paper.totals.details?.invalid[question] : 0n
 }
 
 /** Chooses the base of the percentages. It is never the votes per seat, which an answer's votes can exceed. */
-function shownBase(rule: QuestionRule, totals: Totals): Pick<DecidedVotes, 'base' | 'shown'> {
+function shownBase(rule: QuestionRule, totals: BaseTotals): Pick<DecidedVotes, 'base' | 'shown'> {
   const majority = majoritiesOf(rule).find(({ base }) => baseOf(base, rule.kind).counts !== 'votes-per-seat')
   const base = majority?.base ?? (sizeOf('valid', rule, totals) === undefined ? 'ballots' : 'valid')
   const size = sizeOf(base, rule, totals)
@@ -217,8 +217,8 @@ function shownBase(rule: QuestionRule, totals: Totals): Pick<DecidedVotes, 'base
 }
 
 function verdictOn(
-  { lists }: Votes,
-  hurdles: readonly Hurdle[],
+  { lists }: SummedVotes,
+  hurdles: readonly MajorityHurdle[],
   { rule, lot }: Setting,
 ): DecidedVotes['verdict'] {
   const votes = lists.map((list) => list.votes)

@@ -4,7 +4,7 @@
  * programs.
  */
 
-export type { Chart } from './chart.ts'
+export type { VerdictChart } from './chart.ts'
 export { decide } from './decide.ts'
 export {
   countJson,
@@ -24,8 +24,8 @@ export {
   withdrawnCandidates,
   withdrawnNames,
 } from './rows.ts'
-export { type Sentences, verdictSentences } from './sentences.ts'
+export { type VerdictSentences, verdictSentences } from './sentences.ts'
 export type * from './types.ts'
 export { caveatLines, finalityLines, resultView, turnoutShare, uncertainLines } from './view.ts'
 export type * from './view-types.ts'
-export { countWordsOf, ENGLISH_VERDICTS, type VerdictTexts, type VerdictWords } from './words.ts'
+export { countLocaleOf, ENGLISH_VERDICTS, type VerdictTexts, type VerdictLocale } from './words.ts'

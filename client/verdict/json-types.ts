@@ -2,7 +2,7 @@
  * The types of a decision for programs: `--json` and the HTTP API share them. Releases may
  * add fields and values, but never remove one. docs/reference/http.md is generated from these comments.
  */
-import type { Gap } from '../result/gap.ts'
+import type { VerdictGap } from '../result/gap.ts'
 
 /**
  * The decision of a tallied election, or of all electorates of a poll together. With `--json`, the commands
@@ -82,7 +82,7 @@ export interface QuestionDecision {
     | 'withheld'
     | 'none'
   /** The reason for the status `withheld`. */
-  readonly reason?: Gap
+  readonly reason?: VerdictGap
   /** Set if uncertain ballots could change the verdict. It is then withheld until they are accepted. */
   readonly isUncertain?: true
   /** The verdict and its reasons in English. The wording may change. */

@@ -2,8 +2,8 @@
 
 import { isoTime } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
-import type { Hurdle, ListsVerdict, SeatsVerdict } from '../../core/election/verdict/index.ts'
-import { blankIn, type Counted, isByLot } from '../counting/counted.ts'
+import type { MajorityHurdle, ListsVerdict, SeatsVerdict } from '../../core/election/verdict/index.ts'
+import { blankIn, type CountedNumbers, isByLot } from '../counting/counted.ts'
 import { countView } from '../counting/view.ts'
 import type { CountJson } from '../counting/view-types.ts'
 import { answerNames, namedBase } from '../rules/index.ts'
@@ -16,7 +16,7 @@ import type {
   QuestionDecision,
 } from './json-types.ts'
 import { answerRows, candidateNames, withdrawnNames } from './rows.ts'
-import type { DecidedNumbers, DecidedQuestion, DecidedVotes, Decision } from './types.ts'
+import type { DecidedNumbers, DecidedQuestion, DecidedVotes, DecidedElection } from './types.ts'
 import { resultView } from './view.ts'
 import { ENGLISH_VERDICTS } from './words.ts'
 
@@ -28,7 +28,7 @@ interface NumberedTie extends Pick<DecidedTie, 'seats' | 'about' | 'isByLot'> {
 }
 
 /** Returns the decision of a tallied election as plain data. */
-export function decisionJson(decision: Decision): ElectionDecision {
+export function decisionJson(decision: DecidedElection): ElectionDecision {
   const { quorum, turnout, mayLackPaper, finality } = decision
   const view = resultView(decision, ENGLISH_VERDICTS)
   return {
@@ -74,12 +74,12 @@ export interface DecisionField {
 }
 
 /** Returns the field `decision`. An exchange has none, and neither has an election before its tally. */
-export function decisionField(decision: Decision): DecisionField {
+export function decisionField(decision: DecidedElection): DecisionField {
   return decision.isTallied && !isExchange(decision) ? { decision: decisionJson(decision) } : {}
 }
 
 /** Whether the figures are those of an exchange of credentials, in which nobody votes. */
-export function isExchange({ questions }: Decision): boolean {
+export function isExchange({ questions }: DecidedElection): boolean {
   return exchangeIn(questions.map(({ question }) => question)) !== undefined
 }
 
@@ -91,7 +91,7 @@ function votesFields(one: DecidedVotes): Fields {
     name: names[number]!,
     votes: Number(sum),
   }))
-  const hurdles: readonly Hurdle[] = 'hurdles' in verdict ? verdict.hurdles : []
+  const hurdles: readonly MajorityHurdle[] = 'hurdles' in verdict ? verdict.hurdles : []
   const needed = hurdles.map((hurdle) => {
     const { name, ...parts } = namedBase(hurdle.base, rule.kind)
     return { votes: Number(hurdle.needed), base: name, ...parts, of: Number(hurdle.of) / hurdle.per }
@@ -194,7 +194,7 @@ function namedTies(ties: readonly NumberedTie[], names: readonly string[]): read
  * Returns the count of a ranked or graded question; undefined if its method is unknown. Without a verdict,
  * the count elects nobody, but keeps the tables that programs expect.
  */
-export function publishedCount(one: DecidedNumbers): Counted | undefined {
+export function publishedCount(one: DecidedNumbers): CountedNumbers | undefined {
   if (one.verdict.kind === 'count') return one.verdict.counted
   const counted = countByRule(one)
   if (counted === undefined) return undefined

@@ -6,7 +6,7 @@
 import type { SeatTie } from '../../core/election/verdict/index.ts'
 import type { Lot } from '../../core/ledger/index.ts'
 import { answerNames } from '../rules/index.ts'
-import type { Decision, Verdict } from './types.ts'
+import type { DecidedElection, QuestionVerdict } from './types.ts'
 
 /** A tie that neither the rules nor a lot decide. Questions and answers count from 0. */
 export interface OpenTie {
@@ -20,7 +20,7 @@ export interface OpenTie {
 
 /** Returns the tie that leaves a seat or a project undecided. A verdict has at most one. */
 export function openTieOf(
-  verdict: Verdict,
+  verdict: QuestionVerdict,
 ): (Omit<SeatTie, 'seats'> & { readonly seats?: number }) | undefined {
   if (verdict.status !== 'tied') return undefined
   if (verdict.kind === 'count') return verdict.counted.openTie
@@ -30,7 +30,7 @@ export function openTieOf(
 /**
  * Lists the open ties by question. In a budget, a further tie can appear once a lot has decided the first.
  */
-export function openTies({ questions }: Decision): readonly OpenTie[] {
+export function openTies({ questions }: DecidedElection): readonly OpenTie[] {
   return questions.flatMap((one, question) => {
     const tie = openTieOf(one.verdict)
     if (tie === undefined) return []

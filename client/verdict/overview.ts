@@ -4,12 +4,12 @@
  * up, because the papers share their voters.
  */
 import { answerNames } from '../rules/index.ts'
-import { type Chart, chartOf } from './chart.ts'
+import { type VerdictChart, chartOf } from './chart.ts'
 import { openTieOf } from './lots.ts'
-import type { DecidedQuestion, Decision, Verdict } from './types.ts'
-import { paperDoubts, resultView, turnoutShare } from './view.ts'
+import type { DecidedQuestion, DecidedElection, QuestionVerdict } from './types.ts'
+import { paperWarnings, resultView, turnoutShare } from './view.ts'
 import type { QuestionView } from './view-types.ts'
-import type { VerdictWords } from './words.ts'
+import type { VerdictLocale } from './words.ts'
 
 /** A ballot paper, a motion, or the sum of a poll. */
 export interface OverviewPaper {
@@ -18,7 +18,7 @@ export interface OverviewPaper {
   /** The address of the paper's details. */
   readonly href?: string | undefined
   /** Missing if no ballot can count, or none can be cast yet. */
-  readonly decision?: Decision | undefined
+  readonly decision?: DecidedElection | undefined
   /** Says why the paper has no result. */
   readonly state?: string | undefined
   /** The figures that registrars compare before the count. They take the place of `state`. */
@@ -46,7 +46,7 @@ export interface OverviewRow extends Pick<OverviewPaper, 'name' | 'href' | 'chec
   readonly question?: string | undefined
   readonly turnout?: string | undefined
   readonly call: OverviewCall
-  readonly chart?: Chart | undefined
+  readonly chart?: VerdictChart | undefined
   /** Ties and doubts, which a reader of the outcome must know. */
   readonly notes: readonly string[]
 }
@@ -54,34 +54,34 @@ export interface OverviewRow extends Pick<OverviewPaper, 'name' | 'href' | 'chec
 /** Returns a paper's rows. A chart has `maxBars` bars, or as many as its winners, ties and runner-up need. */
 export function overviewRows(
   { name, href, decision, state, checks, notes = [] }: OverviewPaper,
-  words: VerdictWords,
+  locale: VerdictLocale,
   maxBars: number = Infinity,
 ): readonly OverviewRow[] {
-  const head = { name: name && words.name(name), href, turnout: decision && turnoutText(decision, words) }
+  const head = { name: name && locale.name(name), href, turnout: decision && turnoutText(decision, locale) }
   if (!decision?.isTallied)
     return [{ ...head, checks, call: { tone: 'open', lines: state ? [state] : [] }, notes }]
-  const views = resultView(decision, words).questions
+  const views = resultView(decision, locale).questions
   const doubts = [
-    ...(decision.lacksPaperTotals ? [words.verdict.onlyElectronic] : []),
-    ...paperDoubts(decision, words),
-    ...(decision.isWeightUnderstated ? [words.verdict.weightUnderstated] : []),
+    ...(decision.lacksPaperTotals ? [locale.verdict.onlyElectronic] : []),
+    ...paperWarnings(decision, locale),
+    ...(decision.isWeightUnderstated ? [locale.verdict.weightUnderstated] : []),
   ]
   return decision.questions.map((one, i) => {
     const view = views[i]!
     // "Mayor" explains a winner's name, but only its question explains a "Yes".
     const isExplained = name !== undefined && views.length === 1 && winnersOf(one.verdict) !== undefined
-    const own = questionNotes(one, view, words)
+    const own = questionNotes(one, view, locale)
     return {
       ...(i === 0 && head),
-      question: isExplained || view.question === name ? undefined : words.name(view.question),
-      call: callOf(one, view, decision, words),
-      chart: chartOf(one, view, decision, words, maxBars),
+      question: isExplained || view.question === name ? undefined : locale.name(view.question),
+      call: callOf(one, view, decision, locale),
+      chart: chartOf(one, view, decision, locale, maxBars),
       notes: [...new Set(i === views.length - 1 ? [...doubts, ...own, ...notes] : own)],
     }
   })
 }
 
-function turnoutText(decision: Decision, { verdict: t, format }: VerdictWords): string | undefined {
+function turnoutText(decision: DecidedElection, { verdict: t, format }: VerdictLocale): string | undefined {
   const { eligible, voters, ballots } = decision.turnout
   if (!eligible) return undefined
   const { share, offRoll } = turnoutShare(decision, format)
@@ -96,7 +96,7 @@ function turnoutText(decision: Decision, { verdict: t, format }: VerdictWords): 
 }
 
 /** Returns the answers that have won a seat; undefined if the verdict is of another kind. */
-function winnersOf(verdict: Verdict): readonly number[] | undefined {
+function winnersOf(verdict: QuestionVerdict): readonly number[] | undefined {
   if (verdict.kind === 'count') return verdict.counted.outcome.winners
   return verdict.kind === 'seats' ? verdict.elected : undefined
 }
@@ -104,8 +104,8 @@ function winnersOf(verdict: Verdict): readonly number[] | undefined {
 function callOf(
   { question, verdict }: DecidedQuestion,
   { headline }: QuestionView,
-  { finality }: Decision,
-  { verdict: { overview: t }, format, name }: VerdictWords,
+  { finality }: DecidedElection,
+  { verdict: { overview: t }, format, name }: VerdictLocale,
 ): OverviewCall {
   if (verdict.kind === 'withheld' || verdict.kind === 'none') return { tone: 'open', lines: headline }
   const isProvisional = finality?.status === 'provisional'
@@ -123,7 +123,7 @@ function callOf(
 function questionNotes(
   { verdict, isUncertain }: DecidedQuestion,
   { headline }: QuestionView,
-  { verdict: t }: VerdictWords,
+  { verdict: t }: VerdictLocale,
 ): readonly string[] {
   const breaker = tieBreakerOf(verdict)
   return [
@@ -137,7 +137,7 @@ function questionNotes(
   ]
 }
 
-function tieBreakerOf(verdict: Verdict): 'byLot' | 'byRule' | undefined {
+function tieBreakerOf(verdict: QuestionVerdict): 'byLot' | 'byRule' | undefined {
   if (verdict.kind === 'count') {
     const { lot, outcome } = verdict.counted
     if (lot?.length) return 'byLot'

@@ -5,10 +5,10 @@ import { type AnyQuestion, type Counts, isNumbers } from '../../core/election/in
 import { type ElectionRecord, lacksTotals } from '../../core/ledger/index.ts'
 import { votesText } from '../format/index.ts'
 import { pollFigures, publishedPollFigures, recordFigures } from '../records/figures.ts'
-import { type Amounts, inChoiceOrder, rowName } from '../result/index.ts'
-import type { CertifiedPoll, Electorate } from '../types.ts'
+import { type VoteAmounts, inChoiceOrder, rowName } from '../result/index.ts'
+import type { CertifiedPoll, CertifiedElectorate } from '../types.ts'
 import { decide } from './decide.ts'
-import type { DecidedNumbers, Decision } from './types.ts'
+import type { DecidedNumbers, DecidedElection } from './types.ts'
 import { resultView } from './view.ts'
 import type { QuestionView } from './view-types.ts'
 import { ENGLISH_VERDICTS } from './words.ts'
@@ -77,11 +77,11 @@ export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
  * Returns an electorate's name, or its uuid if the name has no visible character. An empty name marks the
  * rows of the poll's total, and an invisible name would look the same.
  */
-function labelOf({ name, read }: Electorate): string {
+function labelOf({ name, read }: CertifiedElectorate): string {
   return VISIBLE.test(name) ? name : read.record.draft.uuid
 }
 
-function gapRows({ name, read, result }: Electorate): readonly (readonly string[])[] {
+function gapRows({ name, read, result }: CertifiedElectorate): readonly (readonly string[])[] {
   const row = (lack: string): readonly string[] => [name, '', `not in the sum: ${lack}`, '', '', '']
   if (result === undefined) return [row('no result')]
   return lacksTotals(read.record) ? [row('paper ballots')] : []
@@ -91,7 +91,7 @@ function gapRows({ name, read, result }: Electorate): readonly (readonly string[
  * Returns a row for each sentence of the verdict, if the election has rules. These rows have no question and
  * no numbers, so that no program takes them for answers.
  */
-function verdictRows(decision: Decision): readonly (readonly string[])[] {
+function verdictRows(decision: DecidedElection): readonly (readonly string[])[] {
   if (decision.rules === undefined) return []
   return resultView(decision, ENGLISH_VERDICTS).questions.flatMap(({ headline, reasons }, i) =>
     [...headline, ...reasons].map((line) => ['', `verdict ${i + 1}: ${line}`, '', '', '']),
@@ -99,11 +99,11 @@ function verdictRows(decision: Decision): readonly (readonly string[])[] {
 }
 
 /** Returns a row for each answer, followed by rows with the number of ballots and the number of voters. */
-function rowsOf(decision: Decision): readonly (readonly string[])[] {
+function rowsOf(decision: DecidedElection): readonly (readonly string[])[] {
   const { questions, turnout } = decision
   const views = resultView(decision, ENGLISH_VERDICTS).questions
   const hasPaper = (turnout.ballots.paper ?? 0n) > 0n
-  const cells = ({ electronic, paper, sum }: Amounts, scale?: number): readonly string[] =>
+  const cells = ({ electronic, paper, sum }: VoteAmounts, scale?: number): readonly string[] =>
     [electronic, paper, sum].map((one) => (one === undefined ? '' : votesText(one, scale)))
   return [
     ...questions.flatMap((one, i) =>

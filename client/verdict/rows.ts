@@ -1,7 +1,7 @@
 /** Finds the rows of a result by the numbers that rules and verdicts give to answers and candidates. */
 import type { Withdrawal } from '../../core/ledger/index.ts'
 import type { ResultRow, VotesResult } from '../result/index.ts'
-import { type Answers, answerNames } from '../rules/index.ts'
+import { type QuestionAnswers, answerNames } from '../rules/index.ts'
 
 /** Returns the row of each answer or list, in the order of the question. */
 export function answerRows({ rows }: VotesResult): readonly ResultRow[] {
@@ -14,7 +14,7 @@ export function candidateRows({ rows }: VotesResult, list: ResultRow): readonly 
 }
 
 /** Returns the names of a list's candidates. An answer to a plain question has none. */
-export function candidateNames({ answers }: Answers, list: number): readonly string[] {
+export function candidateNames({ answers }: QuestionAnswers, list: number): readonly string[] {
   const names = answers[list]!
   return typeof names === 'string' ? [] : names.slice(1)
 }
@@ -28,7 +28,7 @@ export function withdrawnCandidates(withdrawn: readonly Withdrawal[], list: numb
   return withdrawn.filter(({ answer }) => answer === list).flatMap(({ candidate }) => candidate ?? [])
 }
 
-export function withdrawnNames(question: Answers, withdrawn: readonly Withdrawal[]): readonly string[] {
+export function withdrawnNames(question: QuestionAnswers, withdrawn: readonly Withdrawal[]): readonly string[] {
   return withdrawn.map(({ answer, candidate }) =>
     candidate === undefined ? answerNames(question)[answer]! : candidateNames(question, answer)[candidate]!,
   )

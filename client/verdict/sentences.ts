@@ -9,26 +9,26 @@ import type {
   SeatsVerdict,
   SeatTie,
 } from '../../core/election/verdict/index.ts'
-import { type Answers, amountText, answerNames, majorityText, weightText } from '../rules/index.ts'
+import { type QuestionAnswers, amountText, answerNames, majorityText, weightText } from '../rules/index.ts'
 import { candidateNames } from './rows.ts'
 import type { DecidedVotes } from './types.ts'
 import type { QuestionView } from './view-types.ts'
-import type { VerdictWords } from './words.ts'
+import type { VerdictLocale } from './words.ts'
 
-export type Sentences = Pick<QuestionView, 'headline' | 'reasons'>
+export type VerdictSentences = Pick<QuestionView, 'headline' | 'reasons'>
 
 /** Joins the names of answers or candidates. */
 type Names = (numbers: readonly number[]) => string
 
 /** Writes a verdict that follows from `rule`. `client/counting/` explains counts of rankings and grades. */
 export function verdictSentences(
-  question: Answers,
+  question: QuestionAnswers,
   rule: QuestionRule,
   verdict: DecidedVotes['verdict'],
-  words: VerdictWords,
-): Sentences {
-  const { verdict: t } = words
-  const names = namesAmong(answerNames(question), words)
+  locale: VerdictLocale,
+): VerdictSentences {
+  const { verdict: t } = locale
+  const names = namesAmong(answerNames(question), locale)
   switch (verdict.kind) {
     case 'withheld':
       return { headline: [t.gaps[verdict.gap]], reasons: [] }
@@ -38,39 +38,39 @@ export function verdictSentences(
       return {
         headline: [],
         reasons: verdict.equal.map(({ answers, votes }) =>
-          t.equalVotes({ names: names(answers), votes: weightText(votes, words) }),
+          t.equalVotes({ names: names(answers), votes: weightText(votes, locale) }),
         ),
       }
     case 'motion':
       assert(rule.kind === 'motion', 'a verdict has the kind of its rule')
-      return motionSentences(rule, verdict, names, words)
+      return motionSentences(rule, verdict, names, locale)
     case 'seats': {
       const { elected } = verdict
       const won = elected.length === 0 ? [] : [t.elected({ count: elected.length, names: names(elected) })]
-      return seatSentences(won, verdict, names, words)
+      return seatSentences(won, verdict, names, locale)
     }
     case 'lists':
-      return listSentences(question, verdict, names, words)
+      return listSentences(question, verdict, names, locale)
     case 'budget':
       assert(rule.kind === 'budget', 'a verdict has the kind of its rule')
-      return budgetSentences(rule, verdict, names, words)
+      return budgetSentences(rule, verdict, names, locale)
   }
 }
 
 /** Returns only the sentences about the ties of answers or lists that a rule or a lot has decided. */
 export function decidedTieLines(
-  question: Answers,
+  question: QuestionAnswers,
   verdict: DecidedVotes['verdict'],
-  words: VerdictWords,
+  locale: VerdictLocale,
 ): readonly string[] {
-  const names = namesAmong(answerNames(question), words)
-  if (verdict.kind !== 'budget') return 'tie' in verdict ? brokenTieLines(verdict.tie, names, words) : []
+  const names = namesAmong(answerNames(question), locale)
+  if (verdict.kind !== 'budget') return 'tie' in verdict ? brokenTieLines(verdict.tie, names, locale) : []
   return verdict.ties.flatMap(({ answers, chosen }) =>
-    chosen ? words.verdict.projectsTied({ names: names(answers) }) : [],
+    chosen ? locale.verdict.projectsTied({ names: names(answers) }) : [],
   )
 }
 
-function namesAmong(all: readonly string[], { format, name }: VerdictWords): Names {
+function namesAmong(all: readonly string[], { format, name }: VerdictLocale): Names {
   return (numbers) => format.all(numbers.map((number) => name(all[number]!)))
 }
 
@@ -78,21 +78,21 @@ function motionSentences(
   rule: MotionRule,
   verdict: MotionVerdict,
   names: Names,
-  words: VerdictWords,
-): Sentences {
-  const { verdict: t } = words
+  locale: VerdictLocale,
+): VerdictSentences {
+  const { verdict: t } = locale
   const { yes, no, status } = verdict
   const reasons = [
     t.sides({
       yesName: names([rule.yes]),
-      yes: weightText(yes, words),
+      yes: weightText(yes, locale),
       noName: names([rule.no]),
-      no: weightText(no, words),
+      no: weightText(no, locale),
     }),
-    ...hurdleLines(verdict, words),
+    ...hurdleLines(verdict, locale),
   ]
   if (yes === no && yes > 0n)
-    reasons.push(t.equalVotes({ names: names([rule.yes, rule.no]), votes: weightText(yes, words) }))
+    reasons.push(t.equalVotes({ names: names([rule.yes, rule.no]), votes: weightText(yes, locale) }))
   return { headline: [t[status]], reasons }
 }
 
@@ -101,37 +101,37 @@ function seatSentences(
   won: readonly string[],
   verdict: SeatsVerdict | ListsVerdict,
   names: Names,
-  words: VerdictWords,
-): Sentences {
-  const { verdict: t } = words
+  locale: VerdictLocale,
+): VerdictSentences {
+  const { verdict: t } = locale
   const { status, tie, emptySeats } = verdict
   const headline = status === 'nobody' ? [t.nobody] : [...won]
-  const reasons = [...brokenTieLines(tie, names, words)]
+  const reasons = [...brokenTieLines(tie, names, locale)]
   if (status === 'tied' && tie !== undefined) {
     headline.push(t.tied({ names: names(tie.answers), count: tie.seats }))
     reasons.push(t.tieOpen)
   }
   if (emptySeats > 0) reasons.push(t.emptySeats({ count: emptySeats }))
-  return { headline, reasons: [...reasons, ...hurdleLines(verdict, words)] }
+  return { headline, reasons: [...reasons, ...hurdleLines(verdict, locale)] }
 }
 
 function listSentences(
-  question: Answers,
+  question: QuestionAnswers,
   verdict: ListsVerdict,
   names: Names,
-  words: VerdictWords,
-): Sentences {
-  const { verdict: t } = words
+  locale: VerdictLocale,
+): VerdictSentences {
+  const { verdict: t } = locale
   const winners = [...verdict.lists.entries()].filter(([, { seats }]) => seats > 0)
   winners.sort(([, one], [, other]) => other.seats - one.seats)
   const won = winners.map(([list, { seats }]) => t.listSeats({ list: names([list]), count: seats }))
-  const { headline, reasons } = seatSentences(won, verdict, names, words)
+  const { headline, reasons } = seatSentences(won, verdict, names, locale)
   const people = winners.flatMap(([list, { elected, tie }]) => {
     if (elected.length === 0) return []
-    const candidates = namesAmong(candidateNames(question, list), words)
+    const candidates = namesAmong(candidateNames(question, list), locale)
     return [
       t.electedFrom({ list: names([list]), names: candidates(elected) }),
-      ...brokenTieLines(tie, candidates, words),
+      ...brokenTieLines(tie, candidates, locale),
     ]
   })
   return { headline, reasons: [...reasons, ...people] }
@@ -140,7 +140,7 @@ function listSentences(
 function brokenTieLines(
   tie: SeatTie | undefined,
   names: Names,
-  { verdict: t }: VerdictWords,
+  { verdict: t }: VerdictLocale,
 ): readonly string[] {
   if (tie?.chosen === undefined) return []
   const decided = tie.isByLot ? t.lotDecided : t.tieDecided
@@ -149,14 +149,14 @@ function brokenTieLines(
 
 function hurdleLines(
   { kind, hurdles }: MotionVerdict | SeatsVerdict | ListsVerdict,
-  words: VerdictWords,
+  locale: VerdictLocale,
 ): readonly string[] {
-  const { verdict: t, format } = words
+  const { verdict: t, format } = locale
   return hurdles.map((hurdle) =>
     t.needed({
-      needed: weightText(hurdle.needed, words),
-      portion: majorityText(hurdle, kind, words),
-      of: [weightText(hurdle.of, words), ...(hurdle.per > 1 ? [format.number(hurdle.per)] : [])].join(' ÷ '),
+      needed: weightText(hurdle.needed, locale),
+      portion: majorityText(hurdle, kind, locale),
+      of: [weightText(hurdle.of, locale), ...(hurdle.per > 1 ? [format.number(hurdle.per)] : [])].join(' ÷ '),
     }),
   )
 }
@@ -165,11 +165,11 @@ function budgetSentences(
   rule: BudgetRule,
   verdict: BudgetVerdict,
   names: Names,
-  words: VerdictWords,
-): Sentences {
-  const { verdict: t } = words
+  locale: VerdictLocale,
+): VerdictSentences {
+  const { verdict: t } = locale
   const { status, funded, spent, left, ties } = verdict
-  const money = (amount: number): string => amountText(amount, rule, words)
+  const money = (amount: number): string => amountText(amount, rule, locale)
   const headline = funded.length === 0 ? [] : [t.funded({ names: names(funded) })]
   if (status === 'nobody') headline.push(t.noneFunded)
   const reasons: string[] = []
@@ -180,7 +180,7 @@ function budgetSentences(
       reasons.push(t.tieOpen)
     } else if (chosen.length > 0)
       reasons.push(tied, (isByLot ? t.lotDecided : t.tieDecided)({ names: names(chosen) }))
-    else reasons.push(tied, ...(isByLot ? [t.lotTooCostly] : []), words.rules.tooCostly.stop)
+    else reasons.push(tied, ...(isByLot ? [t.lotTooCostly] : []), locale.rules.tooCostly.stop)
   }
   return {
     headline,

@@ -2,19 +2,19 @@
 import { abstentionsOf } from '../../core/election/rules/index.ts'
 import { compareVotes } from '../../core/election/verdict/index.ts'
 import { sideOf } from '../format/shares.ts'
-import { type Amounts, amountsOf, barPercent, type ResultRow, rowCells, rowName } from '../result/index.ts'
+import { type VoteAmounts, amountsOf, barPercent, type ResultRow, rowCells, rowName } from '../result/index.ts'
 import { baseText, costText, weightText } from '../rules/index.ts'
 import { openTieOf } from './lots.ts'
 import { answerRows, candidateRows, withdrawnAnswers, withdrawnCandidates } from './rows.ts'
-import type { DecidedVotes, Decision } from './types.ts'
+import type { DecidedVotes, DecidedElection } from './types.ts'
 import type { VotesRow, VotesTable } from './view-types.ts'
-import type { VerdictWords } from './words.ts'
+import type { VerdictLocale } from './words.ts'
 
 type Mark = Pick<VotesRow, 'mark' | 'isWinner'>
 
 /** A row whose numbers are not written yet. */
 interface UnformattedRow extends Omit<VotesRow, 'cells' | 'bar'> {
-  readonly votes: Amounts
+  readonly votes: VoteAmounts
   /** Whether the row's votes are a part of the base, and so have a share. */
   readonly isInBase: boolean
   /** The number of the answer or list. Missing in other rows. */
@@ -29,13 +29,13 @@ interface Column {
 const UNMARKED: Mark = { isWinner: false }
 
 /** Builds the table of one of a decision's questions. */
-export function votesTable(question: DecidedVotes, decision: Decision, words: VerdictWords): VotesTable {
-  const { verdict: t } = words
-  const columns = columnsOf(question, decision, words)
+export function votesTable(question: DecidedVotes, decision: DecidedElection, locale: VerdictLocale): VotesTable {
+  const { verdict: t } = locale
+  const columns = columnsOf(question, decision, locale)
   const whole = question.base?.votes ?? 0n
   const needed = whole === 0n ? [] : neededVotes(question)
-  const scale = needed.reduce((most, votes) => (votes > most ? votes : most), whole)
-  const rows = entriesOf(question, words).map((entry) => {
+  const scale = needed.reduce((max, votes) => (votes > max ? votes : max), whole)
+  const rows = entriesOf(question, locale).map((entry) => {
     const { votes, isInBase, answer: _, ...row } = entry
     const cells = columns.map(({ cell }) => cell(entry))
     return isInBase && whole > 0n
@@ -48,9 +48,9 @@ export function votesTable(question: DecidedVotes, decision: Decision, words: Ve
     rows,
     lines: needed.map((votes) => ({
       percent: barPercent(votes, scale),
-      label: t.line({ needed: weightText(votes, words) }),
+      label: t.line({ needed: weightText(votes, locale) }),
     })),
-    notes: notesOf(question, decision, words),
+    notes: notesOf(question, decision, locale),
   }
 }
 
@@ -69,8 +69,8 @@ function neededVotes({ rule, verdict }: DecidedVotes): readonly bigint[] {
   return minimum === undefined ? [] : [BigInt(minimum)]
 }
 
-function entriesOf(question: DecidedVotes, words: VerdictWords): readonly UnformattedRow[] {
-  const { verdict: t } = words
+function entriesOf(question: DecidedVotes, locale: VerdictLocale): readonly UnformattedRow[] {
+  const { verdict: t } = locale
   const { rule, shown, rows, invalid } = question
   const abstentions = abstentionsOf(rule, question.question)
   const entryOf = (row: ResultRow, mark: Mark, isInBase: boolean): UnformattedRow => {
@@ -80,11 +80,11 @@ function entriesOf(question: DecidedVotes, words: VerdictWords): readonly Unform
   for (const [answer, row] of byVotes(answerRows(question))) {
     const isInBase = !abstentions.includes(answer) || shown.parts.includes('abstentions')
     entries.push({
-      ...entryOf(row, answerMark(question, answer, row.sum, words), isInBase),
+      ...entryOf(row, answerMark(question, answer, row.sum, locale), isInBase),
       answer,
     })
     for (const [candidate, own] of byVotes(candidateRows(question, row)))
-      entries.push(entryOf(own, candidateMark(question, answer, candidate, words), false))
+      entries.push(entryOf(own, candidateMark(question, answer, candidate, locale), false))
   }
   const blank = rows.find(({ kind }) => kind === 'blank')
   if (blank !== undefined) entries.push(entryOf(blank, UNMARKED, shown.parts.includes('blank')))
@@ -108,7 +108,7 @@ function answerMark(
   { rule, verdict, withdrawn }: DecidedVotes,
   answer: number,
   votes: bigint,
-  { verdict: { marks } }: VerdictWords,
+  { verdict: { marks } }: VerdictLocale,
 ): Mark {
   if (withdrawnAnswers(withdrawn).includes(answer)) return { mark: marks.withdrawn, isWinner: false }
   if ('cannotWin' in rule && rule.cannotWin.includes(answer))
@@ -139,7 +139,7 @@ function candidateMark(
   { verdict, withdrawn }: DecidedVotes,
   list: number,
   candidate: number,
-  { verdict: { marks }, format }: VerdictWords,
+  { verdict: { marks }, format }: VerdictLocale,
 ): Mark {
   if (withdrawnCandidates(withdrawn, list).includes(candidate))
     return { mark: marks.withdrawn, isWinner: false }
@@ -152,22 +152,22 @@ function candidateMark(
     : { mark: marks.substitute({ number: format.number(place + 1) }), isWinner: false }
 }
 
-function columnsOf(question: DecidedVotes, decision: Decision, words: VerdictWords): readonly Column[] {
-  const { verdict: t, format } = words
+function columnsOf(question: DecidedVotes, decision: DecidedElection, locale: VerdictLocale): readonly Column[] {
+  const { verdict: t, format } = locale
   const { rule, verdict, base } = question
   const columns = decision.columns.map(
     (name, i): Column => ({
       heading: t.columns[name],
-      cell: ({ votes }) => weightText(rowCells(votes)[i]!, words),
+      cell: ({ votes }) => weightText(rowCells(votes)[i]!, locale),
     }),
   )
   if (base !== undefined && base.votes > 0n)
     columns.push({
       heading: t.columns.share,
-      cell: ({ votes, isInBase }) => (isInBase ? shareText(votes.sum, base.votes, question, words) : ''),
+      cell: ({ votes, isInBase }) => (isInBase ? shareText(votes.sum, base.votes, question, locale) : ''),
     })
   if (rule.kind === 'budget')
-    columns.push(answerColumn(t.columns.cost, (answer) => costText(answer, rule, words) ?? ''))
+    columns.push(answerColumn(t.columns.cost, (answer) => costText(answer, rule, locale) ?? ''))
   if (verdict.kind === 'lists')
     columns.push(answerColumn(t.columns.seats, (answer) => format.number(verdict.lists[answer]!.seats)))
   return columns
@@ -182,7 +182,7 @@ function shareText(
   part: bigint,
   whole: bigint,
   { shown: { majority } }: DecidedVotes,
-  { verdict: t, format }: VerdictWords,
+  { verdict: t, format }: VerdictLocale,
 ): string {
   if (majority === undefined) return format.share(part, whole)
   const isRounded = (1000n * part) % whole !== 0n
@@ -193,13 +193,13 @@ function shareText(
 
 function notesOf(
   { question, base }: DecidedVotes,
-  decision: Decision,
-  words: VerdictWords,
+  decision: DecidedElection,
+  locale: VerdictLocale,
 ): readonly string[] {
-  const { verdict: t } = words
+  const { verdict: t } = locale
   const notes = decision.mayLackPaper || decision.lacksPaperTotals ? [t.onlyElectronic] : []
   if (base !== undefined && base.votes > 0n) {
-    notes.push(t.base({ of: baseText(base, words), total: weightText(base.votes, words) }))
+    notes.push(t.base({ of: baseText(base, locale), total: weightText(base.votes, locale) }))
     if (!('type' in question) && question.max > 1 && base.name !== 'lists') notes.push(t.several)
   }
   if (decision.turnout.weights !== undefined) notes.push(t.byWeight)

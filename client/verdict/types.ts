@@ -1,6 +1,6 @@
 /** The types of a decision: an election's result with the verdict on each question. */
 
-import type { BasePart, Majority, QuestionRule, Rules } from '../../core/election/rules/index.ts'
+import type { BasePart, Majority, QuestionRule, ElectionRules } from '../../core/election/rules/index.ts'
 import type {
   BudgetVerdict,
   ListsVerdict,
@@ -8,11 +8,11 @@ import type {
   SeatsVerdict,
 } from '../../core/election/verdict/index.ts'
 import type { Withdrawal } from '../../core/ledger/index.ts'
-import type { Counted } from '../counting/counted.ts'
+import type { CountedNumbers } from '../counting/counted.ts'
 import type {
-  ElectionResult,
-  Finality,
-  Gap,
+  ResultModel,
+  ResultFinality,
+  VerdictGap,
   NumbersResult,
   QuorumFigures,
   VotesResult,
@@ -20,13 +20,13 @@ import type {
 import type { NamedBase } from '../rules/index.ts'
 import type { Uncertainty } from './json-types.ts'
 
-export interface Decision extends ElectionResult {
+export interface DecidedElection extends ResultModel {
   readonly questions: readonly DecidedQuestion[]
-  readonly rules?: Rules
+  readonly rules?: ElectionRules
   /** Missing if the rules have no quorum, or if the verdict is withheld. */
   readonly quorum?: QuorumFigures
   /** Missing without a result, for an archive, and before protocol version 5. */
-  readonly finality?: Finality
+  readonly finality?: ResultFinality
   readonly uncertain?: Uncertainty
   /** Whether the figures come from an archive, which cannot show that people voted on paper. */
   readonly mayLackPaper: boolean
@@ -66,11 +66,11 @@ export interface DecidedNumbers extends NumbersResult {
   readonly verdict: NoDecision | NoVerdict | CountVerdict
 }
 
-export type Verdict = DecidedQuestion['verdict']
+export type QuestionVerdict = DecidedQuestion['verdict']
 
 /** The reason why the votes decide nothing. */
 export type NoDecision =
-  | { readonly kind: 'withheld'; readonly status: 'withheld'; readonly gap: Gap }
+  | { readonly kind: 'withheld'; readonly status: 'withheld'; readonly gap: VerdictGap }
   | { readonly kind: 'no-quorum'; readonly status: 'no-quorum' }
 
 /** Stands for the verdict on a question that has no rule, or whose votes are not decrypted yet. */
@@ -85,5 +85,5 @@ export interface NoVerdict {
 export interface CountVerdict {
   readonly kind: 'count'
   readonly status: 'elected' | 'tied' | 'nobody'
-  readonly counted: Counted
+  readonly counted: CountedNumbers
 }

@@ -10,7 +10,7 @@
  */
 import { sumOf } from '../../core/election/verdict/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../../core/ledger/index.ts'
-import { type ElectionResult, type Figures, type QuorumFigures, resultModel } from '../result/index.ts'
+import { type ResultModel, type ElectionFigures, type QuorumFigures, resultModel } from '../result/index.ts'
 import type { Uncertainty } from './json-types.ts'
 
 /** The maximum weights of the ballots that a result should not have, and that it lacks. */
@@ -20,23 +20,23 @@ interface Weights {
 }
 
 /** The figures of an election, a poll or an electorate, with their rows. */
-export interface Tally {
-  readonly figures: Figures
-  readonly result: ElectionResult
+export interface FiguresWithRows {
+  readonly figures: ElectionFigures
+  readonly result: ResultModel
 }
 
-export interface Bounds extends Weights {
+export interface UncertaintyBounds extends Weights {
   readonly uncertainty: Uncertainty
   /** The number of electorates whose weights show that one voter is struck off in place of another. */
   readonly mixUps: number
   /** The part of `tooFew` that is sealed. */
   readonly sealedWeight: bigint
   /** The electorates that may have too many ballots. */
-  readonly surpluses: readonly (Tally & Weights)[]
+  readonly surpluses: readonly (FiguresWithRows & Weights)[]
 }
 
 /** Adds up the uncertain ballots of an election or a poll; undefined if it has none. */
-export function boundsOf(whole: Figures): Bounds | undefined {
+export function boundsOf(whole: ElectionFigures): UncertaintyBounds | undefined {
   const parts = (whole.uncertainParts ?? [whole]).flatMap((figures) =>
     figures.uncertain === undefined ? [] : [{ figures, ...figures.uncertain, ...paperWeights(figures) }],
   )
@@ -64,14 +64,14 @@ export function boundsOf(whole: Figures): Bounds | undefined {
 }
 
 /** Whether the difference in number cannot explain that in weight, as after a mix-up of voters. */
-function hasOtherWeight({ uncertain }: Figures): boolean {
+function hasOtherWeight({ uncertain }: ElectionFigures): boolean {
   const { surplus, missing, weightDifference } = uncertain!
   if (weightDifference === undefined) return false
   if (surplus + missing === 0) return weightDifference !== 0n
   return surplus > 0 ? weightDifference < surplus : -weightDifference < missing
 }
 
-function paperWeights(figures: Figures): Weights {
+function paperWeights(figures: ElectionFigures): Weights {
   const { uncertain, paper, roll, votedWeight = 0n } = figures
   const { surplus, missing, weightDifference: difference } = uncertain!
   const all = paper?.offRoll || roll === undefined ? MAX_TOTAL_WEIGHT : roll.totalWeight
@@ -83,7 +83,7 @@ function paperWeights(figures: Figures): Weights {
 }
 
 /** Whether the uncertain ballots can decide the quorum. People count by their strikes, weights by ballots. */
-export function canChangeQuorum({ counts, needed, reached }: QuorumFigures, bounds: Bounds): boolean {
+export function canChangeQuorum({ counts, needed, reached }: QuorumFigures, bounds: UncertaintyBounds): boolean {
   const { surplus, missing } = bounds.uncertainty
   const { mixUps, tooMany, tooFew, sealedWeight } = bounds
   const [fewer, more] =

@@ -4,24 +4,24 @@ import { isByLot } from '../counting/counted.ts'
 import { explainDetails, explainNumbers, givenNumbers, tieLines, winnersPart } from '../counting/explain.ts'
 import { type CountPart, textPart, winnerLines } from '../counting/parts.ts'
 import { votesText } from '../format/index.ts'
-import { answerNames, quorumLines, ruleLines, wordsFor } from '../rules/index.ts'
+import { answerNames, quorumLines, ruleLines, localeForRules } from '../rules/index.ts'
 import { withdrawnNames } from './rows.ts'
 import { decidedTieLines, verdictSentences } from './sentences.ts'
 import { votesTable } from './table.ts'
-import type { DecidedNumbers, DecidedQuestion, DecidedVotes, Decision } from './types.ts'
+import type { DecidedNumbers, DecidedQuestion, DecidedVotes, DecidedElection } from './types.ts'
 import type { QuestionView, ResultView, SeatGroup } from './view-types.ts'
-import { countWordsOf, type VerdictWords } from './words.ts'
+import { countLocaleOf, type VerdictLocale } from './words.ts'
 
 type Content = Omit<QuestionView, 'question' | 'rule'>
 
-/** Returns a tallied election's result, ready to be drawn in the language of `words`. */
-export function resultView(decision: Decision, words: VerdictWords): ResultView {
+/** Returns a tallied election's result, ready to be drawn in the language of `locale`. */
+export function resultView(decision: DecidedElection, locale: VerdictLocale): ResultView {
   return {
-    finality: finalityLines(decision, words),
+    finality: finalityLines(decision, locale),
     questions: decision.questions.map((question) =>
-      questionView(question, decision, wordsFor(decision.rules, words)),
+      questionView(question, decision, localeForRules(decision.rules, locale)),
     ),
-    turnout: turnoutLines(decision, words),
+    turnout: turnoutLines(decision, locale),
   }
 }
 
@@ -29,8 +29,8 @@ export function resultView(decision: Decision, words: VerdictWords): ResultView 
  * Says that a result is provisional, or when it was declared. The registrars' remark has a line of its own.
  */
 export function finalityLines(
-  { finality }: Pick<Decision, 'finality'>,
-  { verdict: t, format, name, timeZone }: VerdictWords,
+  { finality }: Pick<DecidedElection, 'finality'>,
+  { verdict: t, format, name, timeZone }: VerdictLocale,
 ): readonly string[] {
   if (finality === undefined) return []
   if (finality.status === 'provisional') return [t.provisional]
@@ -39,52 +39,52 @@ export function finalityLines(
   return remark === '' ? [declared] : [declared, t.remark({ remark: name(remark) })]
 }
 
-function questionView(one: DecidedQuestion, decision: Decision, words: VerdictWords): QuestionView {
+function questionView(one: DecidedQuestion, decision: DecidedElection, locale: VerdictLocale): QuestionView {
   const content =
-    one.kind === 'votes' ? votesContent(one, decision, words) : numbersContent(one, decision, words)
+    one.kind === 'votes' ? votesContent(one, decision, locale) : numbersContent(one, decision, locale)
   const { kind } = one.verdict
-  const reasons = [...content.reasons, ...(content.headline.length > 0 ? paperDoubts(decision, words) : [])]
-  reasons.push(...certaintyLines(one, decision, words))
-  const withdrawn = withdrawnNames(one.question, one.withdrawn).map(words.name)
-  if (withdrawn.length > 0) reasons.unshift(words.verdict.withdrawn({ names: words.format.all(withdrawn) }))
-  if (kind === 'no-quorum') reasons.push(...quorumFigureLines(decision, words))
-  if (decision.isWeightUnderstated && kind !== 'none') reasons.push(words.verdict.weightUnderstated)
+  const reasons = [...content.reasons, ...(content.headline.length > 0 ? paperWarnings(decision, locale) : [])]
+  reasons.push(...certaintyLines(one, decision, locale))
+  const withdrawn = withdrawnNames(one.question, one.withdrawn).map(locale.name)
+  if (withdrawn.length > 0) reasons.unshift(locale.verdict.withdrawn({ names: locale.format.all(withdrawn) }))
+  if (kind === 'no-quorum') reasons.push(...quorumFigureLines(decision, locale))
+  if (decision.isWeightUnderstated && kind !== 'none') reasons.push(locale.verdict.weightUnderstated)
   const isConditional = decision.mayLackPaper && kind !== 'none' && kind !== 'withheld'
-  if (isConditional) reasons.unshift(words.counting.paperUnknown)
+  if (isConditional) reasons.unshift(locale.counting.paperUnknown)
   return {
     question: one.question.question,
     ...content,
-    headline: isConditional ? byElectronic(content.headline, words) : content.headline,
+    headline: isConditional ? byElectronic(content.headline, locale) : content.headline,
     reasons,
-    rule: ruleLines(one.question, one.rule, words),
+    rule: ruleLines(one.question, one.rule, locale),
   }
 }
 
 /** Starts the first sentence with its condition, so that nobody quotes the one without the other. */
-function byElectronic(sentences: readonly string[], { verdict: t }: VerdictWords): readonly string[] {
+function byElectronic(sentences: readonly string[], { verdict: t }: VerdictLocale): readonly string[] {
   return sentences.map((sentence, i) => (i === 0 ? t.byElectronic({ sentence }) : sentence))
 }
 
-function votesContent(one: DecidedVotes, decision: Decision, words: VerdictWords): Content {
+function votesContent(one: DecidedVotes, decision: DecidedElection, locale: VerdictLocale): Content {
   return {
-    ...verdictSentences(one.question, one.rule, one.verdict, words),
-    seats: seatGroups(one, words),
-    table: votesTable(one, decision, words),
+    ...verdictSentences(one.question, one.rule, one.verdict, locale),
+    seats: seatGroups(one, locale),
+    table: votesTable(one, decision, locale),
     details: [],
   }
 }
 
-function numbersContent(one: DecidedNumbers, { turnout }: Decision, words: VerdictWords): Content {
+function numbersContent(one: DecidedNumbers, { turnout }: DecidedElection, locale: VerdictLocale): Content {
   const { question, rule, verdict, ballots, lacksPaper } = one
-  const { verdict: t, format } = words
-  const countWords = countWordsOf(words)
+  const { verdict: t, format } = locale
+  const countWords = countLocaleOf(locale)
   const { paper = 0n } = turnout.ballots
   const withPaper = paper > 0n ? [t.withPaper({ ballots: format.number(paper) })] : []
   const sources = lacksPaper ? [t.onlyElectronic] : withPaper
   if (verdict.kind === 'withheld' || verdict.kind === 'no-quorum') {
     // The rounds or the ranking would name winners.
     const details = [...givenNumbers(question, ballots, countWords), ...textPart(...sources)]
-    return { ...verdictSentences(question, rule, verdict, words), seats: [], details }
+    return { ...verdictSentences(question, rule, verdict, locale), seats: [], details }
   }
   if (verdict.kind === 'count')
     return {
@@ -104,7 +104,7 @@ function isDetail(part: CountPart): boolean {
 /** Returns the picture of the seats. A single seat needs none. */
 function seatGroups(
   { question, rule, verdict }: DecidedVotes,
-  { verdict: t }: VerdictWords,
+  { verdict: t }: VerdictLocale,
 ): readonly SeatGroup[] {
   if (!('emptySeats' in verdict) || !('seats' in rule) || rule.seats === 1) return []
   const names = answerNames(question)
@@ -125,8 +125,8 @@ function seatGroups(
 
 /** Returns the turnout as a percentage. A share of the roll leaves out the `offRoll` voters on paper. */
 export function turnoutShare(
-  decision: Decision,
-  format: VerdictWords['format'],
+  decision: DecidedElection,
+  format: VerdictLocale['format'],
 ): { readonly share: string; readonly offRoll: bigint } {
   const { roll, eligible = 0, voters } = decision.turnout
   const needs = decision.rules?.quorum?.needs
@@ -137,10 +137,10 @@ export function turnoutShare(
   }
 }
 
-function turnoutLines(decision: Decision, words: VerdictWords): readonly string[] {
-  const { verdict: t, format } = words
+function turnoutLines(decision: DecidedElection, locale: VerdictLocale): readonly string[] {
+  const { verdict: t, format } = locale
   const { roll, eligible, voters } = decision.turnout
-  const quorum = [...quorumLines(decision.rules, words), ...quorumFigureLines(decision, words)]
+  const quorum = [...quorumLines(decision.rules, locale), ...quorumFigureLines(decision, locale)]
   if (decision.turnout.mayHaveSpares) return [t.turnoutUnknown, ...quorum]
   if (eligible === undefined) return []
   const { share, offRoll } = turnoutShare(decision, format)
@@ -155,14 +155,14 @@ function turnoutLines(decision: Decision, words: VerdictWords): readonly string[
   const paper = (voters.paper ?? 0n) - offRoll
   if (paper > 0n) lines.push(t.ofWhomOnPaper({ voters: format.number(paper) }))
   if (offRoll > 0n) lines.push(t.offRoll({ voters: format.number(offRoll) }))
-  lines.push(...paperDoubts(decision, words))
+  lines.push(...paperWarnings(decision, locale))
   lines.push(...quorum)
-  return decision.mayLackPaper ? byElectronic(lines, words) : lines
+  return decision.mayLackPaper ? byElectronic(lines, locale) : lines
 }
 
 function quorumFigureLines(
-  { quorum, rules }: Decision,
-  { verdict: t, format }: VerdictWords,
+  { quorum, rules }: DecidedElection,
+  { verdict: t, format }: VerdictLocale,
 ): readonly string[] {
   if (quorum === undefined) return []
   const text = (number: bigint): string =>
@@ -171,20 +171,20 @@ function quorumFigureLines(
 }
 
 /** Returns what a signer must know beside the winners: the ties that decided, and the uncertain ballots. */
-export function caveatLines(decision: Decision, words: VerdictWords): readonly string[] {
+export function caveatLines(decision: DecidedElection, locale: VerdictLocale): readonly string[] {
   const ties = decision.questions.flatMap(({ question, verdict }) => {
-    if (verdict.kind !== 'count') return decidedTieLines(question, verdict, words)
+    if (verdict.kind !== 'count') return decidedTieLines(question, verdict, locale)
     const { lot, outcome } = verdict.counted
     const isIdle = outcome.ties.map((tie) => lot !== undefined && tie.by === 'order' && !isByLot(tie, lot))
-    return tieLines(verdict.counted, countWordsOf(words)).filter((_, i) => !isIdle[i])
+    return tieLines(verdict.counted, countLocaleOf(locale)).filter((_, i) => !isIdle[i])
   })
-  return [...ties, ...uncertainLines(decision, words)]
+  return [...ties, ...uncertainLines(decision, locale)]
 }
 
 /** Says how many ballots are uncertain, and why. */
 export function uncertainLines(
-  { uncertain }: Decision,
-  { verdict, format }: VerdictWords,
+  { uncertain }: DecidedElection,
+  { verdict, format }: VerdictLocale,
 ): readonly string[] {
   if (uncertain === undefined) return []
   const lines = (['surplus', 'missing', 'sealed'] as const)
@@ -196,8 +196,8 @@ export function uncertainLines(
 /** Says why a verdict stands although some ballots are uncertain. */
 function certaintyLines(
   { verdict, isUncertain }: DecidedQuestion,
-  { uncertain }: Decision,
-  { verdict: t }: VerdictWords,
+  { uncertain }: DecidedElection,
+  { verdict: t }: VerdictLocale,
 ): readonly string[] {
   if (uncertain === undefined || verdict.kind === 'withheld') return []
   if (isUncertain) return [t.uncertain.accepted]
@@ -205,14 +205,14 @@ function certaintyLines(
 }
 
 /** Says so if strikes are unfinished, if the paper count was restated, or if ballots are uncertain. */
-export function paperDoubts(decision: Decision, words: VerdictWords): readonly string[] {
+export function paperWarnings(decision: DecidedElection, locale: VerdictLocale): readonly string[] {
   const { turnout, isPaperUnfinished, isPaperRestated, undecidedStrikes } = decision
-  const { verdict: t, format } = words
+  const { verdict: t, format } = locale
   const ballots = turnout.ballots.paper
   const voters = turnout.voters.paper ?? 0n
   const others = isPaperRestated ? [t.paperRestated] : []
   if (undecidedStrikes > 0) others.push(t.undecidedStrikes({ voters: format.number(undecidedStrikes) }))
-  if (decision.uncertain !== undefined) return [...others, ...uncertainLines(decision, words)]
+  if (decision.uncertain !== undefined) return [...others, ...uncertainLines(decision, locale)]
   if (ballots === undefined || ballots === voters || isPaperUnfinished) return others
   return [t.paperDiffers({ ballots: format.number(ballots), voters: format.number(voters) }), ...others]
 }

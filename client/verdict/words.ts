@@ -1,12 +1,12 @@
 /** The texts of verdicts. The build compiles the English ones from `apps/locales/en/verdict.json`. */
 import { TEXTS, type Texts } from '../compiled/verdict.ts'
-import { type CountTexts, type CountWords, PLAIN_ENGLISH } from '../counting/texts.ts'
-import { ENGLISH_RULES, type RuleWords } from '../rules/index.ts'
+import { type CountTexts, type CountLocale, PLAIN_ENGLISH } from '../counting/texts.ts'
+import { ENGLISH_RULES, type RuleLocale } from '../rules/index.ts'
 
 export type VerdictTexts = Texts
 
 /** All texts that a result needs, in one language. */
-export interface VerdictWords extends RuleWords {
+export interface VerdictLocale extends RuleLocale {
   readonly verdict: VerdictTexts
   readonly counting: CountTexts
   /** The zone in which the time of a declaration is written. The default is this device's own. */
@@ -14,11 +14,11 @@ export interface VerdictWords extends RuleWords {
 }
 
 /** English for terminals and spreadsheets: numbers are not grouped, and names get no direction marks. */
-export const ENGLISH_VERDICTS: VerdictWords = {
+export const ENGLISH_VERDICTS: VerdictLocale = {
   ...ENGLISH_RULES,
   format: {
     ...ENGLISH_RULES.format,
-    number: (value, places) => PLAIN_ENGLISH.number(Number(value), places),
+    number: (value, decimals) => PLAIN_ENGLISH.number(Number(value), decimals),
     all: PLAIN_ENGLISH.all,
   },
   verdict: TEXTS,
@@ -26,6 +26,6 @@ export const ENGLISH_VERDICTS: VerdictWords = {
 }
 
 /** Returns the words that explain a count of rankings or grades. */
-export function countWordsOf({ counting, format, name }: VerdictWords): CountWords {
+export function countLocaleOf({ counting, format, name }: VerdictLocale): CountLocale {
   return { texts: counting, number: format.number, name, all: format.all }
 }

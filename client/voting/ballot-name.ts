@@ -6,7 +6,7 @@
  * The format is `psephos:ballot/1/NETWORK/UUID/TRACKER`, where 1 is the version. NETWORK and TRACKER are
  * base64url without padding (RFC 4648, section 5).
  */
-import { fromBase64, ok, type Refusal, type Result, refuse, toBase64 } from '../../core/base/index.ts'
+import { fromBase64, ok, type CodedError, type Result, refuse, toBase64 } from '../../core/base/index.ts'
 import { isUuid } from '../../core/election/index.ts'
 
 /** Identifies a ballot uniquely across all networks. */
@@ -30,7 +30,7 @@ export function isBallotName(text: string): boolean {
 }
 
 /** Parses a ballot's name. Ignores spaces and line breaks that were added when the name was copied. */
-export function parseBallotName(copied: string): Result<BallotName, Refusal<'name-malformed'>> {
+export function parseBallotName(copied: string): Result<BallotName, CodedError<'name-malformed'>> {
   const text = withoutBlanks(copied)
   const malformed = refuse(
     'name-malformed',

@@ -17,22 +17,22 @@ import type { Random } from '../../core/crypto/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
 import type { CastBallot, CastOptions } from '../api.ts'
 import { PsephosError } from '../error.ts'
-import { type Reader, readTransaction, whenLoaded } from '../reads.ts'
-import { deliver, finalised, patienceOf, type Terms } from './delivery.ts'
-import type { KeptBallots } from './kept.ts'
+import { type ChainReader, readTransaction, retryWhileLoading } from '../reads.ts'
+import { deliverBallot, receiptIfFinal, startCastDeadline, type DeliveryTerms } from './delivery.ts'
+import type { PendingBallots } from './kept.ts'
 import type { SignedBallot } from './signed-ballot.ts'
 
-/** A `Reader` plus the dependencies that voting needs. */
-export interface VotingReader extends Reader {
+/** A `ChainReader` plus the dependencies that voting needs. */
+export interface VotingReader extends ChainReader {
   readonly random: Random
   /** Unlike `now`, this clock goes on while the device sleeps. */
   readonly timeOfDay: () => number
   readonly onWarning?: ((warning: string) => void) | undefined
-  readonly kept: KeptBallots
+  readonly kept: PendingBallots
 }
 
 /** A ballot to cast. */
-export interface CastOrder extends Pick<Terms, 'closing' | 'rule'> {
+export interface CastOrder extends Pick<DeliveryTerms, 'closing' | 'rule'> {
   /** The public credential. */
   readonly credential: Uint8Array
   /** The signed ballot, if an earlier attempt to cast it failed. Peers may already have this ballot. */
@@ -54,7 +54,7 @@ export async function castBallot(
   { credential, earlier, sign, closesAt, time, timeoutMs, closing, rule }: CastOrder,
   { ignoreEarlier = false, onProgress = () => {}, leaving, beforeSending }: CastOptions,
 ): Promise<CastBallot> {
-  const terms: Terms = { patience: patienceOf(reader, timeoutMs), closing, rule, onProgress, leaving }
+  const terms: DeliveryTerms = { patience: startCastDeadline(reader, timeoutMs), closing, rule, onProgress, leaving }
   const keeping = keepingWith(reader)
   const finishOthers = async (own: AnyBallot | undefined): Promise<void> => {
     if (rule === 'last' && !ignoreEarlier) await finishEarlier(reader, credential, own, terms, keeping)
@@ -73,13 +73,13 @@ export async function castBallot(
   // that the voter casts later.
   await finishOthers(signed.ballot)
   await beforeSending?.({ tracker: tracker(ballotId(signed.ballot)) })
-  return whileKept(signed.ballot, deliver(reader, signed, terms), keeping)
+  return whilePending(signed.ballot, deliverBallot(reader, signed, terms), keeping)
 }
 
 /**
  * Awaits a ballot's delivery. Stops keeping the ballot once it is final, or another one has taken its place.
  */
-async function whileKept(
+async function whilePending(
   ballot: AnyBallot,
   delivery: Promise<CastBallot>,
   keeping: Keeping,
@@ -108,33 +108,33 @@ export async function resumeBallot(
   const ballots = (await keeping((kept) => kept.of())) ?? []
   const signed = ballots.find(({ ballot }) => ballot.uuid === uuid && tracker(ballotId(ballot)) === id)
   if (signed === undefined) return undefined
-  const patience = patienceOf(reader, timeoutMs)
+  const patience = startCastDeadline(reader, timeoutMs)
   const resent = async (): Promise<CastBallot> =>
-    (await finalised(reader, signed.ballot).catch(unlessFault)) ??
-    deliver(reader, signed, { patience, onProgress })
-  return whileKept(signed.ballot, resent(), keeping)
+    (await receiptIfFinal(reader, signed.ballot).catch(unlessFault)) ??
+    deliverBallot(reader, signed, { patience, onProgress })
+  return whilePending(signed.ballot, resent(), keeping)
 }
 
 /**
  * Resends the credential's stored ballots until they are final. Skips `own`, the ballot that is being cast.
  */
 async function finishEarlier(
-  reader: Reader,
+  reader: ChainReader,
   credential: Uint8Array,
   own: AnyBallot | undefined,
-  terms: Terms,
+  terms: DeliveryTerms,
   keeping: Keeping,
 ): Promise<void> {
-  const onProgress: Terms['onProgress'] = (progress) =>
+  const onProgress: DeliveryTerms['onProgress'] = (progress) =>
     progress.step === 'in-line' && terms.onProgress(progress)
   const ownId = own && tracker(ballotId(own))
   for (const { ballot } of (await keeping((kept) => kept.of(credential))) ?? []) {
     const id = tracker(ballotId(ballot))
     if (id === ownId) continue
-    if ((await finalised(reader, ballot).catch(unlessFault)) === undefined) {
+    if ((await receiptIfFinal(reader, ballot).catch(unlessFault)) === undefined) {
       terms.onProgress({ step: 'earlier', tracker: id })
       try {
-        const { height } = await deliver(reader, { ballot }, { ...terms, onProgress })
+        const { height } = await deliverBallot(reader, { ballot }, { ...terms, onProgress })
         terms.onProgress({ step: 'earlier-final', tracker: id, height })
       } catch (error) {
         throw earlierNotFinal(id, error)
@@ -145,10 +145,10 @@ async function finishEarlier(
 }
 
 /** Makes a new receipt for a final ballot, from its id alone. */
-export async function fetchReceipt(reader: Reader, id: Uint8Array): Promise<CastBallot> {
+export async function fetchReceipt(reader: ChainReader, id: Uint8Array): Promise<CastBallot> {
   const found = await readTransaction(reader, id)
   const cast =
-    found?.kind === 'ballot' ? await whenLoaded(reader, () => finalised(reader, found.ballot)) : undefined
+    found?.kind === 'ballot' ? await retryWhileLoading(reader, () => receiptIfFinal(reader, found.ballot)) : undefined
   if (cast?.tracker === tracker(id)) return cast
   throw new PsephosError('no-peer', `no peer proves that ballot ${tracker(id)} is on the board`)
 }
@@ -171,7 +171,7 @@ function earlierNotFinal(id: string, error: unknown): unknown {
  * Runs an operation on the ballots that this device has stored. Returns undefined if the device's storage
  * fails.
  */
-type Keeping = <T>(act: (kept: KeptBallots) => Promise<T>) => Promise<T | undefined>
+type Keeping = <T>(act: (kept: PendingBallots) => Promise<T>) => Promise<T | undefined>
 
 /**
  * Wraps access to the stored ballots. If the device's storage fails, warns the voter once and lets the vote

@@ -12,7 +12,7 @@
  * These fields hold only data that the verifier checks. The builder leaves out signatures beyond a quorum and
  * any extra data from a peer, and the verifier refuses a file that contains either.
  */
-import { ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
 import { arrayShape, base64Shape, hashShape, type Shape } from '../../core/election/index.ts'
 import {
   type BallotQuestion,
@@ -32,10 +32,10 @@ import {
   type SentLightBlock,
 } from '../../network/index.ts'
 import type { SignedHead } from '../light/block.ts'
-import { verifyWay, type Way, withQuorum } from '../light/way.ts'
-import { LIGHT_ANSWER_BYTES_MAX, STORED_ENDS_MAX } from '../limits.ts'
+import { verifySequential, type HeaderProof, trimToQuorum } from '../light/way.ts'
+import { LIGHT_RESPONSE_BYTES_MAX, STORED_ENDS_MAX } from '../limits.ts'
 import type { ProvedBallot } from '../reads.ts'
-import type { Trust } from '../types.ts'
+import type { TrustRoot } from '../types.ts'
 
 /** The proofs in a receipt or challenge file, each encoded as bytes. */
 export interface CertifiedPart {
@@ -48,7 +48,7 @@ export interface CertifiedPart {
 
 /** Describes how each field of a `CertifiedPart` is written in JSON. */
 export const CERTIFIED_PART: { readonly [K in keyof CertifiedPart]: Shape<CertifiedPart[K]> } = {
-  path: arrayShape(base64Shape(LIGHT_ANSWER_BYTES_MAX), STORED_ENDS_MAX),
+  path: arrayShape(base64Shape(LIGHT_RESPONSE_BYTES_MAX), STORED_ENDS_MAX),
   header: base64Shape(MAX_HEADER_BYTES),
   certificate: base64Shape(MAX_CERTIFICATE_BYTES),
   validators: arrayShape(hashShape, MAX_VALIDATOR_KEYS),
@@ -59,42 +59,42 @@ export const CERTIFIED_PART: { readonly [K in keyof CertifiedPart]: Shape<Certif
  * Why the proofs in a receipt or challenge file are refused. `Malformed` is that file's error code for
  * malformed content.
  */
-export type CertifiedRefusal<Malformed extends string> = Refusal<
+export type CertifiedPartRejection<Malformed extends string> = CodedError<
   Malformed | 'wrong-network' | 'no-quorum' | 'bad-proof' | 'upgrade-needed'
 >
 
 /**
- * Builds the proofs for a receipt or challenge file. The inputs are a peer's verified answer and `way`, the
+ * Builds the proofs for a receipt or challenge file. The inputs are a peer's verified answer and `headerProof`, the
  * changes to the validator set since genesis.
  */
 export function certifiedPart(
   { head, proof }: Pick<ProvedBallot, 'head' | 'proof'>,
-  way: Way,
-  trust: Trust,
+  headerProof: HeaderProof,
+  trust: TrustRoot,
 ): CertifiedPart {
   const { absence, notOnBoard, notOnRoll, ...needed } = proof
-  return partWith(encodeBallotProof(needed), head, way, trust)
+  return partWith(encodeBallotProof(needed), head, headerProof, trust)
 }
 
 /** Joins any encoded proof with the head and the way that certify it. */
-export function partWith(proof: Uint8Array, head: SignedHead, way: Way, trust: Trust): CertifiedPart {
-  const { header, certificate } = withQuorum(head, way, trust)
-  return { path: way.path.map(encodeLightBlock), header, certificate, validators: way.validators, proof }
+export function partWith(proof: Uint8Array, head: SignedHead, headerProof: HeaderProof, trust: TrustRoot): CertifiedPart {
+  const { header, certificate } = trimToQuorum(head, headerProof, trust)
+  return { path: headerProof.path.map(encodeLightBlock), header, certificate, validators: headerProof.validators, proof }
 }
 
 /** Verifies that the head of a part descends from the genesis. The caller verifies the part's proof. */
 export function verifyHeadOf<Malformed extends string>(
   { path, header, certificate, validators }: CertifiedPart,
-  trust: Trust,
+  trust: TrustRoot,
   malformed: Malformed,
-): Result<SignedHead, CertifiedRefusal<Malformed>> {
+): Result<SignedHead, CertifiedPartRejection<Malformed>> {
   const blocks: SentLightBlock[] = []
   for (const bytes of path) {
     const block = decodeLightBlock(bytes)
     if (!block.ok) return refuse(malformed, `path: ${block.error.detail}`)
     blocks.push(block.value)
   }
-  const head = verifyWay({ path: blocks, validators }, { header, certificate }, trust)
+  const head = verifySequential({ path: blocks, validators }, { header, certificate }, trust)
   if (head.ok) return head
   const { code, detail } = head.error
   if (code === 'malformed') return refuse(malformed, detail)
@@ -107,10 +107,10 @@ export function verifyHeadOf<Malformed extends string>(
  */
 export function verifyCertifiedPart<Malformed extends string>(
   part: CertifiedPart,
-  question: BallotQuestion,
-  trust: Trust,
+  query: BallotQuestion,
+  trust: TrustRoot,
   malformed: Malformed,
-): Result<{ readonly header: BlockHeader; readonly standing: BallotStanding }, CertifiedRefusal<Malformed>> {
+): Result<{ readonly header: BlockHeader; readonly standing: BallotStanding }, CertifiedPartRejection<Malformed>> {
   const proof = decodeBallotProof(part.proof)
   if (!proof.ok) return refuse(malformed, `proof: ${proof.error.detail}`)
   const { absence, notOnBoard, notOnRoll } = proof.value
@@ -118,7 +118,7 @@ export function verifyCertifiedPart<Malformed extends string>(
     return refuse(malformed, 'proof: it has more than is needed')
   const head = verifyHeadOf(part, trust, malformed)
   if (!head.ok) return head
-  const verified = verifyBallot(head.value.header.stateRoot, question, proof.value)
+  const verified = verifyBallot(head.value.header.stateRoot, query, proof.value)
   if (!verified.ok) return verified
   if (verified.value === undefined) return refuse('bad-proof', 'it proves no election')
   return ok({ header: head.value.header, standing: verified.value })

@@ -42,12 +42,12 @@ import {
 import { CHALLENGE_CHARACTERS_MAX, CHALLENGE_LIST_MAX } from '../limits.ts'
 import { chosenIn } from '../questions/chosen.ts'
 import { uncountableIn } from '../questions/method.ts'
-import { shownQuestion } from '../questions/shown.ts'
-import type { ChallengeContent, Trust } from '../types.ts'
+import { toApiQuestion } from '../questions/shown.ts'
+import type { ChallengeContent, TrustRoot } from '../types.ts'
 import {
   CERTIFIED_PART,
   type CertifiedPart,
-  type CertifiedRefusal,
+  type CertifiedPartRejection,
   verifyCertifiedPart,
 } from './certified-part.ts'
 
@@ -76,7 +76,7 @@ type ChallengeFile = Parameters<typeof CHALLENGE.write>[0]
  * Why a challenge file is refused: it is malformed, is for another network or election, or proves that the
  * device lied.
  */
-export type ChallengeRefusal = CertifiedRefusal<'challenge-malformed' | 'wrong-election' | 'device-lies'>
+export type ChallengeRejection = CertifiedPartRejection<'challenge-malformed' | 'wrong-election' | 'device-lies'>
 
 /** The inputs for creating a challenge file. */
 export interface ChallengeParts {
@@ -110,7 +110,7 @@ export interface ChallengeChecks {
    * The genesis file against which the challenge's proof is verified. Without it, you have only the voting
    * device's word for the election and its key.
    */
-  readonly trust?: Trust
+  readonly trust?: TrustRoot
   /**
    * The election as the network certifies it now. The file proves the election only as it was when the ballot
    * was made.
@@ -130,7 +130,7 @@ export interface ChallengeChecks {
 export function verifyChallenge(
   json: string,
   checks: ChallengeChecks,
-): Result<ChallengeContent, ChallengeRefusal> {
+): Result<ChallengeContent, ChallengeRejection> {
   // Trim the text, because copying can change the line breaks around it. An overlong text is passed on as it
   // is, and `decodeJson` refuses it.
   const text = json.length > CHALLENGE_CHARACTERS_MAX + 1 ? json : json.trim()
@@ -148,7 +148,7 @@ function verifyFile(
   claimed: AnyElection,
   ballot: UnsignedAnyBallot,
   { trust, election, commitment }: ChallengeChecks,
-): Result<ChallengeContent, ChallengeRefusal> {
+): Result<ChallengeContent, ChallengeRejection> {
   if (trust !== undefined && !equalBytes(file.network, trust.networkId))
     return refuse(
       'wrong-network',
@@ -178,7 +178,7 @@ function verifyFile(
     return refuse('device-lies', `${uncountable}: the device encrypted an answer that would not be counted`)
   const { uuid, name, fingerprint } = claimed
   const choices = claimed.questions.map((question, index) => {
-    return { question: question.question, chosen: chosenIn(shownQuestion(question), file.answers[index]!) }
+    return { question: question.question, chosen: chosenIn(toApiQuestion(question), file.answers[index]!) }
   })
   const proved = certified.value && { certifiedAt: certified.value.height }
   return ok({ uuid, name, fingerprint, commitment: made, ballot, choices, ...proved })
@@ -188,8 +188,8 @@ function verifyFile(
 function certifiedHash(
   file: ChallengeFile,
   { uuid, credential }: UnsignedAnyBallot,
-  trust: Trust,
-): Result<{ readonly hash: Uint8Array; readonly height: number }, ChallengeRefusal> {
+  trust: TrustRoot,
+): Result<{ readonly hash: Uint8Array; readonly height: number }, ChallengeRejection> {
   const verified = verifyCertifiedPart(file, { uuid, credential }, trust, 'challenge-malformed')
   if (!verified.ok) return verified
   const { header, standing } = verified.value

@@ -3,7 +3,7 @@
  * request, whose answer has the proof once the ballot is final. The first proof ends all other attempts.
  * `cast.ts` says which refusals the client believes.
  */
-import { ok, type Refusal, type Result } from '../../core/base/index.ts'
+import { ok, type CodedError, type Result } from '../../core/base/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
 import { type BallotQuestion, encodeTransaction } from '../../core/ledger/index.ts'
 import {
@@ -18,7 +18,7 @@ import type { CastBallot, CastProgress } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
 import { forkError } from '../light/store.ts'
 import {
-  ANSWER_BYTES_MAX,
+  RESPONSE_BYTES_MAX,
   CAST_TIMEOUT_MS,
   GRACE_MS,
   IN_LINE_MAX_MS,
@@ -28,17 +28,17 @@ import {
   READ_PEERS,
   SUBMIT_PEERS_MAX,
 } from '../limits.ts'
-import { type Fault, type Question, unanswered } from '../peers.ts'
-import { askBallot, askPeer, ballotCheck, checkProof, type ProvedBallot, type Reader } from '../reads.ts'
+import { type PeerFailure, type PeerQuery, noResponseError } from '../peers.ts'
+import { queryBallot, queryPeer, ballotCheck, checkProof, type ProvedBallot, type ChainReader } from '../reads.ts'
 import { forgetLookUp } from './look-up.ts'
 import { createReceipt } from './receipt.ts'
-import { agreedRefusal, PROVABLE, provedRefusal, reworded } from './refusals.ts'
+import { agreedRejection, PROVABLE_REJECTIONS, provedRejection, reworded } from './refusals.ts'
 import { type AttemptEnd, CastSchedule } from './schedule.ts'
 import type { SignedBallot } from './signed-ballot.ts'
-import { fateOf, isTaken, outcomesIn, type PeerRefusal } from './submit.ts'
+import { summariseSubmission, isTaken, outcomesIn, type PeerRejection } from './submit.ts'
 
 /** The time that a voter waits. The earlier ballots of the voter's credential share it. */
-export interface Patience {
+export interface CastDeadline {
   readonly from: number
   /** Grows up to `latest` while peers are busy. */
   deadline: number
@@ -46,7 +46,7 @@ export interface Patience {
 }
 
 /** Starts the voter's wait. Only the default time limit is extended. */
-export function patienceOf({ now }: Reader, timeoutMs: number | undefined): Patience {
+export function startCastDeadline({ now }: ChainReader, timeoutMs: number | undefined): CastDeadline {
   const from = now()
   return {
     from,
@@ -55,8 +55,8 @@ export function patienceOf({ now }: Reader, timeoutMs: number | undefined): Pati
   }
 }
 
-export interface Terms {
-  readonly patience: Patience
+export interface DeliveryTerms {
+  readonly patience: CastDeadline
   readonly onProgress: (progress: CastProgress) => void
   /** The election's closing. If it is unknown, it may be near, so all peers get the ballot at once. */
   readonly closing?: number | undefined
@@ -66,13 +66,13 @@ export interface Terms {
 }
 
 /** Sends a ballot until a proof shows it on the board. Throws if it is refused or the deadline passes. */
-export function deliver(reader: Reader, signed: SignedBallot, terms: Terms): Promise<CastBallot> {
+export function deliverBallot(reader: ChainReader, signed: SignedBallot, terms: DeliveryTerms): Promise<CastBallot> {
   return new Delivery(reader, signed, terms).run()
 }
 
 /** Returns the receipt of a ballot; undefined if it is not on the board. Asks two peers. */
-export async function finalised(reader: Reader, ballot: AnyBallot): Promise<CastBallot | undefined> {
-  return provedCast(reader, ballot, await askBallot(reader, questionAbout(ballot)))
+export async function receiptIfFinal(reader: ChainReader, ballot: AnyBallot): Promise<CastBallot | undefined> {
+  return provedCast(reader, ballot, await queryBallot(reader, questionAbout(ballot)))
 }
 
 function questionAbout(ballot: AnyBallot): Required<BallotQuestion> {
@@ -80,13 +80,13 @@ function questionAbout(ballot: AnyBallot): Required<BallotQuestion> {
 }
 
 async function provedCast(
-  reader: Reader,
+  reader: ChainReader,
   ballot: AnyBallot,
   proved: ProvedBallot,
 ): Promise<CastBallot | undefined> {
   if (proved.proof.onBoard === undefined) return undefined
-  const way = await reader.light.verifiedWay(proved.head)
-  const receipt = way.ok ? createReceipt(ballot.uuid, proved, way.value, reader.trust) : undefined
+  const headerProof = await reader.light.verifiedHeaderProof(proved.head)
+  const receipt = headerProof.ok ? createReceipt(ballot.uuid, proved, headerProof.value, reader.trust) : undefined
   if (receipt === undefined) return undefined
   return { tracker: tracker(ballotId(ballot)), receipt, height: proved.head.header.height }
 }
@@ -112,8 +112,8 @@ interface Asked {
 }
 
 class Delivery {
-  readonly #reader: Reader
-  readonly #terms: Terms
+  readonly #reader: ChainReader
+  readonly #terms: DeliveryTerms
   readonly #ballot: AnyBallot
   readonly #replaced: Uint8Array | undefined
   readonly #about: Required<BallotQuestion>
@@ -129,7 +129,7 @@ class Delivery {
   readonly #useless = new Set<string>()
   readonly #names = new Set<PeerName>()
   readonly #takenBy = new Set<PeerName>()
-  readonly #lies: Fault[] = []
+  readonly #lies: PeerFailure[] = []
   #search: 'running' | 'done' | undefined
   #isInLine = false
   /** When a provable refusal is next checked against certified state. */
@@ -137,13 +137,13 @@ class Delivery {
   #isChecking = false
   #isLooking = false
   /** The latest refusal by a peer, and the latest other problem. The error after the deadline quotes them. */
-  #claim: PeerRefusal | undefined
+  #claim: PeerRejection | undefined
   #trouble: string | undefined
   #cast: CastBallot | undefined
   #failure: unknown
   #wake = (): void => {}
 
-  constructor(reader: Reader, { accelerator, ...signed }: SignedBallot, terms: Terms) {
+  constructor(reader: ChainReader, { accelerator, ...signed }: SignedBallot, terms: DeliveryTerms) {
     const { ballot, replacement } = signed
     this.#replaced = replacement?.replaced
     this.#reader = reader
@@ -214,7 +214,7 @@ class Delivery {
 
   /** Asks two peers after the deadline, because the peers that hold the last attempts may all be faulty. */
   async #lookOnceMore(): Promise<CastBallot> {
-    const cast = await finalised(this.#reader, this.#ballot).catch((error: unknown) => {
+    const cast = await receiptIfFinal(this.#reader, this.#ballot).catch((error: unknown) => {
       if (!(error instanceof PsephosError) || error.code === 'fork') throw error
       this.#trouble = error.message
     })
@@ -235,13 +235,13 @@ class Delivery {
       this.#report(peer, reworded(outcome))
     }
     const stop = new AbortController()
-    const question = {
+    const query = {
       ...this.#question(waitMs, stop.signal, onOutcome),
       onAsk: (name: PeerName) => (asked.name = name),
     }
     this.#running.add(stop)
     try {
-      const result = await peers.askAt(address, question, asked.name === undefined ? this.#names : new Set())
+      const result = await peers.queryAt(address, query, asked.name === undefined ? this.#names : new Set())
       if (this.#isOver) return
       if (result.kind === 'answer') {
         const cast = result.value && (await provedCast(this.#reader, this.#ballot, result.value))
@@ -275,7 +275,7 @@ class Delivery {
   async #lookForProof(): Promise<void> {
     this.#isLooking = true
     try {
-      const cast = await finalised(this.#reader, this.#ballot)
+      const cast = await receiptIfFinal(this.#reader, this.#ballot)
       this.#cast ??= cast
     } finally {
       this.#isLooking = false
@@ -287,11 +287,11 @@ class Delivery {
     waitMs: number,
     signal: AbortSignal,
     onOutcome: (peer: PeerName, outcome: SubmitOutcome) => void,
-  ): Question<ProvedBallot | undefined> {
+  ): PeerQuery<ProvedBallot | undefined> {
     const reader = this.#reader
-    const limits = { bytesMax: ANSWER_BYTES_MAX, signal }
+    const limits = { bytesMax: RESPONSE_BYTES_MAX, signal }
     const check = { ...ballotCheck(this.#about), matters: (proof: ProvedBallot['proof']) => !!proof.onBoard }
-    const hear = (chunk: Uint8Array | undefined, peer: PeerName): Result<SubmitOutcome, Refusal> => {
+    const hear = (chunk: Uint8Array | undefined, peer: PeerName): Result<SubmitOutcome, CodedError> => {
       const outcomes = outcomesIn(chunk, 1)
       if (!outcomes.ok) return outcomes
       onOutcome(peer, outcomes.value[0]!)
@@ -323,7 +323,7 @@ class Delivery {
         for (;;) {
           if (isWaiting())
             await reader.sleep(Math.min(pauseAfter(reader.now() - this.#from), until - reader.now()))
-          const proved = await askPeer(
+          const proved = await queryPeer(
             reader,
             peer,
             'ballot',
@@ -346,7 +346,7 @@ class Delivery {
       return
     }
     if (outcome.code !== 'busy') this.#claim = { ...outcome, peer }
-    if (PROVABLE.has(outcome.code)) this.#checkAt = Math.min(this.#checkAt, this.#reader.now())
+    if (PROVABLE_REJECTIONS.has(outcome.code)) this.#checkAt = Math.min(this.#checkAt, this.#reader.now())
     onProgress({ step: 'refused', peer, ...outcome })
   }
 
@@ -380,8 +380,8 @@ class Delivery {
     this.#checkAt = this.#takenBy.size === 0 ? now + pauseAfter(now - this.#from) : Number.POSITIVE_INFINITY
     this.#isChecking = true
     try {
-      const refusal = await provedRefusal(this.#reader, this.#about, this.#replaced)
-      this.#failure ??= refusal
+      const rejection = await provedRejection(this.#reader, this.#about, this.#replaced)
+      this.#failure ??= rejection
     } finally {
       this.#isChecking = false
     }
@@ -390,16 +390,16 @@ class Delivery {
   /** Throws if no peer has the ballot, and all peers have lied or most give one reason that has no proof. */
   #requireHope(): void {
     if (this.#takenBy.size > 0 || this.#search !== 'done') return
-    if (this.#asked.size === 0) throw errorOf(unanswered({ answers: [], lies: this.#lies, silent: [] }))
+    if (this.#asked.size === 0) throw errorOf(noResponseError({ answers: [], lies: this.#lies, silent: [] }))
     if (!this.#schedule.hasHeardAll(this.#reader.now())) return
     const asked = [...this.#asked.values()]
     const silent = asked.filter(({ outcome }) => outcome === undefined).length
-    const answers = asked.flatMap(({ name = '', outcome }) =>
+    const responses = asked.flatMap(({ name = '', outcome }) =>
       outcome === undefined ? [] : { peer: name, outcomes: [outcome], silent },
     )
-    const { reason, isAgreed, isAnyBusy } = fateOf(answers, 0)
-    if (isAgreed && !isAnyBusy && reason !== undefined && !PROVABLE.has(reason.code))
-      throw agreedRefusal(reason)
+    const { reason, isAgreed, isAnyBusy } = summariseSubmission(responses, 0)
+    if (isAgreed && !isAnyBusy && reason !== undefined && !PROVABLE_REJECTIONS.has(reason.code))
+      throw agreedRejection(reason)
   }
 
   #notFinal(): PsephosError {

@@ -10,7 +10,7 @@
  * the WebAssembly kernel, and by milliseconds in a page that could not load the kernel. If the voter casts
  * the ballot straight after encrypting it, an eavesdropper who sees when it is sent could measure that time.
  */
-import type { Refusal, Result } from '../../core/base/index.ts'
+import type { CodedError, Result } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import {
   type AnyElection,
@@ -52,7 +52,7 @@ export function encryptAnswers(
   return { unsigned, sign: (secret, chance) => ({ ballot: signAnyBallot(unsigned, secret, chance) }) }
 }
 
-function allowed<T>(encrypted: Result<T, Refusal<'answers-invalid'>>): T {
+function allowed<T>(encrypted: Result<T, CodedError<'answers-invalid'>>): T {
   if (encrypted.ok) return encrypted.value
   throw new PsephosError('answers-invalid', encrypted.error.detail)
 }

@@ -12,14 +12,14 @@ import { bigEndian, concat, fromUtf8, toBigEndian, toHex, utf8 } from '../../cor
 import { type AnyBallot, ballotId } from '../../core/election/index.ts'
 import { decodeTransaction, encodeTransaction } from '../../core/ledger/index.ts'
 import type { Database } from '../../storage/index.ts'
-import { KEPT_BALLOTS_MAX } from '../limits.ts'
+import { PENDING_BALLOTS_MAX } from '../limits.ts'
 import type { SignedBallot } from './signed-ballot.ts'
 
 /**
  * A key-value store for encoded ballots, keyed by name. Any method can reject, for example when the disk is
  * full.
  */
-export interface BallotShelf {
+export interface BallotStore {
   /** Returns the entries whose names begin with `prefix`, at most `limit` of them. */
   entries(prefix: string, limit: number): Promise<readonly (readonly [name: string, value: Uint8Array])[]>
   /** Stores an entry. The entry is durable when the promise resolves. */
@@ -28,7 +28,7 @@ export interface BallotShelf {
 }
 
 /** The ballots that this device has sent to one network and that might still become final. */
-export interface KeptBallots {
+export interface PendingBallots {
   /** Returns the stored ballots of one public credential or, without an argument, of all credentials. */
   of(credential?: Uint8Array): Promise<readonly SignedBallot[]>
   /** Keeps a ballot until {@link remove}, or until its election has closed. */
@@ -41,9 +41,9 @@ export interface KeptBallots {
 const TIME_BYTES = 8
 
 /**
- * Returns a view of one network's ballots in `shelf`. The same store can also hold ballots of other networks.
+ * Returns a view of one network's ballots in `store`. The same store can also hold ballots of other networks.
  */
-export function keptBallots(shelf: BallotShelf, networkId: Uint8Array): KeptBallots {
+export function pendingBallots(store: BallotStore, networkId: Uint8Array): PendingBallots {
   const network = toHex(networkId).slice(0, 16)
   const placeOf = (credential: Uint8Array): string => `${network}-${toHex(credential)}-`
   const nameOf = (ballot: AnyBallot): string =>
@@ -51,7 +51,7 @@ export function keptBallots(shelf: BallotShelf, networkId: Uint8Array): KeptBall
   return {
     of: async (credential) => {
       const place = credential === undefined ? `${network}-` : placeOf(credential)
-      const entries = await shelf.entries(place, KEPT_BALLOTS_MAX)
+      const entries = await store.entries(place, PENDING_BALLOTS_MAX)
       // Skip an entry that does not decode as a ballot: it could never become final.
       return entries.flatMap(([, value]) => {
         const transaction = decodeTransaction(value.subarray(TIME_BYTES))
@@ -61,20 +61,20 @@ export function keptBallots(shelf: BallotShelf, networkId: Uint8Array): KeptBall
       })
     },
     add: (signed, closesAt) =>
-      shelf.put(
+      store.put(
         nameOf(signed.ballot),
         concat(toBigEndian(BigInt(closesAt), TIME_BYTES), encodeTransaction({ kind: 'ballot', ...signed })),
       ),
-    remove: (ballot) => shelf.remove(nameOf(ballot)),
+    remove: (ballot) => store.remove(nameOf(ballot)),
     removeClosed: async (time) => {
-      for (const [name, value] of await shelf.entries(`${network}-`, KEPT_BALLOTS_MAX))
-        if (bigEndian(value.subarray(0, TIME_BYTES)) <= BigInt(time)) await shelf.remove(name)
+      for (const [name, value] of await store.entries(`${network}-`, PENDING_BALLOTS_MAX))
+        if (bigEndian(value.subarray(0, TIME_BYTES)) <= BigInt(time)) await store.remove(name)
     },
   }
 }
 
-/** Creates a `BallotShelf` that stores ballots in memory. */
-export function memoryShelf(): BallotShelf {
+/** Creates a `BallotStore` that stores ballots in memory. */
+export function memoryBallotStore(): BallotStore {
   const values = new Map<string, Uint8Array>()
   return {
     entries: async (prefix, limit) => [...values].filter(([name]) => name.startsWith(prefix)).slice(0, limit),
@@ -89,8 +89,8 @@ export function memoryShelf(): BallotShelf {
  */
 const SHELF = 16
 
-/** Creates a `BallotShelf` that stores ballots in a light client's database. */
-export function databaseShelf(database: Database): BallotShelf {
+/** Creates a `BallotStore` that stores ballots in a light client's database. */
+export function databaseBallotStore(database: Database): BallotStore {
   const keyOf = (name: string): Uint8Array => concat(Uint8Array.of(SHELF), utf8(name))
   return {
     entries: async (prefix, limit) => {

@@ -6,7 +6,7 @@
  * Browsers do not send the part after `#` to the server. The page removes that part from the address bar and
  * the tab's history at once. The browser's list of visited pages keeps it.
  */
-import { assert, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
+import { assert, ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
 import { isCredential, isUuid, parseCredential } from '../../core/election/index.ts'
 import { withoutBlanks } from './ballot-name.ts'
 
@@ -28,8 +28,8 @@ const OWN_MACHINE: readonly string[] = ['localhost', '127.0.0.1']
  * Normalises the address of a voters' page so that its path ends in `/`. Refuses an address that is unsafe,
  * or to which no voting code can be appended.
  */
-export function parsePageAddress(text: string): Result<string, Refusal<'page-invalid'>> {
-  const invalid = (reason: string): Result<never, Refusal<'page-invalid'>> =>
+export function parsePageAddress(text: string): Result<string, CodedError<'page-invalid'>> {
+  const invalid = (reason: string): Result<never, CodedError<'page-invalid'>> =>
     refuse('page-invalid', `"${text}" cannot be the address of a voters' page: ${reason}`)
   const url = urlOf(text)
   if (url === undefined) return invalid('write it in full, such as https://vote.example.org/')
@@ -79,7 +79,7 @@ export function letterLink(page: string, election: string, code: string): string
  */
 export function parseLetterLink(
   fragment: string,
-): Result<LetterLink, Refusal<'link-malformed' | 'credential-mistyped'>> {
+): Result<LetterLink, CodedError<'link-malformed' | 'credential-mistyped'>> {
   const parts = withoutBlanks(decoded(fragment).normalize('NFKC'))
     .split(/[#/]/)
     .filter((part) => part !== '')

@@ -6,7 +6,7 @@
  * has no bad news for the voter. Otherwise a second peer is asked, and the newer proofs win. So a peer cannot
  * keep a voter out with an old block. If it hides a recent change, the network refuses the ballot with a proof.
  */
-import { ok, RecentMap, type Refusal, type Result, remembered, toHex } from '../../core/base/index.ts'
+import { ok, LruMap, type CodedError, type Result, memoize, toHex } from '../../core/base/index.ts'
 import {
   closingOf,
   countingIn,
@@ -19,33 +19,33 @@ import {
 import { encodeBallotRequest, encodeUuid, encodeVoterRequest, type PeerName } from '../../network/index.ts'
 import type { OwnPaper } from '../api.ts'
 import type { SignedHead } from '../light/block.ts'
-import { ANSWER_BYTES_MAX, CLOSING_NEAR_MS, LOOK_UP_KEPT_MS, LOOK_UPS_KEPT, READ_PEERS } from '../limits.ts'
-import type { Peers, Question } from '../peers.ts'
-import { standingIn, statusFrom } from '../questions/ballots.ts'
-import { correctionOf, shownElection } from '../questions/shown-election.ts'
+import { RESPONSE_BYTES_MAX, CLOSING_NEAR_MS, LOOK_UP_CACHE_MS, CACHED_LOOK_UPS_MAX, READ_PEERS } from '../limits.ts'
+import type { PeerSet, PeerQuery } from '../peers.ts'
+import { certifiedVoterIn, statusFrom } from '../questions/ballots.ts'
+import { correctionOf, toApiElection } from '../questions/shown-election.ts'
 import {
-  askCertified,
-  askNewest,
-  askPeer,
+  queryCertified,
+  queryNewest,
+  queryPeer,
   ballotCheck,
   checkProof,
-  credible,
+  credibleResponses,
   electionCheck,
-  existing,
-  inLine,
+  requireElection,
+  retryWhileBusy,
   oneChunk,
-  type Proved,
+  type ProvedValue,
   type ProvedBallot,
-  provedQuestion,
-  type Reader,
+  provedQuery,
+  type ChainReader,
   requireUuid,
   withVotes,
 } from '../reads.ts'
-import type { News } from '../request.ts'
+import type { ChangeHint } from '../request.ts'
 import type { CertifiedElection, ElectionWithCeremony } from '../types.ts'
 
 /** An election, and the status of a credential in it. */
-export interface LookUp {
+export interface VoterLookUp {
   readonly read: CertifiedElection
   readonly voter: ProvedBallot
   /** The encoded proof of the network's offices under the head of `voter`. It is not verified yet. */
@@ -53,43 +53,43 @@ export interface LookUp {
 }
 
 /** One peer's answer. An older node proves its parts under two heads, and `head` is the lower one. */
-interface Shown extends Proved<undefined>, Omit<LookUp, 'read'> {
-  readonly election: Proved<ElectionWithCeremony | undefined>
+interface Shown extends ProvedValue<undefined>, Omit<VoterLookUp, 'read'> {
+  readonly election: ProvedValue<ElectionWithCeremony | undefined>
 }
 
-interface Kept {
-  readonly lookUp: LookUp
+interface CachedLookUp {
+  readonly lookUp: VoterLookUp
   readonly credential: string
   readonly at: number
 }
 
 /** The latest look-up in each election, if it allowed the voter to cast. */
-const keptBy = remembered((_: Peers) => new RecentMap<Kept>(LOOK_UPS_KEPT))
+const cacheOf = memoize((_: PeerSet) => new LruMap<CachedLookUp>(CACHED_LOOK_UPS_MAX))
 
 /** Reads an election and the status of a public credential. Waits in line if peers are busy. */
 export async function lookUp(
-  reader: Reader,
+  reader: ChainReader,
   uuid: string,
   credential: Uint8Array,
-  { wantsOffices = false, since = 0, ...hints }: News & { readonly wantsOffices?: boolean } = {},
-): Promise<LookUp> {
+  { wantsOffices = false, since = 0, ...hints }: ChangeHint & { readonly wantsOffices?: boolean } = {},
+): Promise<VoterLookUp> {
   requireUuid(uuid)
-  const question = voterQuestion(reader, uuid, credential, wantsOffices)
-  const answers = await inLine(reader, async () => {
+  const query = voterQuery(reader, uuid, credential, wantsOffices)
+  const responses = await retryWhileBusy(reader, async () => {
     reader.light.preferFurthest()
     const reliesOn = reader.light.reliesOn()
     const suffices =
       reliesOn &&
       (({ head, election, voter }: Shown, peer: PeerName): boolean =>
         head.header.height >= since && reliesOn(head, peer) && !hasBadNews(election.value, voter))
-    return credible(reader, await askCertified(reader, { ...question, ...hints, suffices }, READ_PEERS))
+    return credibleResponses(reader, await queryCertified(reader, { ...query, ...hints, suffices }, READ_PEERS))
   })
-  const { voter, offices } = newest(answers, (one) => one.voter.head)
-  const read = existing(uuid, newest(answers, (one) => one.election.head).election)
+  const { voter, offices } = newest(responses, (one) => one.voter.head)
+  const read = requireElection(uuid, newest(responses, (one) => one.election.head).election)
   const found = { read, voter, offices }
   forgetLookUp(reader, uuid)
   if (takesBallots(read.record) && !hasBadNews(read, voter) && !hasUsedOnlyBallot(read, voter))
-    keptBy(reader.peers).set(uuid, { lookUp: found, credential: toHex(credential), at: reader.now() })
+    cacheOf(reader.peers).set(uuid, { lookUp: found, credential: toHex(credential), at: reader.now() })
   return found
 }
 
@@ -97,47 +97,47 @@ export async function lookUp(
  * Reads the election that a voter has come for. Asks two peers, unless a page's own node is enough. Waits in
  * line if peers are busy.
  */
-export async function lookUpElection(reader: Reader, uuid: string): Promise<CertifiedElection> {
+export async function lookUpElection(reader: ChainReader, uuid: string): Promise<CertifiedElection> {
   requireUuid(uuid)
-  const question = provedQuestion(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
-  const found = await inLine(reader, () => {
+  const query = provedQuery(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
+  const found = await retryWhileBusy(reader, () => {
     const reliesOn = reader.light.hasOwnNode ? reader.light.reliesOn() : undefined
-    const suffices: typeof question.suffices = ({ head, value }, peer) =>
+    const suffices: typeof query.suffices = ({ head, value }, peer) =>
       reader.light.isOwnHead(head, peer) &&
       reliesOn!(head, peer) &&
       value !== undefined &&
       takesBallots(value.record)
-    return askNewest(reader, { ...question, suffices: reliesOn && suffices })
+    return queryNewest(reader, { ...query, suffices: reliesOn && suffices })
   })
-  return existing(uuid, found)
+  return requireElection(uuid, found)
 }
 
 /** Looks a voter up for a page, which also tells the voter who can decrypt. */
 export async function lookUpPaper(
-  reader: Reader,
+  reader: ChainReader,
   uuid: string,
   credential: Uint8Array,
-  news: News = {},
+  news: ChangeHint = {},
 ): Promise<OwnPaper> {
   const { read: bare, voter } = await lookUp(reader, uuid, credential, { ...news, wantsOffices: true })
   const read = await withVotes(reader, bare)
-  const election = Object.assign(shownElection(read), await correctionOf(reader, read.record))
-  return { election, status: await statusFrom(reader, standingIn(uuid, voter), credential, read) }
+  const election = Object.assign(toApiElection(read), await correctionOf(reader, read.record))
+  return { election, status: await statusFrom(reader, certifiedVoterIn(uuid, voter), credential, read) }
 }
 
 /** Returns the latest look-up in an election, if it still holds. Pass `credential` to need that voter's. */
-export function recentLookUp(reader: Reader, uuid: string, credential?: Uint8Array): LookUp | undefined {
-  const kept = keptBy(reader.peers).get(uuid)
+export function recentLookUp(reader: ChainReader, uuid: string, credential?: Uint8Array): VoterLookUp | undefined {
+  const kept = cacheOf(reader.peers).get(uuid)
   if (kept === undefined || (credential !== undefined && toHex(credential) !== kept.credential)) return
   // The opening of a refused ballot would stay on the device, so return codes need the newest standing.
   if (credential !== undefined && provisionsOf(kept.lookUp.read.record).returnCodes) return
   const isNear = reader.light.time() >= closingOf(kept.lookUp.read.record) - CLOSING_NEAR_MS
-  return isNear || reader.now() - kept.at > LOOK_UP_KEPT_MS ? undefined : kept.lookUp
+  return isNear || reader.now() - kept.at > LOOK_UP_CACHE_MS ? undefined : kept.lookUp
 }
 
 /** Drops the latest look-up in an election, for example because a ballot was sent since. */
-export function forgetLookUp(reader: Reader, uuid: string): void {
-  keptBy(reader.peers).delete(uuid)
+export function forgetLookUp(reader: ChainReader, uuid: string): void {
+  cacheOf(reader.peers).delete(uuid)
 }
 
 /** Whether an answer would keep the voter from voting. */
@@ -158,22 +158,22 @@ function hasUsedOnlyBallot({ record }: ElectionWithCeremony, { value }: ProvedBa
 }
 
 /** Returns the first of the answers with the highest head. */
-function newest(answers: readonly Shown[], headOf: (answer: Shown) => SignedHead): Shown {
-  return [...answers].sort((a, b) => headOf(b).header.height - headOf(a).header.height)[0]!
+function newest(responses: readonly Shown[], headOf: (response: Shown) => SignedHead): Shown {
+  return [...responses].sort((a, b) => headOf(b).header.height - headOf(a).header.height)[0]!
 }
 
-function voterQuestion(
-  reader: Reader,
+function voterQuery(
+  reader: ChainReader,
   uuid: string,
   credential: Uint8Array,
   wantsOffices: boolean,
-): Question<Shown> {
+): PeerQuery<Shown> {
   const [ofVoter, ofElection] = [ballotCheck({ uuid, credential }), electionCheck(uuid)]
   return {
     protocol: 'voter',
     request: encodeVoterRequest({ uuid, credential, wantsOffices }),
     chunksMax: 3,
-    bytesMax: ANSWER_BYTES_MAX,
+    bytesMax: RESPONSE_BYTES_MAX,
     check: async ([first, second, offices], peer) => {
       const voter = await checkProof(reader, first, peer, ofVoter)
       if (!voter.ok) return voter
@@ -184,10 +184,10 @@ function voterQuestion(
       const shown = { voter: voter.value, election: { head, value: election.value }, offices }
       return ok({ ...shown, head, value: undefined })
     },
-    ofOlderNode: async (peer, signal): Promise<Result<Shown, Refusal>> => {
+    ofOlderNode: async (peer, signal): Promise<Result<Shown, CodedError>> => {
       const [voter, election] = await Promise.all([
-        askPeer(reader, peer, 'ballot', encodeBallotRequest({ uuid, credential }), ofVoter, signal),
-        askPeer(reader, peer, 'election', encodeUuid(uuid), ofElection, signal),
+        queryPeer(reader, peer, 'ballot', encodeBallotRequest({ uuid, credential }), ofVoter, signal),
+        queryPeer(reader, peer, 'election', encodeUuid(uuid), ofElection, signal),
       ])
       if (!voter.ok) return voter
       if (!election.ok) return election

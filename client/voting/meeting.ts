@@ -21,20 +21,20 @@ import { PsephosError } from '../error.ts'
 import { MEETING_PAUSE_MS, MEETING_READS_MAX, MEETING_ROUNDS_PER_SURVEY, READ_PEERS } from '../limits.ts'
 import { recordBehind } from '../questions/shown-election.ts'
 import { canChange } from '../questions/status.ts'
-import { Watch } from '../questions/watch.ts'
-import { askCertified, credible, type Proved, provedQuestion, type Reader } from '../reads.ts'
+import { ElectionWatch } from '../questions/watch.ts'
+import { queryCertified, credibleResponses, type ProvedValue, provedQuery, type ChainReader } from '../reads.ts'
 import { meetingSoFar, membersOf, motionOf, motionsAmong } from './papers.ts'
 import { credentialOf } from './prepare.ts'
 
 /** Reports the motions until the meeting has ended or the signal aborts. */
-export async function followMeeting(reader: Reader, following: Following): Promise<void> {
+export async function followMeeting(reader: ChainReader, following: Following): Promise<void> {
   const { series, credential, signal, onChange, onTrouble } = following
   credentialOf(series, credential)
   const { uuids, isMeeting } = await membersOf(reader, series)
   if (!isMeeting) throw new PsephosError('unknown-election', `series ${series} is not a meeting`)
   const members = await meetingSoFar(reader, uuids, credential)
   const heights = members.map(({ election }) => election.height)
-  const watch = new Watch(reader, 'course', heights.length > 0 ? Math.min(...heights) : 0)
+  const watch = new ElectionWatch(reader, 'course', heights.length > 0 ? Math.min(...heights) : 0)
   const agenda = new Agenda({ uuids, members, credential }, { reader, watch })
   let shown: string | undefined
   try {
@@ -77,8 +77,8 @@ interface Meeting {
 /** Keeps the members of a meeting up to date. The number after the last member stands for the next motion. */
 class Agenda {
   readonly #meeting: Meeting
-  readonly #reader: Reader
-  readonly #watch: Watch
+  readonly #reader: ChainReader
+  readonly #watch: ElectionWatch
   readonly #glance: Glance
   /** For each number, the greatest height at which the telephone's knowledge was proved to be current. */
   readonly #heights: number[]
@@ -87,7 +87,7 @@ class Agenda {
   #round = 0
   #expected: VoterRequest | undefined
 
-  constructor(meeting: Meeting, { reader, watch }: { readonly reader: Reader; readonly watch: Watch }) {
+  constructor(meeting: Meeting, { reader, watch }: { readonly reader: ChainReader; readonly watch: ElectionWatch }) {
     this.#meeting = meeting
     this.#reader = reader
     this.#watch = watch
@@ -194,27 +194,27 @@ function awaited(members: readonly OwnPaper[], round: number): readonly number[]
   const [next = members.length] = motionsIn('open', 'frozen', 'draft')
   // The chair may open motions in any order, so also ask about each of the other waiting ones in turn.
   const waiting = motionsIn('open').length > 0 ? [] : motionsIn('frozen', 'draft').slice(1)
-  const inTurn = waiting.filter((_, place) => place === round % waiting.length)
+  const inTurn = waiting.filter((_, index) => index === round % waiting.length)
   return [next, ...inTurn, ...motionsIn('on-hold', 'closed', 'sorting', 'decrypting').slice(-1)]
 }
 
 /** Reads an election's summary from some peers, and returns the newest. */
-type Glance = (uuid: string, peers: number) => Promise<Proved<ElectionSummary | undefined>>
+type Glance = (uuid: string, peers: number) => Promise<ProvedValue<ElectionSummary | undefined>>
 
 /** Returns a {@link Glance} that asks the peers in turn. */
-function createGlance(reader: Reader): Glance {
+function createGlance(reader: ChainReader): Glance {
   const askedLast = new Set<PeerName>()
   const onAsk = (peer: PeerName): void => {
     if (askedLast.has(peer)) askedLast.clear()
     askedLast.add(peer)
   }
   return async (uuid, peers) => {
-    const question = provedQuestion(reader, 'summary', encodeUuid(uuid), {
+    const query = provedQuery(reader, 'summary', encodeUuid(uuid), {
       decode: decodeSummaryProof,
       verify: ({ header }, proof) => verifySummary(header.stateRoot, uuid, proof),
       matters: () => false,
     })
-    const found = credible(reader, await askCertified(reader, { ...question, askedLast, onAsk }, peers))
+    const found = credibleResponses(reader, await queryCertified(reader, { ...query, askedLast, onAsk }, peers))
     return found.sort((a, b) => b.head.header.height - a.head.header.height)[0]!
   }
 }

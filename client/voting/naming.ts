@@ -16,7 +16,7 @@ import type { CastOrder, VotingReader } from './cast.ts'
 import type { SignedBallot } from './signed-ballot.ts'
 
 /** What a look-up for a new ballot has found. */
-export interface Found {
+export interface ReplacementLookUp {
   readonly record: ElectionRecord
   /** The id of the ballot that counts. */
   readonly counting: Uint8Array | undefined
@@ -28,21 +28,21 @@ export interface Found {
  * Call this before the look-up, and its result afterwards: that says whether the look-up was prompt. It reads
  * both clocks, because the monotonic one stands still while a device sleeps, and the other can be set back.
  */
-export function promptness({ now, timeOfDay }: VotingReader, waitedMs = 0): () => boolean {
+export function timeLookUp({ now, timeOfDay }: VotingReader, waitedMs = 0): () => boolean {
   const [monotonic, ofDay] = [now(), timeOfDay()]
   return () => waitedMs + Math.max(now() - monotonic, timeOfDay() - ofDay) <= PROMPT_LOOK_UP_MS
 }
 
 /** The parts of a `CastOrder` that depend on what the ballot replaces. */
-export type Naming = (options: CastOptions) => Pick<CastOrder, 'sign' | 'earlier' | 'rule'>
+export type ReplacementParts = (options: CastOptions) => Pick<CastOrder, 'sign' | 'earlier' | 'rule'>
 
 /** Call this right after the look-up. `signBallot` is called once, when the ballot is first cast. */
-export function naming(
+export function prepareReplacement(
   { random }: VotingReader,
-  { record, counting, isPrompt }: Found,
+  { record, counting, isPrompt }: ReplacementLookUp,
   secret: bigint,
   signBallot: () => SignedBallot,
-): Naming {
+): ReplacementParts {
   const rule = provisionsOf(record).oneBallot ? 'first' : applies('replacements', record) ? 'named' : 'last'
   let replaced = isPrompt ? counting : undefined
   let signed: SignedBallot | undefined

@@ -13,13 +13,13 @@ import {
 import type { OwnPaper, OwnPapers, SeriesLetter } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { readVoter } from '../questions/ballots.ts'
-import { type Reader, readElection } from '../reads.ts'
-import type { News } from '../request.ts'
+import { type ChainReader, readElection } from '../reads.ts'
+import type { ChangeHint } from '../request.ts'
 import { lookUpPaper } from './look-up.ts'
 import { credentialOf } from './prepare.ts'
 
 /** Reads the ballot papers of a voting code, or the motions of its meeting. */
-export async function findPapers(reader: Reader, { series, credential }: SeriesLetter): Promise<OwnPapers> {
+export async function findPapers(reader: ChainReader, { series, credential }: SeriesLetter): Promise<OwnPapers> {
   const { uuids, isMeeting } = await membersOf(reader, series)
   if (isMeeting) {
     const members = await meetingSoFar(reader, uuids, credential)
@@ -41,7 +41,7 @@ export async function findPapers(reader: Reader, { series, credential }: SeriesL
 
 /** Reads the uuids that the members of a series can have. */
 export async function membersOf(
-  reader: Reader,
+  reader: ChainReader,
   id: string,
 ): Promise<{ readonly uuids: readonly string[]; readonly isMeeting: boolean }> {
   const member = isSeriesId(id) && membershipOf((await readElection(reader, memberUuid(id, 0))).record)
@@ -50,7 +50,7 @@ export async function membersOf(
 }
 
 async function findPaper(
-  reader: Reader,
+  reader: ChainReader,
   uuid: string,
   code: string,
 ): Promise<OwnPaper | 'unready' | 'other'> {
@@ -71,16 +71,16 @@ async function findPaper(
 }
 
 /** Reads an election, and the status of a voting code in it. */
-export async function paperOf(reader: Reader, uuid: string, code: string, news?: News): Promise<OwnPaper> {
+export async function paperOf(reader: ChainReader, uuid: string, code: string, news?: ChangeHint): Promise<OwnPaper> {
   return lookUpPaper(reader, uuid, credentialOf(uuid, code).credential, news)
 }
 
 /** Reads a member of a meeting, or its latest corrected copy; undefined if it is not drafted. */
 export async function motionOf(
-  reader: Reader,
+  reader: ChainReader,
   uuid: string,
   code: string,
-  news: News = {},
+  news: ChangeHint = {},
 ): Promise<OwnPaper | undefined> {
   const member = await paperOf(reader, uuid, code, news).catch(unlessMissing)
   const successor = member?.election.successor
@@ -91,7 +91,7 @@ export async function motionOf(
 
 /** Reads a meeting's roster and its motions, up to the first number that is not drafted yet. */
 export async function meetingSoFar(
-  reader: Reader,
+  reader: ChainReader,
   uuids: readonly string[],
   code: string,
 ): Promise<OwnPaper[]> {

@@ -27,15 +27,15 @@ import type { CastBallot, CastOptions, PreparedBallot } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
 import { SUBMIT_PEERS_MAX } from '../limits.ts'
 import { noVoteText } from '../questions/exchanges.ts'
-import { existing } from '../reads.ts'
+import { requireElection } from '../reads.ts'
 import { castBallot, type VotingReader } from './cast.ts'
 import { certifiedPart } from './certified-part.ts'
 import { createChallenge } from './challenge.ts'
 import { encryptAnswers } from './encrypt.ts'
 import { lookUp, recentLookUp } from './look-up.ts'
-import { naming, promptness } from './naming.ts'
+import { prepareReplacement, timeLookUp } from './naming.ts'
 import { openingText } from './opening-text.ts'
-import { notOpenText, voterRefusal } from './refusals.ts'
+import { notOpenText, voterRejection } from './refusals.ts'
 
 /**
  * Parses the private credential that a voter typed. Returns the secret key and the public credential that are
@@ -64,26 +64,26 @@ export async function prepareBallot(
   waitedMs = 0,
 ): Promise<PreparedBallot> {
   const { secret, credential } = credentialOf(uuid, typed)
-  const isPrompt = promptness(reader, waitedMs)
+  const isPrompt = timeLookUp(reader, waitedMs)
   // Connect early to the peers that may get the ballot.
-  reader.peers.greet(SUBMIT_PEERS_MAX)
+  reader.peers.preconnect(SUBMIT_PEERS_MAX)
   const { read, voter } = recentLookUp(reader, uuid, credential) ?? (await lookUp(reader, uuid, credential))
   const { record } = read
   const isNoVote = noVoteText(record.draft)
   if (isNoVote !== undefined) throw new PsephosError('answers-invalid', isNoVote)
   const election = openElection(record)
-  const { counting, time, height } = existing(uuid, voter)
+  const { counting, time, height } = requireElection(uuid, voter)
   const found = { record, counting: counting && countingIn(counting).ballotId, isPrompt: isPrompt() }
-  const named = naming(reader, found, secret, () => signWith(secret, reader.random))
+  const named = prepareReplacement(reader, found, secret, () => signWith(secret, reader.random))
   const chance = recorded(reader.random)
   const { unsigned, sign: signWith } = encryptAnswers(election, credential, answers, chance.random)
   // Capture the randomness used so far. A challenge reveals these bytes, so they must not include the
   // signature's randomness, which is drawn later.
   const opening = { answers: answers.map((answer) => [...answer]), randomness: chance.drawn() }
   if (counting === undefined) throw notOnRoll(record)
-  const refusal = await voterRefusal(reader, read, counting, height)
-  if (refusal !== undefined) throw refusal
-  const way = await reader.light.verifiedWay(voter.head)
+  const rejection = await voterRejection(reader, read, counting, height)
+  if (rejection !== undefined) throw rejection
+  const headerProof = await reader.light.verifiedHeaderProof(voter.head)
   let use: 'cast' | 'challenged' | undefined
   return {
     commitment: toBase64(anyBallotCommitment(unsigned)),
@@ -105,14 +105,14 @@ export async function prepareBallot(
     },
     challenge: () => {
       assert(use !== 'cast', 'a ballot that was cast is never opened')
-      // `way` holds the validator set changes that are needed to verify this block offline. If it is
+      // `headerProof` holds the validator set changes that are needed to verify this block offline. If it is
       // unavailable, only challenging fails. Casting still works, because the receipt is made from a later
       // block.
-      if (!way.ok) throw errorOf(way.error)
+      if (!headerProof.ok) throw errorOf(headerProof.error)
       use = 'challenged'
       return createChallenge({
         networkId: reader.trust.networkId,
-        certified: certifiedPart(voter, way.value, reader.trust),
+        certified: certifiedPart(voter, headerProof.value, reader.trust),
         election,
         ballot: unsigned,
         opening,

@@ -23,14 +23,14 @@ import {
 } from '../../core/election/index.ts'
 import { isVoid, MAX_UUID_LENGTH } from '../../core/ledger/index.ts'
 import { trustedStart } from '../light/checkpoint.ts'
-import type { Way } from '../light/way.ts'
+import type { HeaderProof } from '../light/way.ts'
 import { RECEIPT_CHARACTERS_MAX } from '../limits.ts'
 import type { ProvedBallot } from '../reads.ts'
-import type { ReceiptContent, Trust } from '../types.ts'
+import type { VerifiedReceipt, TrustRoot } from '../types.ts'
 import { withoutBlanks } from './ballot-name.ts'
 import {
   CERTIFIED_PART,
-  type CertifiedRefusal,
+  type CertifiedPartRejection,
   certifiedPart,
   verifyCertifiedPart,
 } from './certified-part.ts'
@@ -44,11 +44,11 @@ const FIELDS = {
   ...CERTIFIED_PART,
 }
 
-function kindIn({ genesis }: Trust): string {
+function kindIn({ genesis }: TrustRoot): string {
   return genesis.practice ? 'practice-receipt' : 'receipt'
 }
 
-const receiptShape = (trust: Trust) => objectShape({ psephos: literalShape(kindIn(trust)), ...FIELDS })
+const receiptShape = (trust: TrustRoot) => objectShape({ psephos: literalShape(kindIn(trust)), ...FIELDS })
 
 /**
  * Creates a receipt from a peer's verified answer about a ballot and its credential. Returns undefined if
@@ -57,8 +57,8 @@ const receiptShape = (trust: Trust) => objectShape({ psephos: literalShape(kindI
 export function createReceipt(
   uuid: string,
   proved: Pick<ProvedBallot, 'head' | 'proof'>,
-  way: Way,
-  trust: Trust,
+  headerProof: HeaderProof,
+  trust: TrustRoot,
 ): string | undefined {
   const { onBoard, counting } = proved.proof
   if (onBoard === undefined || counting === undefined) return undefined
@@ -69,7 +69,7 @@ export function createReceipt(
     election: uuid,
     tracker: onBoard.ballotId,
     credential: counting.entry.credential,
-    ...certifiedPart(proved, way, trust),
+    ...certifiedPart(proved, headerProof, trust),
   })
   return `${json}\n`
 }
@@ -77,8 +77,8 @@ export function createReceipt(
 /** Verifies a receipt offline, against a genesis file and any checkpoint. */
 export function verifyReceipt(
   json: string,
-  trust: Trust,
-): Result<ReceiptContent, CertifiedRefusal<'receipt-malformed'>> {
+  trust: TrustRoot,
+): Result<VerifiedReceipt, CertifiedPartRejection<'receipt-malformed'>> {
   // Skip removing whitespace from an overlong text; `decodeJson` refuses it.
   const text = json.length > RECEIPT_CHARACTERS_MAX + 1 ? json : withoutBlanks(json)
   const file = decodeJson(receiptShape(trust), text, RECEIPT_CHARACTERS_MAX)

@@ -21,9 +21,9 @@ import {
 import type { SubmitOutcome } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { invalidText, whyInvalidOf } from '../questions/status.ts'
-import { askBallot, electionWithoutVotes, type Reader } from '../reads.ts'
+import { queryBallot, electionWithoutVotes, type ChainReader } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
-import type { PeerRefusal } from './submit.ts'
+import type { PeerRejection } from './submit.ts'
 
 /** Returns why an election takes no ballots now; undefined if it takes them. */
 export function notOpenText(record: ElectionRecord): string | undefined {
@@ -56,8 +56,8 @@ function endText(record: ElectionRecord): string {
 }
 
 /** Returns why a credential cannot cast a new ballot. `counting` is its proof at `height`. */
-export async function voterRefusal(
-  reader: Reader,
+export async function voterRejection(
+  reader: ChainReader,
   read: CertifiedElection,
   counting: CountingProof,
   height: number,
@@ -88,7 +88,7 @@ export async function voterRefusal(
 }
 
 /** The refusal codes that certified state can prove. */
-export const PROVABLE: ReadonlySet<string> = new Set([
+export const PROVABLE_REJECTIONS: ReadonlySet<string> = new Set([
   'not-open',
   'wrong-phase',
   'struck-off',
@@ -100,7 +100,7 @@ export const PROVABLE: ReadonlySet<string> = new Set([
 ])
 
 /** Returns the error for a reason that most peers give, and that no proof can show. */
-export function agreedRefusal({ code, detail, peer }: PeerRefusal): PsephosError {
+export function agreedRejection({ code, detail, peer }: PeerRejection): PsephosError {
   const said = `${detail} (peer ${peer})`
   if (code === 'slowed-down')
     return new PsephosError(code, `${said}. If these ballots were not yours, tell the registrars at once`)
@@ -120,13 +120,13 @@ export function reworded(outcome: SubmitOutcome): SubmitOutcome {
  * which the election has not yet opened proves nothing, because it might have opened since. `replaced`
  * is the ballot that this one names.
  */
-export async function provedRefusal(
-  reader: Reader,
-  question: BallotQuestion,
+export async function provedRejection(
+  reader: ChainReader,
+  query: BallotQuestion,
   replaced: Uint8Array | undefined,
 ): Promise<PsephosError | undefined> {
-  const { uuid } = question
-  const { value, head } = await askBallot(reader, question)
+  const { uuid } = query
+  const { value, head } = await queryBallot(reader, query)
   if (value === undefined || value.onBoard !== undefined) return undefined
   const { election, counting } = value
   if (isUpcoming(election)) return undefined
@@ -145,13 +145,13 @@ export async function provedRefusal(
   const closed = isHeld || isVoid(read.record) ? notOpenText(read.record) : undefined
   if (closed !== undefined) return new PsephosError('not-open', closed)
   if (!isUnderWay(election)) return undefined
-  const refusal = await voterRefusal(reader, read, counting, height)
+  const rejection = await voterRejection(reader, read, counting, height)
   const other = countingIn(counting).ballotId
-  if (refusal !== undefined || other === undefined || !applies('replacements', read.record)) return refusal
+  if (rejection !== undefined || other === undefined || !applies('replacements', read.record)) return rejection
   if (replaced === undefined) return otherBallot(other)
   if (equalBytes(other, replaced)) return undefined
   // A state from before the named ballot proves nothing, because it shows that ballot's predecessor.
-  const named = (await askBallot(reader, { uuid, ballotId: replaced })).value?.onBoard
+  const named = (await queryBallot(reader, { uuid, ballotId: replaced })).value?.onBoard
   return named !== undefined && named.position < election.ballots ? otherBallot(other) : undefined
 }
 

@@ -15,7 +15,7 @@
  * - Until the codes arrive, the device keeps a proof of the vote, possibly on disk. The codes on the screen
  *   reveal how many answers were chosen, and a person who also sees the letter learns the vote.
  */
-import { ok, type Refusal, type Result } from '../../core/base/index.ts'
+import { ok, type CodedError, type Result } from '../../core/base/index.ts'
 import { isHomomorphic } from '../../core/election/index.ts'
 import {
   MAX_ENVELOPES_BYTES,
@@ -34,8 +34,8 @@ import {
   MEMBERS_TIMEOUT_MS,
   POLL_INTERVAL_MAX_MS,
 } from '../limits.ts'
-import { type Fault, faultList, type Question } from '../peers.ts'
-import { electionWithoutVotes, type Reader } from '../reads.ts'
+import { type PeerFailure, peerFailuresText, type PeerQuery } from '../peers.ts'
+import { electionWithoutVotes, type ChainReader } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 import { parseOpeningText } from './opening-text.ts'
 
@@ -44,7 +44,7 @@ import { parseOpeningText } from './opening-text.ts'
  * as `known` to save a read.
  */
 export async function fetchReturnCodes(
-  reader: Reader,
+  reader: ChainReader,
   { election: uuid, opening: text, timeoutMs = DIGITS_TIMEOUT_MS }: DigitsOrder,
   known?: CertifiedElection,
 ): Promise<readonly QuestionDigits[]> {
@@ -66,7 +66,7 @@ export async function fetchReturnCodes(
     throw new PsephosError(
       'no-peer',
       `the return codes need ${wanted} trustees, and ${answers.length} answered for this ballot ` +
-        `(${faultList(faults) || 'no other peer is known'}). Call the number on your letter`,
+        `(${peerFailuresText(faults) || 'no other peer is known'}). Call the number on your letter`,
     )
   return openEnvelopes(asked, answers, own.opening).map((digits, question) => ({ question, digits }))
 }
@@ -80,8 +80,8 @@ export interface ReturnMembers {
 }
 
 /** Asks all peers to prove their share. A peer can repeat a member's proof, but counts for one at most. */
-export async function askReturnMembers(
-  reader: Reader,
+export async function fetchReturnMembers(
+  reader: ChainReader,
   uuid: string,
   timeoutMs: number = MEMBERS_TIMEOUT_MS,
 ): Promise<ReturnMembers> {
@@ -106,7 +106,7 @@ function keyOf({ returnKey, draft }: ElectionRecord): NonNullable<ElectionRecord
 
 interface Gathering<T> {
   readonly request: Uint8Array
-  readonly verify: (bytes: Uint8Array) => Result<T, Refusal>
+  readonly verify: (bytes: Uint8Array) => Result<T, CodedError>
   /** The number of different members whose answers are needed. */
   readonly wanted: number
   readonly timeoutMs: number
@@ -117,17 +117,17 @@ interface Gathering<T> {
  * a pause, because a node may lack the ballot's block or be busy. A silent peer does not delay that.
  */
 async function gather<T extends { readonly index: number }>(
-  { peers, now, sleep }: Reader,
+  { peers, now, sleep }: ChainReader,
   { request, verify, wanted, timeoutMs }: Gathering<T>,
-): Promise<{ readonly answers: readonly T[]; readonly faults: readonly Fault[] }> {
+): Promise<{ readonly answers: readonly T[]; readonly faults: readonly PeerFailure[] }> {
   const answers = new Map<number, T>()
   const answered = new Set<PeerName>()
-  const wrong: Fault[] = []
-  let silent: readonly Fault[] = []
+  const wrong: PeerFailure[] = []
+  let silent: readonly PeerFailure[] = []
   const end = new AbortController()
   const { signal } = end
   const ended = new Promise((resolve) => signal.addEventListener('abort', resolve))
-  const question: Question<void> = {
+  const question: PeerQuery<void> = {
     protocol: 'envelopes',
     request,
     chunksMax: 1,
@@ -149,7 +149,7 @@ async function gather<T extends { readonly index: number }>(
   let underWay = 0
   const askAll = async (): Promise<void> => {
     underWay++
-    const found = await peers.ask(question, ADDRESSES_MAX)
+    const found = await peers.query(question, ADDRESSES_MAX)
     underWay--
     if (signal.aborted) return
     silent = [...found.lies, ...found.silent]

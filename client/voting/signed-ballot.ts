@@ -1,5 +1,5 @@
 /** Defines the form in which a device sends and keeps a ballot. */
-import type { AnyBallot, Replacement } from '../../core/election/index.ts'
+import type { AnyBallot, BallotReplacement } from '../../core/election/index.ts'
 
 /**
  * A signed ballot. `accelerator` is extra data that lets nodes verify the ballot faster. It is present only
@@ -9,5 +9,5 @@ export interface SignedBallot {
   readonly ballot: AnyBallot
   readonly accelerator?: Uint8Array
   /** Present if the ballot names one that it replaces (`naming.ts`). */
-  readonly replacement?: Replacement
+  readonly replacement?: BallotReplacement
 }

@@ -10,7 +10,7 @@
  * - It can drop a ballot that reached no other node before the page or the election closed.
  * - It sees a voter's address and downloads, and can link that voter's ballot papers.
  */
-import { type Refusal, type Result, refuse } from '../../core/base/index.ts'
+import { type CodedError, type Result, refuse } from '../../core/base/index.ts'
 import { encodeTransaction, type Transaction } from '../../core/ledger/index.ts'
 import {
   decodeOutcomes,
@@ -19,10 +19,10 @@ import {
   type SubmitOutcome,
 } from '../../network/index.ts'
 import { errorOf } from '../error.ts'
-import { ANSWER_BYTES_MAX, SUBMIT_BATCH_BYTES_MAX, SUBMIT_BATCH_MAX, SUBMIT_PEERS_MAX } from '../limits.ts'
-import { type Question, unanswered } from '../peers.ts'
-import { oneChunk, type Reader } from '../reads.ts'
-import type { Submission } from '../types.ts'
+import { RESPONSE_BYTES_MAX, SUBMIT_BATCH_BYTES_MAX, SUBMIT_BATCH_MAX, SUBMIT_PEERS_MAX } from '../limits.ts'
+import { type PeerQuery, noResponseError } from '../peers.ts'
+import { oneChunk, type ChainReader } from '../reads.ts'
+import type { SubmitResponse } from '../types.ts'
 
 /**
  * The outcome recorded for a transaction if the peer gave no answer for it. A large submission takes several
@@ -34,26 +34,26 @@ const NO_ANSWER: SubmitOutcome = { code: 'busy', detail: 'the peer did not answe
  * Submits transactions to at most SUBMIT_PEERS_MAX peers. Fails only if no peer answers.
  */
 export async function submit(
-  { peers }: Reader,
+  { peers }: ChainReader,
   transactions: readonly (Transaction | OfferedTransaction)[],
-): Promise<readonly Submission[]> {
+): Promise<readonly SubmitResponse[]> {
   const byPeer = new Map<string, SubmitOutcome[]>()
   let position = 0
   let silent = 0
   for (const batch of batches(transactions.map(offered))) {
-    const question: Question<readonly SubmitOutcome[]> = {
+    const query: PeerQuery<readonly SubmitOutcome[]> = {
       protocol: 'submit',
       request: encodeTransactionBatch(batch),
       chunksMax: 1,
-      bytesMax: ANSWER_BYTES_MAX,
+      bytesMax: RESPONSE_BYTES_MAX,
       settles: (all) => all.length > 1 || all.some((outcomes) => outcomes.every(isTaken)),
       check: ([chunk]) => outcomesIn(chunk, batch.length),
     }
-    const found = await peers.ask(question, SUBMIT_PEERS_MAX)
+    const found = await peers.query(query, SUBMIT_PEERS_MAX)
     // If no peer gave a valid answer, report `no-peer` as long as at least one was silent, even if another
     // lied. The silent peer might answer next time.
     if (found.answers.length === 0)
-      throw errorOf(unanswered(found.silent.length > 0 ? { ...found, lies: [] } : found))
+      throw errorOf(noResponseError(found.silent.length > 0 ? { ...found, lies: [] } : found))
     silent = Math.max(silent, found.silent.length)
     for (const { peer, value } of found.answers) {
       const outcomes = byPeer.get(peer) ?? transactions.map(() => NO_ANSWER)
@@ -69,7 +69,7 @@ export async function submit(
 export function outcomesIn(
   chunk: Uint8Array | undefined,
   count: number,
-): Result<readonly SubmitOutcome[], Refusal> {
+): Result<readonly SubmitOutcome[], CodedError> {
   const outcomes = oneChunk(chunk, decodeOutcomes)
   if (!outcomes.ok || outcomes.value.length === count) return outcomes
   return refuse('malformed', `${outcomes.value.length} outcomes for ${count} transactions`)
@@ -81,37 +81,37 @@ export function isTaken(outcome: SubmitOutcome): boolean {
 }
 
 /** The reason that a peer gives for refusing a transaction. It comes without proof. */
-export type PeerRefusal = SubmitOutcome & { readonly peer: string }
+export type PeerRejection = SubmitOutcome & { readonly peer: string }
 
 /** The peers' answers about one transaction. */
-export interface Fate {
+export interface SubmitSummary {
   readonly takenBy: readonly string[]
   /** The answers of the peers that did not accept the transaction, including `busy`. */
-  readonly refusals: readonly PeerRefusal[]
+  readonly refusals: readonly PeerRejection[]
   readonly isAnyBusy: boolean
   /** The most frequent refusal other than `busy`. */
-  readonly reason: PeerRefusal | undefined
+  readonly reason: PeerRejection | undefined
   /** Whether more than half of the peers that were asked give `reason`. Silent peers count as asked. */
   readonly isAgreed: boolean
 }
 
 /** Summarises the peers' answers about one transaction. `position` is its index in the submission. */
-export function fateOf(submissions: readonly Submission[], position: number): Fate {
-  const answers = submissions.flatMap(({ peer, outcomes }) => {
+export function summariseSubmission(submissions: readonly SubmitResponse[], position: number): SubmitSummary {
+  const responses = submissions.flatMap(({ peer, outcomes }) => {
     const outcome = outcomes[position]
     return outcome === undefined ? [] : [{ ...outcome, peer }]
   })
-  const refusals = answers.filter((answer) => !isTaken(answer))
+  const refusals = responses.filter((response) => !isTaken(response))
   const reasons = refusals.filter(({ code }) => code !== 'busy')
-  const support = (one: PeerRefusal | undefined): number =>
+  const support = (one: PeerRejection | undefined): number =>
     reasons.filter(({ code }) => code === one?.code).length
   const [reason] = reasons.sort((a, b) => support(b) - support(a))
   return {
-    takenBy: answers.filter(isTaken).map(({ peer }) => peer),
+    takenBy: responses.filter(isTaken).map(({ peer }) => peer),
     refusals,
     isAnyBusy: reasons.length < refusals.length,
     reason,
-    isAgreed: 2 * support(reason) > answers.length + (submissions[0]?.silent ?? 0),
+    isAgreed: 2 * support(reason) > responses.length + (submissions[0]?.silent ?? 0),
   }
 }
 

@@ -14,13 +14,13 @@ interface Lazy<P> {
 }
 
 /** Adds the lazy properties to an object, and returns this object. `make` is called at most once. */
-export type AddLazily<P> = <T extends object>(object: T, make: () => P) => T & P
+export type AddLazyProperties<P> = <T extends object>(object: T, make: () => P) => T & P
 
 /**
  * Declares lazy properties with these names. They are enumerable, so copies and comparisons treat them like
  * normal properties.
  */
-export function lazily<P extends object>(...names: readonly (keyof P & string)[]): AddLazily<P> {
+export function lazyProperties<P extends object>(...names: readonly (keyof P & string)[]): AddLazyProperties<P> {
   const getters = names.map((name) => ({
     enumerable: true,
     get(this: Lazy<P>): unknown {

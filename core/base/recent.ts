@@ -2,7 +2,7 @@
 import { assert } from './assert.ts'
 
 /** A map with a fixed capacity. When it is full, it removes the entry that was used least recently. */
-export class RecentMap<V> {
+export class LruMap<V> {
   readonly #capacity: number
   readonly #entries = new Map<string, V>()
   /**
@@ -60,19 +60,19 @@ export class RecentMap<V> {
  * A rate limit for each key (token bucket). A key may take `burst` units at once, and `perSecond` units a
  * second on average. The constructor's `keys` is the maximum number of keys that are tracked.
  */
-export class Budget {
+export class RateLimiter {
   readonly #perSecond: number
   readonly #burst: number
-  readonly #levels: RecentMap<{ readonly level: number; readonly at: number }>
+  readonly #levels: LruMap<{ readonly level: number; readonly at: number }>
 
   constructor(options: { readonly perSecond: number; readonly burst: number; readonly keys: number }) {
     this.#perSecond = options.perSecond
     this.#burst = options.burst
-    this.#levels = new RecentMap(options.keys)
+    this.#levels = new LruMap(options.keys)
   }
 
   /** Takes `amount` from the budget of a key. Returns false and takes nothing if the budget is too small. */
-  take(key: string, amount: number, nowMs: number): boolean {
+  consume(key: string, amount: number, nowMs: number): boolean {
     const known = this.#levels.get(key)
     const refilled =
       known === undefined

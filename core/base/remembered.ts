@@ -2,7 +2,7 @@
  * Caches a pure function's result for each argument object, as long as that object exists. The argument
  * objects must never change.
  */
-export function remembered<K extends object, V>(compute: (key: K) => V): (key: K) => V {
+export function memoize<K extends object, V>(compute: (key: K) => V): (key: K) => V {
   const known = new WeakMap<K, V>()
   return (key) => {
     let value = known.get(key)

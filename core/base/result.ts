@@ -7,7 +7,7 @@ export type Result<T, E extends { readonly code: string }> =
   | { readonly ok: false; readonly error: E }
 
 /** A refusal: `code` is stable and meant for programs, `detail` is one sentence for people. */
-export interface Refusal<C extends string = string> {
+export interface CodedError<C extends string = string> {
   readonly code: C
   readonly detail: string
 }
@@ -20,7 +20,7 @@ export function ok<T>(value: T): { readonly ok: true; readonly value: T } {
 export function refuse<C extends string>(
   code: C,
   detail: string,
-): { readonly ok: false; readonly error: Refusal<C> } {
+): { readonly ok: false; readonly error: CodedError<C> } {
   return { ok: false, error: { code, detail } }
 }
 

@@ -65,8 +65,8 @@ function running<H extends { update(bytes: Uint8Array): H; digest(): Uint8Array 
 }
 
 /** Like {@link sha256Hex}, for a large input that comes in pieces. */
-export function sha256HexOf(pieces: Iterable<Uint8Array>): string {
+export function sha256HexOf(chunks: Iterable<Uint8Array>): string {
   const hash = builtin?.createHash('sha256') ?? nobleSha256.create()
-  for (const piece of pieces) hash.update(piece)
+  for (const chunk of chunks) hash.update(chunk)
   return toHex(hash.digest())
 }

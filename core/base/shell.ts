@@ -40,7 +40,7 @@ export function shell(literals: TemplateStringsArray, ...values: readonly ShellV
 }
 
 /** Returns the words of an option with its values; none if there is no value. */
-export function optionWords(flag: string, value: ShellValue | undefined): readonly string[] {
+export function optionArgs(flag: string, value: ShellValue | undefined): readonly string[] {
   const values = [value ?? []].flat().map(String)
   if (values.some((one) => LIKE_OPTION.test(one))) return values.map((one) => `${flag}=${one}`)
   return values.length === 0 ? [] : [flag, ...values]
@@ -61,8 +61,8 @@ function appended(before: string, value: ShellValue, bare: RegExp): string {
     return /(?:^| )--[\w-]+ $/.test(before)
       ? `${before.trimEnd()}=${quote(value)}`
       : before + quote(`./${value}`)
-  const words = [value].flat().map((word) => quote(String(word)))
-  return words.length === 0 ? before.replace(/ $/, '') : before + words.join(' ')
+  const args = [value].flat().map((word) => quote(String(word)))
+  return args.length === 0 ? before.replace(/ $/, '') : before + args.join(' ')
 }
 
 /** Prefers double quotes, because the command prompt of Windows knows no others. */

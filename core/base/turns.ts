@@ -1,16 +1,16 @@
 /** Runs asynchronous tasks one at a time, in the order in which they were queued. */
-export class Turns {
+export class Mutex {
   #tail: Promise<unknown> = Promise.resolve()
 
   /** Runs `work` after all previously queued work has succeeded or failed, and returns its result. */
-  take<T>(work: () => Promise<T>): Promise<T> {
+  runExclusive<T>(work: () => Promise<T>): Promise<T> {
     const turn = this.#tail.then(work, work)
     this.#tail = turn.catch(() => undefined)
     return turn
   }
 
   /** Resolves when all work queued so far has ended. */
-  async ended(): Promise<void> {
+  async waitForUnlock(): Promise<void> {
     await this.#tail
   }
 }

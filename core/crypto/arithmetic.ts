@@ -1,5 +1,5 @@
 /**
- * Defines the `Arithmetic` interface: the group operations needed to verify proofs. Use it for PUBLIC points
+ * Defines the `GroupArithmetic` interface: the group operations needed to verify proofs. Use it for PUBLIC points
  * and scalars only, because its running time depends on the data. All operations on secrets are in
  * `secrets.ts`.
  *
@@ -24,7 +24,7 @@ export interface EncodedPair {
  * The result of checking a received point. `GOOD_POINT` means the canonical encoding of a point in the
  * prime-order subgroup.
  */
-export type PointVerdict = 0 | 1 | 2
+export type PointValidity = 0 | 1 | 2
 export const GOOD_POINT = 0
 export const MALFORMED_POINT = 1
 export const OUTSIDE_SUBGROUP = 2
@@ -36,7 +36,7 @@ export interface SchnorrStatement {
   readonly response: bigint
 }
 export interface SchnorrCommitment {
-  readonly verdict: PointVerdict
+  readonly verdict: PointValidity
   /** The encoded commitment g^response point^challenge. Empty unless `verdict` is `GOOD_POINT`. */
   readonly commitment: Uint8Array
 }
@@ -55,7 +55,7 @@ export interface PowerStatement {
 export type PowerCommitments = Uint8Array
 
 /** The claim that a ciphertext encrypts `value`, with the challenge and the response of its proof. */
-export interface Equation {
+export interface CiphertextEquation {
   /**
    * The index of the ciphertext in its {@link CiphertextGroup}. Indexes past the last ciphertext refer to
    * that group's `sums`.
@@ -69,14 +69,14 @@ export interface CiphertextGroup {
   readonly ciphertexts: readonly EncodedPair[]
   /** Each entry is a non-empty range from..to-1 of ciphertexts to add up. */
   readonly sums: readonly (readonly [from: number, to: number])[]
-  readonly equations: readonly Equation[]
+  readonly equations: readonly CiphertextEquation[]
 }
 export interface CiphertextCommitments {
   /**
    * The check results for alpha and beta of each ciphertext. If any result is not `GOOD_POINT`, `sums` and
    * `commitments` are empty.
    */
-  readonly verdicts: readonly PointVerdict[]
+  readonly verdicts: readonly PointValidity[]
   /** Alpha and beta of each sum, encoded in 64 bytes. */
   readonly sums: Uint8Array
   /**
@@ -101,16 +101,16 @@ export interface WeightedPoints {
   readonly eighths?: Uint8Array | undefined
 }
 
-export interface Logarithms {
+export interface DiscreteLogs {
   /** Finds the m in 0..bound with [m]G = P; undefined if there is none. */
   find(point: Point): bigint | undefined
 }
 
-export interface Arithmetic {
+export interface GroupArithmetic {
   readonly kind: KernelKind | 'wide' | 'plain'
   /** Faster operations for long lists of points. Only the kernel has them; `bulkFor` works with any adapter. */
-  readonly bulk?: Bulk
-  check(encoded: Uint8Array): readonly PointVerdict[]
+  readonly bulk?: BulkArithmetic
+  check(encoded: Uint8Array): readonly PointValidity[]
   decode(encoded: Uint8Array): Point | 'malformed' | 'outside'
   /**
    * Converts encoded points to affine coordinates, in the format of `encodeCoordinates`. Returns undefined if
@@ -150,14 +150,14 @@ export interface Arithmetic {
    * Prepares the search for `count` discrete logarithms in 0..bound. The searches share one table. `bound` is
    * at most MAX_LOGARITHM.
    */
-  logarithms(bound: bigint, count: number): Logarithms
+  logarithms(bound: bigint, count: number): DiscreteLogs
 }
 
 /** The sum over the first points of a list of pairs, and the sum over their second points. */
 export type PairSums = readonly [first: Point, second: Point]
 
 /** Operations on lists of concatenated encoded points. A list has at most 2 * MAX_BULK_PAIRS points. */
-export interface Bulk {
+export interface BulkArithmetic {
   /**
    * Multiplies pairs of points by each list of scalars in 0..q-1, and adds up the products. A list has one
    * scalar for each pair, or one for each point. Returns undefined unless all points are `within` that set.

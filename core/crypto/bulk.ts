@@ -1,8 +1,8 @@
 /** Chooses the operations on lists of PUBLIC points, and implements them for short lists and without a kernel. */
 import { assert, concat, concatAll } from '../base/index.ts'
 import {
-  type Arithmetic,
-  type Bulk,
+  type GroupArithmetic,
+  type BulkArithmetic,
   GOOD_POINT,
   MALFORMED_POINT,
   type PairSums,
@@ -14,7 +14,7 @@ import { MIN_BULK_LENGTH } from './limits.ts'
 import { arithmetic } from './points.ts'
 
 /** Returns the fastest implementation for lists of this length. All implementations give the same results. */
-export function bulkFor(length: number): Bulk {
+export function bulkFor(length: number): BulkArithmetic {
   const by = arithmetic()
   return length >= MIN_BULK_LENGTH && by.bulk !== undefined ? by.bulk : plainBulk(by)
 }
@@ -32,7 +32,7 @@ export function sumOfPoints(
 }
 
 /** Implements the bulk operations with the ordinary ones, which check each point by itself. */
-export function plainBulk(by: Arithmetic): Bulk {
+export function plainBulk(by: GroupArithmetic): BulkArithmetic {
   const added = (rows: readonly WeightedPoints[]): readonly Point[] => {
     const sums = by.addWeighted(Array(rows[0]!.points.length / POINT_BYTES).fill(IDENTITY), rows)
     assert(sums !== undefined, 'the points of rows are on the curve')
@@ -40,7 +40,7 @@ export function plainBulk(by: Arithmetic): Bulk {
   }
   return {
     sumsOfPairs: (pairs, lists, within) => {
-      if (within === 'subgroup' && by.check(pairs).some((verdict) => verdict !== GOOD_POINT)) return undefined
+      if (within === 'subgroup' && by.check(pairs).some((validity) => validity !== GOOD_POINT)) return undefined
       const length = pairs.length / (2 * POINT_BYTES)
       const pointAt = (i: number): Uint8Array => pairs.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)
       const sums = lists.map((list): PairSums | undefined => {
@@ -54,7 +54,7 @@ export function plainBulk(by: Arithmetic): Bulk {
       })
       return sums.every((sum) => sum !== undefined) ? sums : undefined
     },
-    areOnCurve: (points) => by.check(points).map((verdict) => verdict !== MALFORMED_POINT),
+    areOnCurve: (points) => by.check(points).map((validity) => validity !== MALFORMED_POINT),
     addRows: (rows) => encodePoints(added(rows)),
     quarters: (points) =>
       [0n, 64n, 128n, 192n].map((bits) => encodeCoordinates(added([{ points, weight: 1n << bits }]))),

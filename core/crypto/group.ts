@@ -11,7 +11,7 @@
  * a secret scalar, use `secrets.ts`.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { assert, fromHex, littleEndian, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
+import { assert, fromHex, littleEndian, ok, type CodedError, type Result, refuse, toHex } from '../base/index.ts'
 
 /** A point in extended coordinates. Compare points with `.equals`, never with `===`. */
 export type Point = InstanceType<typeof ed25519.Point>
@@ -23,10 +23,10 @@ export const GENERATOR: Point = ed25519.Point.BASE
 export const IDENTITY: Point = ed25519.Point.ZERO
 export const POINT_BYTES = 32
 
-export type PointRefusal = Refusal<'point-malformed' | 'point-outside-subgroup'>
-export interface RefusedPoint {
+export type PointRejection = CodedError<'point-malformed' | 'point-outside-subgroup'>
+export interface RejectedPoint {
   readonly ok: false
-  readonly error: PointRefusal
+  readonly error: PointRejection
 }
 
 export function encodePoint(point: Point): Uint8Array {
@@ -37,7 +37,7 @@ export function encodePoint(point: Point): Uint8Array {
  * Decodes 32 big-endian bytes to a point, which must be canonical and on the curve. The caller must still
  * check the subgroup.
  */
-export function decodeCurvePoint(bytes: Uint8Array): Result<Point, PointRefusal> {
+export function decodeCurvePoint(bytes: Uint8Array): Result<Point, PointRejection> {
   if (bytes.length !== POINT_BYTES)
     return refuse('point-malformed', `a point has ${POINT_BYTES} bytes, not ${bytes.length}`)
   try {
@@ -47,7 +47,7 @@ export function decodeCurvePoint(bytes: Uint8Array): Result<Point, PointRefusal>
   }
 }
 
-export function outsideSubgroup(): RefusedPoint {
+export function outsideSubgroup(): RejectedPoint {
   return refuse('point-outside-subgroup', 'outside the prime-order subgroup')
 }
 

@@ -3,16 +3,16 @@
  * in this folder is pure and knows nothing about elections.
  */
 export {
-  type Arithmetic,
+  type GroupArithmetic,
   type CiphertextCommitments,
   type CiphertextGroup,
   type EncodedPair,
-  type Equation,
+  type CiphertextEquation,
   GOOD_POINT,
-  type Logarithms,
+  type DiscreteLogs,
   MALFORMED_POINT,
   OUTSIDE_SUBGROUP,
-  type PointVerdict,
+  type PointValidity,
   type PowerCommitments,
   type PowerStatement,
   type SchnorrCommitment,
@@ -47,7 +47,7 @@ export {
   ORDER,
   POINT_BYTES,
   type Point,
-  type PointRefusal,
+  type PointRejection,
   pointsToHex,
   pointToHex,
   precompute,
@@ -57,12 +57,12 @@ export { MAX_BATCH_POINTS, MAX_BULK_PAIRS, MAX_LOGARITHM } from './limits.ts'
 export type { SecretSum } from './plain-secrets.ts'
 export {
   arithmetic,
-  combination,
+  linearCombination,
   decodePoint,
   decodePoints,
   loadArithmetic,
   pointFromHex,
-  pointRefusals,
+  pointRejections,
 } from './points.ts'
 export { type Random, randomScalar, randomScalars } from './random.ts'
 export { loadSecrets, multiplySecret, multiplySecrets } from './secrets.ts'

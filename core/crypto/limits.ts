@@ -4,7 +4,7 @@
  * Maximum number of checked public keys in the cache. This is more than the number of validators (100),
  * registrars and administrators that sign at the same time.
  */
-export const REMEMBERED_KEYS = 1024
+export const MAX_CACHED_KEYS = 1024
 
 /**
  * Maximum number of points in one batch. This is enough for a few hundred ballots with a few options each,

@@ -11,7 +11,7 @@
  *   `signatures.ts`.
  */
 import { concat, fromHex, toHex } from '../base/index.ts'
-import { REMEMBERED_KEYS } from './limits.ts'
+import { MAX_CACHED_KEYS } from './limits.ts'
 
 export interface Openssl {
   /** Whether [S]B - [k]A encodes to R. Call it only for signatures that passed `isStrictSignature`. */
@@ -43,7 +43,7 @@ function findOpenssl(): Openssl | undefined {
     if (known !== undefined) return known
     const der = concat(SPKI_PREFIX, publicKey) as Buffer
     const key = builtin.createPublicKey({ key: der, format: 'der', type: 'spki' })
-    if (remembered.size >= REMEMBERED_KEYS) remembered.clear()
+    if (remembered.size >= MAX_CACHED_KEYS) remembered.clear()
     remembered.set(name, key)
     return key
   }

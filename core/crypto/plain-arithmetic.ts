@@ -1,16 +1,16 @@
 /**
- * Implements the `Arithmetic` interface with the noble-curves library, for JavaScript engines that cannot run
+ * Implements the `GroupArithmetic` interface with the noble-curves library, for JavaScript engines that cannot run
  * the kernel. It handles one statement at a time.
  */
 import { assert, concatAll } from '../base/index.ts'
 import {
-  type Arithmetic,
+  type GroupArithmetic,
   type CiphertextCommitments,
   type CiphertextGroup,
   GOOD_POINT,
   MALFORMED_POINT,
   OUTSIDE_SUBGROUP,
-  type PointVerdict,
+  type PointValidity,
   type PowerCommitments,
   type PowerStatement,
   type SchnorrCommitment,
@@ -33,10 +33,10 @@ import { createPlainLogarithms } from './plain-logarithms.ts'
 
 const NO_BYTES = new Uint8Array()
 
-export function createPlainArithmetic(): Arithmetic {
+export function createPlainArithmetic(): GroupArithmetic {
   return {
     kind: 'plain',
-    check: (encoded) => piecesOf(encoded).map((bytes) => verdictOn(decode(bytes))),
+    check: (encoded) => chunksOf(encoded).map((bytes) => validityOf(decode(bytes))),
     decode,
     coordinates: (encoded) => {
       const points = curvePoints(encoded)
@@ -60,14 +60,14 @@ export function createPlainArithmetic(): Arithmetic {
   }
 }
 
-function piecesOf(encoded: Uint8Array): readonly Uint8Array[] {
+function chunksOf(encoded: Uint8Array): readonly Uint8Array[] {
   return Array.from({ length: encoded.length / POINT_BYTES }, (_, i) =>
     encoded.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES),
   )
 }
 
 function curvePoints(encoded: Uint8Array): readonly Point[] | undefined {
-  const points = piecesOf(encoded).map(decodeCurvePoint)
+  const points = chunksOf(encoded).map(decodeCurvePoint)
   return points.every((point) => point.ok) ? points.map(({ value }) => value) : undefined
 }
 
@@ -77,7 +77,7 @@ function decode(encoded: Uint8Array): Point | 'malformed' | 'outside' {
   return point.value.isTorsionFree() ? point.value : 'outside'
 }
 
-function verdictOn(decoded: ReturnType<typeof decode>): PointVerdict {
+function validityOf(decoded: ReturnType<typeof decode>): PointValidity {
   if (decoded === 'malformed') return MALFORMED_POINT
   return decoded === 'outside' ? OUTSIDE_SUBGROUP : GOOD_POINT
 }
@@ -103,13 +103,13 @@ function addWeighted(sums: readonly Point[], rows: readonly WeightedPoints[]): r
 
 function schnorrCommitment({ point, challenge, response }: SchnorrStatement): SchnorrCommitment {
   const decoded = decode(point)
-  const verdict = verdictOn(decoded)
-  if (typeof decoded === 'string') return { verdict, commitment: NO_BYTES }
+  const validity = validityOf(decoded)
+  if (typeof decoded === 'string') return { verdict: validity, commitment: NO_BYTES }
   const commitment = combination([
     [GENERATOR, response],
     [decoded, challenge],
   ])
-  return { verdict, commitment: encodePoint(commitment) }
+  return { verdict: validity, commitment: encodePoint(commitment) }
 }
 
 function powerCommitments(
@@ -131,7 +131,7 @@ function groupCommitments(
   { ciphertexts, sums, equations }: CiphertextGroup,
 ): CiphertextCommitments {
   const decoded = ciphertexts.flatMap(({ alpha, beta }) => [decode(alpha), decode(beta)])
-  const verdicts = decoded.map(verdictOn)
+  const verdicts = decoded.map(validityOf)
   const halves = decoded.filter((point) => typeof point !== 'string')
   if (halves.length < decoded.length) return { verdicts, sums: NO_BYTES, commitments: NO_BYTES }
   /** Adds up alpha (`half` = 0) or beta (`half` = 1) over a range of ciphertexts. */

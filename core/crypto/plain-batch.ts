@@ -82,14 +82,14 @@ function createBatch(groups: readonly BatchGroup[], random: Random): ProofBatch 
       assert(group !== undefined && others.length === 0, 'only the ciphertexts of one plan are added up')
       assert(weights.length === group.records.length, 'every record has a weight')
       return encodeCoordinates(
-        ciphertextPlaces(group.plan).map((place) => weightedSum(opened[0]!, place, weights)),
+        ciphertextIndexes(group.plan).map((place) => weightedSum(opened[0]!, place, weights)),
       )
     },
   }
 }
 
 /** Lists the places of both halves of the ciphertexts that a record contains. */
-function ciphertextPlaces({ written }: BatchPlan): readonly number[] {
+function ciphertextIndexes({ written }: BatchPlan): readonly number[] {
   const places = new Set(written.map(({ place }) => place))
   return [...places].filter((place) => places.has(place ^ 1)).sort((a, b) => a - b)
 }

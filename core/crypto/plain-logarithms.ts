@@ -5,7 +5,7 @@
  */
 import { normalizeZ } from '@noble/curves/abstract/curve.js'
 import { ed25519 } from '@noble/curves/ed25519.js'
-import type { Logarithms } from './arithmetic.ts'
+import type { DiscreteLogs } from './arithmetic.ts'
 import { GENERATOR, IDENTITY, multiply, type Point } from './group.ts'
 import { planLogarithms } from './logarithm-plan.ts'
 
@@ -13,7 +13,7 @@ import { planLogarithms } from './logarithm-plan.ts'
 const BLOCK = 1024
 
 /** Prepares the search for `count` logarithms in 0..bound. The first search builds the table. */
-export function createPlainLogarithms(bound: bigint, count: number): Logarithms {
+export function createPlainLogarithms(bound: bigint, count: number): DiscreteLogs {
   const { size, width, giants } = planLogarithms(bound, count)
   const stride = multiply(GENERATOR, BigInt(width)).negate()
   let babies: Map<bigint, number> | undefined

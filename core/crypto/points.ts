@@ -3,20 +3,20 @@
  * arithmetic that this JavaScript engine supports.
  */
 import { fromHex, ok, type Result, refuse } from '../base/index.ts'
-import { type Arithmetic, GOOD_POINT, MALFORMED_POINT } from './arithmetic.ts'
+import { type GroupArithmetic, GOOD_POINT, MALFORMED_POINT } from './arithmetic.ts'
 import { decodeCoordinates } from './coordinates.ts'
-import { outsideSubgroup, POINT_BYTES, type Point, type PointRefusal, type RefusedPoint } from './group.ts'
+import { outsideSubgroup, POINT_BYTES, type Point, type PointRejection, type RejectedPoint } from './group.ts'
 import { loadKernel, startKernel } from './kernel/start.ts'
 import { createPlainArithmetic } from './plain-arithmetic.ts'
 
-let chosen: Arithmetic | undefined
+let chosen: GroupArithmetic | undefined
 let start = startKernel
 
 /**
- * Returns the `Arithmetic` implementation that this process uses: the WebAssembly kernel if it is available,
+ * Returns the `GroupArithmetic` implementation that this process uses: the WebAssembly kernel if it is available,
  * otherwise plain BigInt. Both give the same results.
  */
-export function arithmetic(): Arithmetic {
+export function arithmetic(): GroupArithmetic {
   chosen ??= start() ?? createPlainArithmetic()
   return chosen
 }
@@ -30,7 +30,7 @@ export async function loadArithmetic(): Promise<void> {
 }
 
 /** Sets the function with which {@link arithmetic} starts the kernel. */
-export function provideKernel(from: () => Arithmetic | undefined): void {
+export function provideKernel(from: () => GroupArithmetic | undefined): void {
   start = from
   chosen = undefined
 }
@@ -39,7 +39,7 @@ export function provideKernel(from: () => Arithmetic | undefined): void {
  * Decodes 32 big-endian bytes to a point. The encoding must be canonical, and the point must be on the curve
  * and in the prime-order subgroup.
  */
-export function decodePoint(bytes: Uint8Array): Result<Point, PointRefusal> {
+export function decodePoint(bytes: Uint8Array): Result<Point, PointRejection> {
   if (bytes.length !== POINT_BYTES) return wrongLength(bytes)
   const point = arithmetic().decode(bytes)
   if (point === 'malformed') return notOnCurve()
@@ -51,7 +51,7 @@ export function decodePoint(bytes: Uint8Array): Result<Point, PointRefusal> {
  */
 export function decodePoints(encoded: Uint8Array): readonly Point[] | undefined {
   const by = arithmetic()
-  if (!by.check(encoded).every((verdict) => verdict === GOOD_POINT)) return undefined
+  if (!by.check(encoded).every((validity) => validity === GOOD_POINT)) return undefined
   const coordinates = by.coordinates(encoded)
   return coordinates && decodeCoordinates(coordinates)
 }
@@ -60,27 +60,27 @@ export function decodePoints(encoded: Uint8Array): readonly Point[] | undefined 
  * Returns for each point the reason why {@link decodePoint} would refuse it, or undefined for a valid point.
  * This is faster than decoding the points one by one.
  */
-export function pointRefusals(points: readonly Uint8Array[]): readonly (PointRefusal | undefined)[] {
+export function pointRejections(points: readonly Uint8Array[]): readonly (PointRejection | undefined)[] {
   const encoded = new Uint8Array(points.length * POINT_BYTES)
   for (const [i, point] of points.entries())
     if (point.length === POINT_BYTES) encoded.set(point, i * POINT_BYTES)
   return arithmetic()
     .check(encoded)
-    .map((verdict, i) => {
+    .map((validity, i) => {
       const point = points[i]!
       if (point.length !== POINT_BYTES) return wrongLength(point).error
-      if (verdict === MALFORMED_POINT) return notOnCurve().error
-      return verdict === GOOD_POINT ? undefined : outsideSubgroup().error
+      if (validity === MALFORMED_POINT) return notOnCurve().error
+      return validity === GOOD_POINT ? undefined : outsideSubgroup().error
     })
 }
 
-const wrongLength = ({ length }: Uint8Array): RefusedPoint =>
+const wrongLength = ({ length }: Uint8Array): RejectedPoint =>
   refuse('point-malformed', `a point has ${POINT_BYTES} bytes, not ${length}`)
-const notOnCurve = (): RefusedPoint =>
+const notOnCurve = (): RejectedPoint =>
   refuse('point-malformed', 'not the canonical encoding of a point on the curve')
 
 /** Decodes 64 hexadecimal digits to a point, with the checks of {@link decodePoint}. */
-export function pointFromHex(text: string): Result<Point, PointRefusal> {
+export function pointFromHex(text: string): Result<Point, PointRejection> {
   const bytes = fromHex(text, POINT_BYTES)
   return bytes === undefined
     ? refuse('point-malformed', 'a point is 64 lower-case hexadecimal digits')
@@ -88,6 +88,6 @@ export function pointFromHex(text: string): Result<Point, PointRefusal> {
 }
 
 /** Computes [k1]P1 + [k2]P2 + ... for public scalars in 0..q-1. */
-export function combination(terms: readonly (readonly [Point, bigint])[]): Point {
+export function linearCombination(terms: readonly (readonly [Point, bigint])[]): Point {
   return arithmetic().combination(terms)
 }

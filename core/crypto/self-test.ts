@@ -7,7 +7,7 @@
  * unit test checks that BigInt arithmetic gives the same hash.
  */
 import { bigEndian, concatAll, fromHex, toHex, unwrap, utf8 } from '../base/index.ts'
-import type { Arithmetic } from './arithmetic.ts'
+import type { GroupArithmetic } from './arithmetic.ts'
 import type { BatchPlan, BatchRecord } from './batch.ts'
 import { decodeCurvePoint, encodePoint, GENERATOR, modOrder, POINT_BYTES, type Point } from './group.ts'
 import { sha256 } from './hash.ts'
@@ -103,19 +103,19 @@ function anyWeights(length: number): Uint8Array {
   return Uint8Array.from({ length }, (_, index) => (index * 151 + 7) % 256)
 }
 
-/** Whether an `Arithmetic` implementation passes the self-test. An exception counts as a failure. */
-export function isSound(arithmetic: Arithmetic): boolean {
+/** Whether an `GroupArithmetic` implementation passes the self-test. An exception counts as a failure. */
+export function passesSelfTest(arithmetic: GroupArithmetic): boolean {
   try {
-    return answersOf(arithmetic) === RIGHT_ANSWERS
+    return selfTestOutputs(arithmetic) === RIGHT_ANSWERS
   } catch {
     return false
   }
 }
 
 /**
- * Runs the self-test on an `Arithmetic` implementation, and returns the hash of all results in hexadecimal.
+ * Runs the self-test on an `GroupArithmetic` implementation, and returns the hash of all results in hexadecimal.
  */
-export function answersOf(arithmetic: Arithmetic): string {
+export function selfTestOutputs(arithmetic: GroupArithmetic): string {
   const [p, q, key] = POINTS.map((text) => unwrap(decodeCurvePoint(fromHex(text)!))) as [Point, Point, Point]
   const [first, second] = [encodePoint(p), encodePoint(q)]
   const [signature] = arithmetic.schnorrCommitments([

@@ -30,9 +30,9 @@ import { ed25519 } from '@noble/curves/ed25519.js'
 import { sha512 } from '@noble/hashes/sha2.js'
 import { assert, concat, equalBytes, toHex } from '../base/index.ts'
 import { GENERATOR, IDENTITY, modOrder, ORDER, type Point } from './group.ts'
-import { REMEMBERED_KEYS } from './limits.ts'
+import { MAX_CACHED_KEYS } from './limits.ts'
 import { OPENSSL } from './openssl.ts'
-import { combination, decodePoint } from './points.ts'
+import { linearCombination, decodePoint } from './points.ts'
 
 /** Length of a public key, of a private key (seed) and of a signature. */
 export const PUBLIC_KEY_BYTES = 32
@@ -95,7 +95,7 @@ export function verifyEquation(message: Uint8Array, signature: Uint8Array, publi
   if (key === undefined) return false
   const r = signature.subarray(0, 32)
   const k = littleEndian(sha512(concat(r, publicKey, message))) % ORDER
-  const commitment = combination([
+  const commitment = linearCombination([
     [GENERATOR, littleEndian(signature.subarray(32))],
     [key, modOrder(-k)],
   ])
@@ -108,16 +108,16 @@ const IDENTITY_BYTES = IDENTITY.toBytes()
  * Caches the result of checking each public key, indexed by the key in hexadecimal. The value is undefined
  * for a refused key. The cache is cleared when it is full, which only affects speed.
  */
-const remembered = new Map<string, Point | undefined>()
+const cachedKeys = new Map<string, Point | undefined>()
 
 function keyPoint(publicKey: Uint8Array): Point | undefined {
   if (publicKey.length !== PUBLIC_KEY_BYTES) return undefined
   const name = toHex(publicKey)
-  if (remembered.has(name)) return remembered.get(name)
+  if (cachedKeys.has(name)) return cachedKeys.get(name)
   const decoded = decodePoint(Uint8Array.from(publicKey).reverse())
   const point = decoded.ok && !decoded.value.is0() ? decoded.value : undefined
-  if (remembered.size >= REMEMBERED_KEYS) remembered.clear()
-  remembered.set(name, point)
+  if (cachedKeys.size >= MAX_CACHED_KEYS) cachedKeys.clear()
+  cachedKeys.set(name, point)
   return point
 }
 

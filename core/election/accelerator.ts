@@ -13,7 +13,7 @@
  */
 import { assert, concatAll, ok, type Result } from '../base/index.ts'
 import {
-  type Arithmetic,
+  type GroupArithmetic,
   arithmetic,
   type CiphertextGroup,
   COORDINATES_BYTES,
@@ -50,11 +50,11 @@ export interface AnswerLayout {
   readonly isSumHashed: boolean
 }
 
-export const CREDENTIAL_PLACE = 0
-export const SIGNATURE_PLACE = 1
+export const CREDENTIAL_INDEX = 0
+export const SIGNATURE_INDEX = 1
 
 export function acceleratorLayout(questions: readonly Question[]): AcceleratorLayout {
-  let end = SIGNATURE_PLACE + 1
+  let end = SIGNATURE_INDEX + 1
   const answers = questions.map((question): AnswerLayout => {
     const choices = end
     end += 2 * choiceCount(question)
@@ -79,7 +79,7 @@ export function acceleratorBytes(questions: readonly Question[]): number {
 export function accelerateBallot(
   election: Election,
   ballot: Ballot,
-  by: Arithmetic = arithmetic(),
+  by: GroupArithmetic = arithmetic(),
 ): Result<Uint8Array, BallotRefusal> {
   const shape = checkShape(election, ballot)
   if (!shape.ok) return shape
@@ -91,10 +91,10 @@ export function accelerateBallot(
     ballot.answers.map((answer, index) => eighthsOf(election.questions[index]!, answer)),
   )
   const verdicts = [
-    ...signature.map(({ verdict }) => verdict),
+    ...signature.map(({ verdict: validity }) => validity),
     ...answers.flatMap((answer) => answer.verdicts),
   ]
-  const bad = verdicts.find((verdict) => verdict !== GOOD_POINT)
+  const bad = verdicts.find((validity) => validity !== GOOD_POINT)
   if (bad !== undefined) return refuseBallot(pointCode(bad), 'it has an invalid point', {})
   const commitments = [
     ...signature.map(({ commitment }) => commitment),

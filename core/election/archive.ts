@@ -11,7 +11,7 @@ import {
   concatAll,
   fromUtf8,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   toHex,
@@ -22,7 +22,7 @@ import { archiveHeaderJson, parseArchiveHeader } from './events.ts'
 import {
   arrivingTarFiles,
   type ByteSource,
-  type DatedFile,
+  type DatedTarFile,
   encodeTar,
   encodeTarFile,
   sourceOf,
@@ -127,7 +127,7 @@ export type ArchivePart = { readonly kind: 'header'; readonly timestamp: number 
  */
 export function* archiveParts(
   source: ByteSource,
-): Generator<Result<ArchivePart, Refusal<'archive-malformed'>>, void> {
+): Generator<Result<ArchivePart, CodedError<'archive-malformed'>>, void> {
   for (const file of tarFiles(source)) {
     const part = file.ok ? archivePart(file.value) : file
     yield part
@@ -136,9 +136,9 @@ export function* archiveParts(
 }
 
 export async function* arrivingParts(
-  pieces: AsyncIterable<Uint8Array>,
-): AsyncGenerator<Result<ArchivePart, Refusal<'archive-malformed'>>, void> {
-  for await (const file of arrivingTarFiles(pieces)) {
+  chunks: AsyncIterable<Uint8Array>,
+): AsyncGenerator<Result<ArchivePart, CodedError<'archive-malformed'>>, void> {
+  for await (const file of arrivingTarFiles(chunks)) {
     const part = file.ok ? archivePart(file.value) : file
     yield part
     if (!part.ok) return
@@ -150,7 +150,7 @@ function archivePart({
   content,
   time,
   at,
-}: DatedFile): Result<ArchivePart, Refusal<'archive-malformed'>> {
+}: DatedTarFile): Result<ArchivePart, CodedError<'archive-malformed'>> {
   if (at > TAR_BLOCK_BYTES) {
     const match = FILE_NAME.exec(name)
     return match === null
@@ -175,7 +175,7 @@ export function archiveDirectory(
   bytes: Uint8Array,
 ): Result<
   { readonly timestamp: number; readonly files: readonly ArchiveFile[] },
-  Refusal<'archive-malformed'>
+  CodedError<'archive-malformed'>
 > {
   const files: ArchiveFile[] = []
   const events = new Set<string>()
@@ -210,7 +210,7 @@ export function readArchive(
   bytes: Uint8Array,
 ): Result<
   { readonly timestamp: number; readonly entries: readonly ArchiveEntry[] },
-  Refusal<'archive-malformed'>
+  CodedError<'archive-malformed'>
 > {
   const directory = archiveDirectory(bytes)
   if (!directory.ok) return directory

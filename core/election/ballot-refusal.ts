@@ -1,6 +1,6 @@
 /** Builds the errors that say why a ballot is refused. */
 import { refuse } from '../base/index.ts'
-import { MALFORMED_POINT, type PointVerdict } from '../crypto/index.ts'
+import { MALFORMED_POINT, type PointValidity } from '../crypto/index.ts'
 import type { BallotRefusal, BallotRefusalCode, Place } from './types.ts'
 
 /** Refuses a ballot, and names the place of its fault. */
@@ -23,15 +23,15 @@ export function refuseBallot(
  * `detail` names the question. `place` stays empty for compatibility with released versions, which return
  * these refusals without a place.
  */
-export function answerFault(question: number, code: BallotRefusalCode, detail: string): BallotRefusal {
+export function answerRejection(question: number, code: BallotRefusalCode, detail: string): BallotRefusal {
   return { code, detail: `question ${question + 1}: ${detail}`, place: {} }
 }
 
 /** Describes an invalid point in an answer with lists, rankings or grades. */
-export function pointFault(question: number): BallotRefusal {
-  return answerFault(question, 'point-malformed', 'a ciphertext has no valid points')
+export function pointRejection(question: number): BallotRefusal {
+  return answerRejection(question, 'point-malformed', 'a ciphertext has no valid points')
 }
 
-export function pointCode(verdict: PointVerdict): BallotRefusalCode {
-  return verdict === MALFORMED_POINT ? 'point-malformed' : 'point-outside-subgroup'
+export function pointCode(validity: PointValidity): BallotRefusalCode {
+  return validity === MALFORMED_POINT ? 'point-malformed' : 'point-outside-subgroup'
 }

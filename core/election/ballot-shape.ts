@@ -3,7 +3,7 @@
  * first, and cost almost nothing.
  */
 import { equalBytes, ok, type Result } from '../base/index.ts'
-import { answerFault, refuseBallot } from './ballot-refusal.ts'
+import { answerRejection, refuseBallot } from './ballot-refusal.ts'
 import { BLANK_BRANCHES, overallBranches } from './homomorphic/proofs.ts'
 import {
   type AnyAnswer,
@@ -40,11 +40,11 @@ export function checkShape({ uuid, hash, questions }: AnyElection, ballot: AnyBa
 }
 
 function checkAnswer(question: AnyQuestion, answer: AnyAnswer, index: number): Checked {
-  const wrong = (detail: string): Checked => ({ ok: false, error: answerFault(index, 'wrong-shape', detail) })
+  const wrong = (detail: string): Checked => ({ ok: false, error: answerRejection(index, 'wrong-shape', detail) })
   if (isNumbers(question)) return isNumbersAnswer(answer) ? ok(undefined) : wrong('not an answer of numbers')
   if (isLists(question)) {
-    const problem = isListsAnswer(answer) ? listsProblem(question, answer) : 'not an answer about lists'
-    return problem === undefined ? ok(undefined) : wrong(problem)
+    const error = isListsAnswer(answer) ? listsError(question, answer) : 'not an answer about lists'
+    return error === undefined ? ok(undefined) : wrong(error)
   }
   if (isListsAnswer(answer) || isNumbersAnswer(answer)) return wrong('not a homomorphic answer')
   return checkChoices(question, answer, { question: index })
@@ -76,7 +76,7 @@ function checkChoices(
   return ok(undefined)
 }
 
-function listsProblem({ answers }: ListsQuestion, answer: ListsAnswer): string | undefined {
+function listsError({ answers }: ListsQuestion, answer: ListsAnswer): string | undefined {
   const shape = (rows: readonly (readonly unknown[])[]): string => rows.map((row) => row.length).join(',')
   const expected = shape(answers)
   for (const [what, rows] of [

@@ -22,7 +22,7 @@ import {
   POINT_BYTES,
   sha256,
 } from '../crypto/index.ts'
-import { type AnswerLayout, acceleratorLayout, CREDENTIAL_PLACE, SIGNATURE_PLACE } from './accelerator.ts'
+import { type AnswerLayout, acceleratorLayout, CREDENTIAL_INDEX, SIGNATURE_INDEX } from './accelerator.ts'
 import { ballotCommitment, ballotJson, signatureText, unsignedBallotJson } from './formats/ballot-json.ts'
 import { encodeBallot } from './formats/ballot-ssz.ts'
 import { textShape } from './formats/json.ts'
@@ -86,7 +86,7 @@ export function planBallots(election: Election, encode: (ballot: Ballot) => Uint
     sums: hashed.map(countedOf),
     fixed: fixedParts(bytes, [...offsets.values()]),
     written,
-    choices: written.filter(({ place }) => place !== CREDENTIAL_PLACE && place % 2 === 0),
+    choices: written.filter(({ place }) => place !== CREDENTIAL_INDEX && place % 2 === 0),
     messages: messagesOf(answers, marked, points, offsets),
     signature: proofAt(marked.ballot.signature, offsets),
     equations: equationsOf(marked.ballot, answers, offsets),
@@ -144,7 +144,7 @@ function markBallot(election: Election, answers: readonly AnswerLayout[], places
   const ballot = {
     uuid: toHex(mark('uuid', 0)),
     electionHash: mark('election', 0),
-    credential: markAt(CREDENTIAL_PLACE),
+    credential: markAt(CREDENTIAL_INDEX),
     signature: proofs(1)[0]!,
     answers: answers.map(({ question, choices, statements }): EncryptedAnswer => {
       const ciphertexts = Array.from({ length: choiceCount(question) }, (_, choice) => {
@@ -230,11 +230,11 @@ function messagesOf(
   const messages: BatchMessage[] = [
     { parts: cut(unsignedBallotJson(ballot)), challenges: [] },
     {
-      parts: cut(signatureText(ballot) + textOf(SIGNATURE_PLACE, 1)),
+      parts: cut(signatureText(ballot) + textOf(SIGNATURE_INDEX, 1)),
       challenges: challengesOf([ballot.signature]),
     },
   ]
-  const s0 = ballotText(FINGERPRINT_MARK, textOf(CREDENTIAL_PLACE, 1))
+  const s0 = ballotText(FINGERPRINT_MARK, textOf(CREDENTIAL_INDEX, 1))
   let sum = sumsFrom
   for (const [index, { question, choices, statements, isSumHashed }] of answers.entries()) {
     const proofs = proofsOfAnswer(ballot.answers[index]!)

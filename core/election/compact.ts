@@ -9,7 +9,7 @@ import {
   concat,
   concatAll,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   toBigEndian,
@@ -35,9 +35,9 @@ export function decodeProof(bytes: Uint8Array): Proof | undefined {
   return challenge < ORDER && response < ORDER ? { challenge, response } : undefined
 }
 
-export type Encode<T> = (value: T) => Uint8Array
+export type CompactEncode<T> = (value: T) => Uint8Array
 /** A decoder that refuses invalid bytes with the code C. Never throws. */
-export type Decode<T, C extends string> = (bytes: Uint8Array) => Result<T, Refusal<C>>
+export type CompactDecode<T, C extends string> = (bytes: Uint8Array) => Result<T, CodedError<C>>
 
 type Fields = Readonly<Record<string, 'point' | 'proof'>>
 type Value<F extends Fields> = { readonly [K in keyof F]: F[K] extends 'point' ? Point : Proof }
@@ -50,7 +50,7 @@ export function compactForm<const F extends Fields, C extends string>(
   what: string,
   code: C,
   fields: F,
-): { readonly bytes: number; readonly encode: Encode<Value<F>>; readonly decode: Decode<Value<F>, C> } {
+): { readonly bytes: number; readonly encode: CompactEncode<Value<F>>; readonly decode: CompactDecode<Value<F>, C> } {
   let length = 0
   const parts = Object.entries(fields).map(([name, kind]) => {
     const from = length

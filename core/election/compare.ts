@@ -4,13 +4,13 @@
  * moved or inserted. Events are matched by type and payload alone, because a single missing event changes the
  * heights and parents of all later events.
  */
-import { fromUtf8, ok, type Refusal, type Result, refuse, toBase64, toHex } from '../base/index.ts'
+import { fromUtf8, ok, type CodedError, type Result, refuse, toBase64, toHex } from '../base/index.ts'
 import { type ArchiveFile, archiveParts, isNamedByItsHash } from './archive.ts'
 import { type BoardEvent, type OwnedPayload, parseEvent, parseOwned } from './events.ts'
 import { MAX_ARCHIVE_TEXT_BYTES, MAX_COMPARISON_LINES } from './limits.ts'
 import { type ByteSource, sourceOf } from './tar.ts'
 
-type Malformed = Refusal<'archive-malformed'>
+type Malformed = CodedError<'archive-malformed'>
 
 /**
  * Lists the parts of `earlier` that are missing, changed or moved in `later`, one line per part. The list is
@@ -20,9 +20,9 @@ export function compareArchives(
   earlier: Uint8Array | ByteSource,
   later: Uint8Array | ByteSource,
 ): Result<readonly string[], Malformed> {
-  const faults: Malformed[] = []
-  const before = partsOf(earlier, 'the earlier archive', faults)
-  const after = partsOf(later, 'the later archive', faults)
+  const errors: Malformed[] = []
+  const before = partsOf(earlier, 'the earlier archive', errors)
+  const after = partsOf(later, 'the later archive', errors)
   const next = (): [Part | undefined, Part | undefined] => [before.next().value, after.next().value]
   const [from, to] = next().map((header) => header?.name ?? '')
   const lines = from === to ? [] : [`the timestamp was ${from} and is ${to}`]
@@ -32,8 +32,8 @@ export function compareArchives(
   // Read the rest of the later archive even if the earlier archive has ended, because both archives must be
   // valid.
   const found = is === undefined ? [] : [is, ...after]
-  const [fault] = faults
-  if (fault !== undefined) return { ok: false, error: fault }
+  const [error] = errors
+  if (error !== undefined) return { ok: false, error }
   return ok(lost.length === 0 ? lines : shortened([...lines, ...differences(lost, found)]))
 }
 
@@ -51,15 +51,15 @@ interface Part {
 
 /**
  * Yields the parts of an archive, and checks that each file's name is the hash of its content. At the first
- * fault, adds the fault to `faults` and stops.
+ * fault, adds the fault to `errors` and stops.
  */
 function* partsOf(
   archive: Uint8Array | ByteSource,
   which: string,
-  faults: Malformed[],
+  errors: Malformed[],
 ): Generator<Part, undefined> {
   const fail = (what: string): void => {
-    faults.push(refuse('archive-malformed', `${which}: ${what}`).error)
+    errors.push(refuse('archive-malformed', `${which}: ${what}`).error)
   }
   /** The payloads of shuffle and decryption events that were read since the last event, by hash. */
   const payloads = new Map<string, OwnedPayload>()

@@ -8,7 +8,7 @@
  * The secret credential is needed only for the last step, the signature. Before that step, the voter can
  * choose to audit the encryption instead of casting the ballot (`opening.ts`).
  */
-import { assert, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
+import { assert, ok, type CodedError, type Result, refuse, toHex } from '../base/index.ts'
 import {
   eighthOf,
   encodeCoordinates,
@@ -26,10 +26,10 @@ import {
 import { publicCredential } from './credentials.ts'
 import { signatureText } from './formats/ballot-json.ts'
 import { byList } from './formats/rows.ts'
-import { choicesProblem, encryptChoices } from './homomorphic/encrypt.ts'
+import { choicesError, encryptChoices } from './homomorphic/encrypt.ts'
 import { ballotText } from './homomorphic/proofs.ts'
-import { encryptLists, listsProblem } from './lists/encrypt.ts'
-import { encryptNumbers, numbersProblem } from './numbers/encrypt.ts'
+import { encryptLists, listsError } from './lists/encrypt.ts'
+import { encryptNumbers, numbersError } from './numbers/encrypt.ts'
 import { encodeNumbers } from './numbers/points.ts'
 import {
   type AnyAnswer,
@@ -43,7 +43,7 @@ import {
 import { proveKnowledge } from './schnorr.ts'
 import type { Ballot, Election, UnsignedBallot } from './types.ts'
 
-type Created<T> = Result<T, Refusal<'answers-invalid'>>
+type Created<T> = Result<T, CodedError<'answers-invalid'>>
 
 export interface AcceleratedBallot {
   readonly ballot: Ballot
@@ -75,7 +75,7 @@ export function createBallot(
   secret: bigint,
   answers: readonly (readonly number[])[],
   random: Random,
-): Result<Ballot, Refusal<'answers-invalid'>> {
+): Result<Ballot, CodedError<'answers-invalid'>> {
   const created = createAcceleratedBallot(election, secret, answers, random)
   return created.ok ? ok(created.value.ballot) : created
 }
@@ -88,7 +88,7 @@ export function createAcceleratedBallot(
   secret: bigint,
   answers: readonly (readonly number[])[],
   random: Random,
-): Result<AcceleratedBallot, Refusal<'answers-invalid'>> {
+): Result<AcceleratedBallot, CodedError<'answers-invalid'>> {
   const encrypted = encryptBallot(election, publicCredential(secret), answers, random)
   return encrypted.ok ? ok(signBallot(encrypted.value, secret, random)) : encrypted
 }
@@ -114,7 +114,7 @@ export function encryptBallot(
   credential: Uint8Array,
   answers: readonly (readonly number[])[],
   random: Random,
-): Result<EncryptedBallot, Refusal<'answers-invalid'>> {
+): Result<EncryptedBallot, CodedError<'answers-invalid'>> {
   return encrypt(election, credential, answers, random) as Created<EncryptedBallot>
 }
 
@@ -139,8 +139,8 @@ function encrypt(
   if (answers.length !== questions.length)
     return refuse('answers-invalid', `${answers.length} answers to ${questions.length} questions`)
   for (const [index, question] of questions.entries()) {
-    const problem = answerProblem(question, answers[index]!)
-    if (problem !== undefined) return refuse('answers-invalid', `question ${index + 1}: ${problem}`)
+    const error = answerError(question, answers[index]!)
+    if (error !== undefined) return refuse('answers-invalid', `question ${index + 1}: ${error}`)
   }
   const s0 = ballotText(election.fingerprint, toHex(credential))
   const key = precompute(election.publicKey)
@@ -153,9 +153,9 @@ function encrypt(
   })
 }
 
-function answerProblem(question: AnyQuestion, answer: readonly number[]): string | undefined {
-  if (isLists(question)) return listsProblem(question, answer)
-  return isNumbers(question) ? numbersProblem(question, answer) : choicesProblem(question, answer)
+function answerError(question: AnyQuestion, answer: readonly number[]): string | undefined {
+  if (isLists(question)) return listsError(question, answer)
+  return isNumbers(question) ? numbersError(question, answer) : choicesError(question, answer)
 }
 
 /**

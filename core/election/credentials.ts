@@ -9,7 +9,7 @@ import {
   concat,
   normalised,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
 } from '../base/index.ts'
@@ -87,7 +87,7 @@ const LOOKS_LIKE: Readonly<Record<string, string>> = { 0: 'o, D or Q', I: '1 or 
  * reveals no other part of the credential. The function never guesses a character. Credentials have no check
  * digit, so a wrong guess would go unnoticed, and the voter would seem to be missing from the roll.
  */
-export function parseCredential(text: string): Result<string, Refusal<'credential-mistyped'>> {
+export function parseCredential(text: string): Result<string, CodedError<'credential-mistyped'>> {
   // Credentials never contain a capital O, so read it as a lower-case o.
   const typed = [...normalised(text, 'NFKC').replace(IGNORED, '').replaceAll('O', 'o')]
   if (typed.length === 0) return mistyped('it is empty')
@@ -103,7 +103,7 @@ export function parseCredential(text: string): Result<string, Refusal<'credentia
   return ok(GROUPS.map((length) => typed.splice(0, length).join('')).join('-'))
 }
 
-function mistyped(fault: string): Result<never, Refusal<'credential-mistyped'>> {
+function mistyped(fault: string): Result<never, CodedError<'credential-mistyped'>> {
   return refuse(
     'credential-mistyped',
     `there is a typing error in the credential: ${fault}. Compare it with your letter: credentials ` +

@@ -4,7 +4,7 @@
  * public key. If a proof fails, the refusal names the ciphertext, and the public key identifies the trustee
  * at fault (T19).
  */
-import { assert, ok, type Refusal, type Result, remembered, toHex } from '../base/index.ts'
+import { assert, ok, type CodedError, type Result, memoize, toHex } from '../base/index.ts'
 import {
   arithmetic,
   decodePoint,
@@ -24,14 +24,14 @@ import {
 import { arrayShape, decodeJson, named, objectShape, type Shape } from './formats/json.ts'
 import { encodedPointShape, proofShape } from './formats/json-values.ts'
 import { MAX_CHOICES, MAX_DECRYPTION_JSON, MAX_QUESTIONS } from './limits.ts'
-import { type Piece, piecesOf, wordAt } from './mixnet/stored.ts'
+import { type RecordChunk, chunksOf, wordAt } from './mixnet/stored.ts'
 import { proveSamePowers } from './schnorr.ts'
 import type { Election, EncryptedTally, PartialDecryption, Place } from './types.ts'
 
 /** The fingerprint is the only field of an election that decryption proofs hash. */
 type Decrypted = Pick<Election, 'fingerprint'>
 
-export type DecryptionRefusal = Refusal<
+export type DecryptionRejection = CodedError<
   'wrong-shape' | 'point-malformed' | 'point-outside-subgroup' | 'decryption-proof'
 > & { readonly place: Place }
 
@@ -78,13 +78,13 @@ export function verifyPartialDecryption(
   tally: EncryptedTally,
   publicKey: Point,
   decryption: PartialDecryption,
-): Result<void, DecryptionRefusal> {
+): Result<void, DecryptionRejection> {
   const { factors, proofs } = decryption
   const alphas = encodedAlphas(tally)
   const lengthsOf = (rows: readonly (readonly unknown[])[]): readonly number[] =>
     rows.map(({ length }) => length)
   const [powers, allProofs] = [factors.flat(), proofs.flat()]
-  const [first] = decryptionProblems(election, publicKey, {
+  const [first] = decryptionRejections(election, publicKey, {
     ciphertexts: lengthsOf(tally.ciphertexts),
     factors: lengthsOf(factors),
     proofs: lengthsOf(proofs),
@@ -97,7 +97,7 @@ export function verifyPartialDecryption(
 }
 
 /** Encodes the alphas of a tally. Cached, because every trustee's proofs need them. */
-export const encodedAlphas: (tally: EncryptedTally) => Uint8Array = remembered((tally: EncryptedTally) =>
+export const encodedAlphas: (tally: EncryptedTally) => Uint8Array = memoize((tally: EncryptedTally) =>
   encodePoints(tally.ciphertexts.flatMap((row) => row.map(({ alpha }) => alpha))),
 )
 
@@ -108,18 +108,18 @@ const VERIFIED_AT_ONCE = 256
 export interface StatedDecryption
   extends Readonly<Record<'ciphertexts' | 'factors' | 'proofs', readonly number[]>> {
   /** Counts through all rows. It is called only if the lengths agree. */
-  readonly statements: (piece: Piece) => readonly PowerStatement[]
+  readonly statements: (chunk: RecordChunk) => readonly PowerStatement[]
 }
 
 /**
  * Yields every fault of a partial decryption, in order. Verification is lazy, so a caller that stops early
  * skips the remaining proofs.
  */
-export function* decryptionProblems(
+export function* decryptionRejections(
   election: Decrypted,
   publicKey: Point,
   { ciphertexts, factors, proofs, statements }: StatedDecryption,
-): Generator<DecryptionRefusal> {
+): Generator<DecryptionRejection> {
   if (factors.join() !== ciphertexts.join() || proofs.join() !== ciphertexts.join()) {
     const detail = `${factors.join()} factors and ${proofs.join()} proofs for ${ciphertexts.join()} ciphertexts`
     yield { code: 'wrong-shape', detail, place: {} }
@@ -127,11 +127,11 @@ export function* decryptionProblems(
   }
   const text = decryptionPrefix(election, publicKey)
   const count = ciphertexts.reduce((sum, length) => sum + length, 0)
-  for (const piece of piecesOf(count, VERIFIED_AT_ONCE)) {
-    const some = statements(piece)
+  for (const chunk of chunksOf(count, VERIFIED_AT_ONCE)) {
+    const some = statements(chunk)
     const commitments = arithmetic().powerCommitments(publicKey, some)
     for (const [i, { power, challenge }] of some.entries()) {
-      const place = { question: 0, choice: piece[0] + i }
+      const place = { question: 0, choice: chunk[0] + i }
       while (place.choice >= ciphertexts[place.question]!) place.choice -= ciphertexts[place.question++]!
       const where = `question ${place.question + 1}, choice ${place.choice + 1}`
       const factor = commitments[i]!.length === 0 ? decodePoint(power) : undefined
@@ -158,6 +158,6 @@ export function partialDecryptionJson(decryption: PartialDecryption): string {
 /** Parses a partial decryption from canonical JSON. Checks neither its points nor its proofs. */
 export function parsePartialDecryption(
   json: string,
-): Result<PartialDecryption, Refusal<'decryption-malformed'>> {
+): Result<PartialDecryption, CodedError<'decryption-malformed'>> {
   return decodeJson(decryptionShape(), json, MAX_DECRYPTION_JSON, 'decryption-malformed')
 }

@@ -31,7 +31,7 @@ import type { Proof } from './types.ts'
  * The prover's input for one branch: the ciphertext's randomness r and plaintext m, and the value M that the
  * branch claims is encrypted.
  */
-export interface Witness {
+export interface BranchWitness {
   readonly randomness: bigint
   readonly plaintext: number
   readonly value: number
@@ -53,7 +53,7 @@ export interface DraftedDisjunction {
  */
 export function draftDisjunction(
   key: Point,
-  witnesses: readonly Witness[],
+  witnesses: readonly BranchWitness[],
   truth: number,
   random: Random,
 ): DraftedDisjunction {

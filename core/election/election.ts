@@ -8,7 +8,7 @@
  * The field `language` gives the language and writing direction of the election's texts. It is not in the
  * specification, but the official Belenios server has written it since release 3.3.0.
  */
-import { assert, ok, type Refusal, type Result, refuse, toBase64 } from '../base/index.ts'
+import { assert, ok, type CodedError, type Result, refuse, toBase64 } from '../base/index.ts'
 import { type Random, sha256 } from '../crypto/index.ts'
 import { BASE58, randomBase58 } from './credentials.ts'
 import {
@@ -69,7 +69,7 @@ export function createElection(parameters: ElectionParameters): Election {
  */
 export function parseElection(
   json: string,
-): Result<Election, Refusal<'election-malformed' | 'questions-invalid' | 'question-type-unsupported'>> {
+): Result<Election, CodedError<'election-malformed' | 'questions-invalid' | 'question-type-unsupported'>> {
   const election = parseElectionWith(questionsShape, readQuestions, json)
   if (election.ok || election.error.code !== 'election-malformed') return election
   const parsed = parseJson(json, MAX_ELECTION_JSON) as { readonly questions?: unknown } | null | undefined
@@ -89,11 +89,11 @@ export function electionJson<W>(
 /** Parses an election whose questions have the given shape. `read` checks the questions. */
 export function parseElectionWith<W, Q>(
   shape: Shape<readonly W[]>,
-  read: (written: readonly W[]) => Result<readonly Q[], Refusal<'questions-invalid'>>,
+  read: (written: readonly W[]) => Result<readonly Q[], CodedError<'questions-invalid'>>,
   json: string,
 ): Result<
   Omit<Election, 'questions'> & { readonly questions: readonly Q[] },
-  Refusal<'election-malformed' | 'questions-invalid'>
+  CodedError<'election-malformed' | 'questions-invalid'>
 > {
   const fields = objectShape({ ...ELECTION_FIELDS, questions: shape })
   const decoded = decodeJson(fields, json, MAX_ELECTION_JSON, 'election-malformed')

@@ -6,13 +6,13 @@
 import { eighthOf, GENERATOR, modOrder, type Point, type SecretSum } from '../crypto/index.ts'
 
 /** A plaintext and the randomness with which it is encrypted. */
-export interface Secret {
+export interface EncryptionSecret {
   readonly randomness: bigint
   readonly plaintext: number
 }
 
 /** Returns the sums that give the eighths of a ciphertext's alpha and beta. */
-export function encryptionOf(key: Point, { randomness, plaintext }: Secret): readonly [SecretSum, SecretSum] {
+export function encryptionOf(key: Point, { randomness, plaintext }: EncryptionSecret): readonly [SecretSum, SecretSum] {
   return [
     [[GENERATOR, eighthOf(randomness)]],
     [
@@ -23,7 +23,7 @@ export function encryptionOf(key: Point, { randomness, plaintext }: Secret): rea
 }
 
 /** Returns the plaintext and randomness of a sum of ciphertexts. */
-export function sumOfSecrets(secrets: readonly Secret[]): Secret {
+export function sumOfSecrets(secrets: readonly EncryptionSecret[]): EncryptionSecret {
   return {
     randomness: modOrder(secrets.reduce((sum, { randomness }) => sum + randomness, 0n)),
     plaintext: secrets.reduce((sum, { plaintext }) => sum + plaintext, 0),

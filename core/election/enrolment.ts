@@ -6,7 +6,7 @@
  * bound to the election and to the voter's name, so another person cannot enrol a copy of the public
  * credential. Belenios has no enrolment, but the resulting roll is an ordinary Belenios roll.
  */
-import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
+import { equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../base/index.ts'
 import { decodePoint, encodePoint, IDENTITY, type Random } from '../crypto/index.ts'
 import { decodeProof, encodeProof } from './compact.ts'
 import { credentialSecret, publicCredential } from './credentials.ts'
@@ -50,7 +50,7 @@ export function createEnrolment(uuid: string, name: string, credential: string, 
 export function verifyEnrolment(
   uuid: string,
   { name, credential, proof }: Enrolment,
-): Result<void, Refusal<'enrolment-credential' | 'enrolment-proof'>> {
+): Result<void, CodedError<'enrolment-credential' | 'enrolment-proof'>> {
   const point = decodePoint(credential)
   if (!point.ok) return refuse('enrolment-credential', point.error.detail)
   if (equalBytes(credential, NEUTRAL))

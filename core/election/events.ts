@@ -5,7 +5,7 @@
  * An event is `{parent?, height, type, payload?}`; `parent` is the SHA-256 of the previous event's JSON.
  * `EndBallots` and `EndShuffles` have no payload; every other type has one.
  */
-import { assert, fromHex, ok, type Refusal, type Result, refuse, toHex, utf8 } from '../base/index.ts'
+import { assert, fromHex, ok, type CodedError, type Result, refuse, toHex, utf8 } from '../base/index.ts'
 import { sha256, sha256Hex } from '../crypto/index.ts'
 import {
   decodeJson,
@@ -29,7 +29,7 @@ export interface BoardEvent {
 }
 
 /** The payload of the Setup event (4.10): hashes of data files. */
-export interface Setup {
+export interface SetupPayload {
   readonly election: Uint8Array
   readonly trustees: Uint8Array
   readonly credentials: Uint8Array
@@ -70,7 +70,7 @@ const eventShape: Shape<BoardEvent> = objectShape({
   type: textShape(32, EVENT_TYPES) as Shape<EventType>,
   payload: optional(hashShape),
 })
-const setupShape: Shape<Setup> = objectShape({
+const setupShape: Shape<SetupPayload> = objectShape({
   election: hashShape,
   trustees: hashShape,
   credentials: hashShape,
@@ -85,14 +85,14 @@ const headerShape: Shape<ArchiveHeader> = objectShape({
   timestamp: naturalShape(BigInt(MAX_TAR_NUMBER)),
 })
 
-type Parse<T> = (json: string) => Result<T, Refusal<'json-malformed'>>
+type Parse<T> = (json: string) => Result<T, CodedError<'json-malformed'>>
 const parserOf =
   <T>(shape: Shape<T>): Parse<T> =>
   (json) =>
     decodeJson(shape, json, SMALL_JSON)
 
 export const parseEvent: Parse<BoardEvent> = parserOf(eventShape)
-export const parseSetup: Parse<Setup> = parserOf(setupShape)
+export const parseSetup: Parse<SetupPayload> = parserOf(setupShape)
 export const parseOwned: Parse<OwnedPayload> = parserOf(ownedShape)
 export const parseArchiveHeader: Parse<ArchiveHeader> = parserOf(headerShape)
 
@@ -163,7 +163,7 @@ export function followingEvent(
   json: string,
 ): Result<
   { readonly type: EventType; readonly payload: Uint8Array | undefined; readonly head: BoardHead },
-  Refusal<'archive-malformed' | 'other-board'>
+  CodedError<'archive-malformed' | 'other-board'>
 > {
   const event = parseEvent(json)
   if (!event.ok) return refuse('archive-malformed', `an event is malformed: ${event.error.detail}`)

@@ -26,7 +26,7 @@ import {
   multiplySecrets,
   POINT_BYTES,
   type Point,
-  pointRefusals,
+  pointRejections,
   pointsToHex,
   pointToHex,
   type Random,
@@ -35,7 +35,7 @@ import {
 } from '../crypto/index.ts'
 import { decodeProof, encodeProof } from './compact.ts'
 import { encodedAlphas } from './decryption.ts'
-import { allPiecesIn, type Piece, pieceIn, piecesOf, type Stored } from './mixnet/stored.ts'
+import { allChunksIn, type RecordChunk, chunkIn, chunksOf, type StoredBytes } from './mixnet/stored.ts'
 import { verifySamePower } from './schnorr.ts'
 import type { Election, EncryptedTally, PartialDecryption } from './types.ts'
 
@@ -45,8 +45,8 @@ type Factors = PartialDecryption['factors']
 /** The statement that a proof is about. The points are encoded and concatenated. */
 export interface FactorStatement {
   readonly key: Point
-  readonly alphas: Stored
-  readonly factors: Stored
+  readonly alphas: StoredBytes
+  readonly factors: StoredBytes
   /** The hash, in hexadecimal, that commits to the key, the alphas and the factors. */
   readonly digest: string
 }
@@ -90,7 +90,7 @@ export function verifyFactors(
   proof: Uint8Array,
 ): boolean {
   return (
-    pointRefusals(factors.flat()).every((refusal) => refusal === undefined) &&
+    pointRejections(factors.flat()).every((rejection) => rejection === undefined) &&
     verifyCheckedFactors(election, tally, publicKey, factors, proof)
   )
 }
@@ -148,25 +148,25 @@ export function factorStatement(
   { fingerprint }: Decrypted,
   key: Point,
   lengths: readonly number[],
-  alphas: Stored,
-  factors: Stored,
+  alphas: StoredBytes,
+  factors: StoredBytes,
 ): FactorStatement {
   function* hashed(): Generator<Uint8Array> {
     yield utf8(`factors|${fingerprint}|${pointToHex(key)}|${lengths.join(',')}|`)
-    yield* allPiecesIn(alphas)
-    yield* allPiecesIn(factors)
+    yield* allChunksIn(alphas)
+    yield* allChunksIn(factors)
   }
   return { key, alphas, factors, digest: sha256HexOf(hashed()) }
 }
 
 /** Derives the 128-bit weights for a piece of the factors. */
-export function factorWeights({ digest }: FactorStatement, [from, to]: Piece): readonly bigint[] {
+export function factorWeights({ digest }: FactorStatement, [from, to]: RecordChunk): readonly bigint[] {
   return shortWeights(`factor-weights|${digest}`, from, to - from)
 }
 
-function weightedSum(statement: FactorStatement, points: Stored): Point {
-  return piecesOf(points.length / POINT_BYTES).reduce((sum, piece) => {
-    const part = sumOfPoints(pieceIn(points, piece), factorWeights(statement, piece), 'curve')
+function weightedSum(statement: FactorStatement, points: StoredBytes): Point {
+  return chunksOf(points.length / POINT_BYTES).reduce((sum, chunk) => {
+    const part = sumOfPoints(chunkIn(points, chunk), factorWeights(statement, chunk), 'curve')
     assert(part !== undefined, 'alphas and checked factors are on the curve')
     return sum.add(part)
   }, IDENTITY)

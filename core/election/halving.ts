@@ -7,7 +7,7 @@
  * The search's finding for one item. `unknown` means that the search reached its limit before it could
  * decide.
  */
-export type Found = 'right' | 'wrong' | 'unknown'
+export type BisectionResult = 'right' | 'wrong' | 'unknown'
 
 /**
  * Classifies each item as right, wrong or unknown.
@@ -16,12 +16,12 @@ export type Found = 'right' | 'wrong' | 'unknown'
  * `passes * items.length`. The first test covers the whole list, so it uses one pass. Finding one wrong item
  * takes up to two more passes.
  */
-export function findWrong<T>(
+export function findInvalid<T>(
   items: readonly T[],
   areAllRight: (part: readonly T[]) => boolean,
   passes: number,
-): readonly Found[] {
-  const found: Found[] = items.map(() => 'unknown')
+): readonly BisectionResult[] {
+  const found: BisectionResult[] = items.map(() => 'unknown')
   let left = passes * items.length
   /**
    * Returns whether the items from..to-1 are all right. `isOneWrong` means that the group is known to have a

@@ -141,7 +141,7 @@ export {
 } from './paper-code.ts'
 export * from './question-types.ts'
 export { choiceCount, choiceNames, isForSeveral, parseQuestions, questionsJson } from './questions.ts'
-export { type Replacement, signReplacement, verifyReplacement } from './replacement.ts'
+export { type BallotReplacement, signReplacement, verifyReplacement } from './replacement.ts'
 export { addCounts, canCombine, computeResult, fewestToBlock, resultJson } from './result.ts'
 export {
   compareCredentials,

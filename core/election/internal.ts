@@ -7,7 +7,7 @@ export { createAnyBallot, encryptAnyBallot, type PlainAnswer, signAnyBallot } fr
 export { createExchangeBallot } from './exchange/ballot.ts'
 export {
   checkedExchangesAmong,
-  type Exchange,
+  type ExchangeTerms,
   exchangedCredentials,
   exchangeIn,
   exchangeQuestion,
@@ -25,7 +25,7 @@ export {
   anyDecryptionJson,
   anyResultJson,
   anyTallyJson,
-  type Decrypted,
+  type DecryptedValue,
 } from './formats/tally-json.ts'
 export {
   decodeLongDecryption,
@@ -41,18 +41,18 @@ export { shuffledRows } from './mixnet/layout.ts'
 export { type FlatDecryption, type FlatResult, flatResult, plaintextsOf } from './mixnet/plaintexts.ts'
 export {
   compactDecryption,
-  decryptionFault,
-  factorsOfPiece,
+  decryptionError,
+  factorsOfChunk,
   makeDecryption,
   provedDecryptionBytes,
 } from './mixnet/proved-decryption.ts'
 export { type FlatTally, flatRow, flatTally, sortRow } from './mixnet/rows.ts'
 export { parseShuffle, type Shuffle, type ShuffleProof, shuffleJson } from './mixnet/shuffle.ts'
-export { allPiecesIn, equalParts, joined, type Stored, sliceOf, wholeOf } from './mixnet/stored.ts'
+export { allChunksIn, equalParts, joined, type StoredBytes, sliceOf, wholeOf } from './mixnet/stored.ts'
 export { decryptionText, resultText, shuffleText, tallyText } from './mixnet/texts.ts'
-export { shuffleFault, shuffleProblem } from './mixnet/verify-shuffle.ts'
+export { shuffleError, questionShuffleError } from './mixnet/verify-shuffle.ts'
 export { methodExtra, type StatedMethod, statedMethod } from './numbers/stated-method.ts'
 export { decodeRow, encodeRow, numbersRows, sortedRow, withNumbers } from './numbers/tally.ts'
 export * from './question-types.ts'
 export { combineDecryptions, computeAnyResult, decryptTally } from './result.ts'
-export { anyBallotProblems } from './verify-ballot.ts'
+export { anyBallotRejections } from './verify-ballot.ts'

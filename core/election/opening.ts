@@ -7,7 +7,7 @@
  * the encryption and compare the results. The random bytes used for the signature are never kept, because
  * they would reveal the voter's secret key.
  */
-import { assert, concatAll, equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
+import { assert, concatAll, equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../base/index.ts'
 import { type Random, randomScalars } from '../crypto/index.ts'
 import { encryptAnyBallot } from './create-ballot.ts'
 import { anyBallotCommitment } from './formats/ballot-json.ts'
@@ -105,7 +105,7 @@ export function verifyOpening(
   election: AnyElection,
   ballot: UnsignedAnyBallot,
   { answers, randomness }: Opening,
-): Result<void, Refusal<OpeningRefusalCode>> {
+): Result<void, CodedError<OpeningRefusalCode>> {
   if (ballot.uuid !== election.uuid || !equalBytes(ballot.electionHash, election.hash))
     return refuse('wrong-election', 'the ballot was made for another election')
   const expected = encryptionBytes(election.questions)

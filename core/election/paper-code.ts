@@ -11,7 +11,7 @@ import {
   equalBytes,
   fromBase64,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   toBase64,
@@ -58,7 +58,7 @@ export function createPaperCode(
 export function verifyPaperCode(
   { election, credential, proof }: PaperCode,
   station: string,
-): Result<void, Refusal<'paper-code-invalid'>> {
+): Result<void, CodedError<'paper-code-invalid'>> {
   const point = decodePoint(credential)
   if (!point.ok) return refuse('paper-code-invalid', point.error.detail)
   if (equalBytes(credential, NEUTRAL))
@@ -103,7 +103,7 @@ export function isPaperCode(text: string): boolean {
  * Parses the text of a code, but does not verify its proof. Ignores spaces and line breaks, which copying may
  * have added.
  */
-export function parsePaperCode(copied: string): Result<PaperCode, Refusal<'paper-code-invalid'>> {
+export function parsePaperCode(copied: string): Result<PaperCode, CodedError<'paper-code-invalid'>> {
   const text = copied.replace(/\s+/g, '')
   const [election = '', point, response, ...more] = text.slice(PREFIX.length).split('/')
   const [credential, proof] = [fromBase64Url(point, POINT_BYTES), fromBase64Url(response, PROOF_BYTES)]

@@ -10,7 +10,7 @@
  * This module refuses the other two question types, `Lists` and `NonHomomorphic` (4.9.2, 4.9.3).
  * `formats/questions-json.ts` reads all types.
  */
-import { ok, type Refusal, type Result, refuse } from '../base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../base/index.ts'
 import {
   arrayShape,
   booleanShape,
@@ -26,7 +26,7 @@ import { MAX_CHOICES, MAX_QUESTIONS, MAX_TEXT_LENGTH } from './limits.ts'
 import { type AnyQuestion, isLists, isNumbers } from './question-types.ts'
 import type { Question } from './types.ts'
 
-export type QuestionsRefusal = Refusal<'questions-invalid' | 'question-type-unsupported'>
+export type QuestionsRejection = CodedError<'questions-invalid' | 'question-type-unsupported'>
 
 /**
  * A question as it is written in JSON. An absent `blank` means false. In existing elections, some questions
@@ -54,7 +54,7 @@ export const questionsShape: Shape<readonly WrittenQuestion[]> = arrayShape(ques
  * Parses questions from JSON values in Belenios' form, with their fields in any order. Refuses `Lists` and
  * `NonHomomorphic` questions, and names the type in the refusal.
  */
-export function parseQuestions(json: unknown): Result<readonly Question[], QuestionsRefusal> {
+export function parseQuestions(json: unknown): Result<readonly Question[], QuestionsRejection> {
   const unsupported = unsupportedQuestion(json)
   if (unsupported !== undefined) return refuse('question-type-unsupported', unsupported)
   let text: string
@@ -122,7 +122,7 @@ export function isForSeveral(question: AnyQuestion): boolean {
 /** Checks that voters can answer the questions of a draft, and that the questions are within the limits. */
 export function checkQuestions(
   written: readonly WrittenQuestion[],
-): Result<readonly Question[], Refusal<'questions-invalid'>> {
+): Result<readonly Question[], CodedError<'questions-invalid'>> {
   if (written.length === 0) return refuse('questions-invalid', 'an election has at least one question')
   for (const [index, { answers, min, max }] of written.entries())
     if (answers.length > 0 && (min > max || max > answers.length))
@@ -139,7 +139,7 @@ export function checkQuestions(
  */
 export function readQuestions(
   written: readonly WrittenQuestion[],
-): Result<readonly Question[], Refusal<'questions-invalid'>> {
+): Result<readonly Question[], CodedError<'questions-invalid'>> {
   return withinLimits(written.map(questionOf), choiceCost)
 }
 
@@ -162,7 +162,7 @@ export function choiceCost(question: Question): number {
 export function withinLimits<Q extends { readonly answers: readonly unknown[] }>(
   questions: readonly Q[],
   costOf: (question: Q) => number,
-): Result<readonly Q[], Refusal<'questions-invalid'>> {
+): Result<readonly Q[], CodedError<'questions-invalid'>> {
   const empty = questions.findIndex(({ answers }) => answers.length === 0)
   if (empty >= 0) return refuse('questions-invalid', `question ${empty + 1} has no answers`)
   const choices = questions.reduce((sum, question) => sum + costOf(question), 0)

@@ -14,7 +14,7 @@ import { proveKnowledge, verifyKnowledge } from './schnorr.ts'
 import type { BallotRefusal } from './types.ts'
 
 /** A voter's statement that a ballot replaces another one. */
-export interface Replacement {
+export interface BallotReplacement {
   /** The id of the ballot that counts until then. */
   readonly replaced: Uint8Array
   /** Challenge and response, each in 32 big-endian bytes. */
@@ -37,7 +37,7 @@ export function signReplacement(
   replaced: Uint8Array,
   secret: bigint,
   random: Random,
-): Replacement {
+): BallotReplacement {
   const { challenge, response } = proveKnowledge(secret, textOf(ballot, replaced), random)
   const signature = concat(toBigEndian(challenge, SCALAR_BYTES), toBigEndian(response, SCALAR_BYTES))
   return { replaced, signature }
@@ -46,7 +46,7 @@ export function signReplacement(
 /** Verifies that the holder of a ballot's credential signed its replacement. */
 export function verifyReplacement(
   ballot: AnyBallot,
-  { replaced, signature }: Replacement,
+  { replaced, signature }: BallotReplacement,
 ): Result<void, BallotRefusal> {
   const key = decodePoint(ballot.credential)
   const challenge = bigEndian(signature.subarray(0, SCALAR_BYTES))

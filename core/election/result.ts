@@ -7,11 +7,11 @@
  * interpolated from the factors of `threshold` members. This code picks the lowest-numbered members who have
  * decrypted, but any other choice would give the same factor.
  */
-import { assert, concatAll, ok, type Refusal, type Result, refuse } from '../base/index.ts'
+import { assert, concatAll, ok, type CodedError, type Result, refuse } from '../base/index.ts'
 import { arithmetic, modOrder, ORDER, type Point } from '../crypto/index.ts'
 import { arrayShape, decodeJson, objectShape, type Shape } from './formats/json.ts'
 import { naturalShape } from './formats/json-values.ts'
-import type { AnyResult, Decrypted } from './formats/tally-json.ts'
+import type { AnyResult, DecryptedValue } from './formats/tally-json.ts'
 import { MAX_CHOICES, MAX_QUESTIONS, MAX_TOTAL_WEIGHT } from './limits.ts'
 import { numbersIn } from './numbers/points.ts'
 import { type AnyQuestion, isNumbers } from './question-types.ts'
@@ -23,7 +23,7 @@ export interface OwnedDecryption {
   readonly decryption: PartialDecryption
 }
 
-type Counted<T> = Result<T, Refusal<'not-enough-decryptions' | 'logarithm-not-found'>>
+type Counted<T> = Result<T, CodedError<'not-enough-decryptions' | 'logarithm-not-found'>>
 
 const resultShape = (): Shape<{ readonly result: Counts }> =>
   objectShape({
@@ -64,7 +64,7 @@ export function computeResult(
   tally: EncryptedTally,
   decryptions: readonly OwnedDecryption[],
   totalWeight: bigint,
-): Result<Counts, Refusal<'not-enough-decryptions' | 'logarithm-not-found'>> {
+): Result<Counts, CodedError<'not-enough-decryptions' | 'logarithm-not-found'>> {
   const noCount = (question: number, choice: number): string =>
     `question ${question}, choice ${choice}: no count up to ${totalWeight}`
   return decryptTally([], trustees, tally, decryptions, totalWeight, noCount) as Counted<Counts>
@@ -99,7 +99,7 @@ export function decryptTally(
   const points = combineDecryptions(trustees, tally, decryptions)
   if (!points.ok) return points
   const logarithms = arithmetic().logarithms(totalWeight, Math.max(1, points.value.flat().length))
-  const result: (readonly Decrypted[])[] = []
+  const result: (readonly DecryptedValue[])[] = []
   for (const [at, row] of points.value.entries()) {
     const question = questions[at]
     if (question !== undefined && isNumbers(question)) {
@@ -125,7 +125,7 @@ export function combineDecryptions(
   trustees: readonly TrusteeKind[],
   tally: EncryptedTally,
   decryptions: readonly OwnedDecryption[],
-): Result<readonly (readonly Point[])[], Refusal<'not-enough-decryptions'>> {
+): Result<readonly (readonly Point[])[], CodedError<'not-enough-decryptions'>> {
   const shares = sharesOf(trustees, decryptions)
   if (!shares.ok) return shares
   const betas = tally.ciphertexts.flatMap((row) => row.map(({ beta }) => beta))
@@ -149,7 +149,7 @@ interface Lagrange {
 export function sharesOf<T>(
   trustees: readonly TrusteeKind[],
   decryptions: readonly { readonly owner: number; readonly decryption: T }[],
-): Result<readonly (Lagrange & { readonly decryption: T })[], Refusal<'not-enough-decryptions'>> {
+): Result<readonly (Lagrange & { readonly decryption: T })[], CodedError<'not-enough-decryptions'>> {
   const byOwner = new Map<number, T>()
   for (const { owner, decryption } of decryptions) if (!byOwner.has(owner)) byOwner.set(owner, decryption)
   const available = new Set(byOwner.keys())
@@ -222,7 +222,7 @@ export function resultJson(counts: Counts): string {
   return resultShape().write({ result: counts })
 }
 
-export function parseResult(json: string): Result<Counts, Refusal<'result-malformed'>> {
+export function parseResult(json: string): Result<Counts, CodedError<'result-malformed'>> {
   const result = decodeJson(resultShape(), json, MAX_CHOICES * 32, 'result-malformed')
   return result.ok ? ok(result.value.result) : result
 }

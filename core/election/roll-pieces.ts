@@ -2,13 +2,13 @@
  * Reads the canonical JSON of a roll piece by piece, so that the whole roll never has to be in memory.
  * `roll.ts` says what a roll is.
  */
-import { hexDigit, ok, type Refusal, type Result, refuse } from '../base/index.ts'
+import { hexDigit, ok, type CodedError, type Result, refuse } from '../base/index.ts'
 import { POINT_BYTES } from '../crypto/index.ts'
 import { QUOTE } from './formats/json.ts'
 import { MAX_ROLL_ENTRIES, MAX_ROLL_JSON } from './limits.ts'
 import type { ByteSource } from './tar.ts'
 
-export type RollRefusal = Refusal<
+export type RollRejection = CodedError<
   | 'roll-malformed'
   | 'roll-unsorted'
   | 'roll-duplicate'
@@ -30,7 +30,7 @@ export interface FlatRoll {
 }
 
 /** Number of voters in each piece except the last. */
-export const PIECE_VOTERS = 8192
+export const STREAM_CHUNK_VOTERS = 8192
 const DIGITS: number = 2 * POINT_BYTES
 const MAX_WEIGHT_DIGITS = 13
 /** Maximum length of a line: a comma, two quotes, the credential, a comma and the weight. */
@@ -42,20 +42,20 @@ const NO_LINE = 'is not "point" or "point,weight"'
 
 /**
  * Yields a roll's pieces in order, and stops after the first refusal. Does not check the credentials;
- * `credentialsRefusal` does that.
+ * `credentialsRejection` does that.
  */
-export function* rollPieces(
+export function* streamRoll(
   json: ByteSource,
   leastWeight: number,
-): Generator<Result<FlatRoll, RollRefusal>, void> {
+): Generator<Result<FlatRoll, RollRejection>, void> {
   const { length } = json
   if (length > MAX_ROLL_JSON)
     return yield refuse('roll-malformed', `${length} characters, at most ${MAX_ROLL_JSON}`)
   const start = json.read(0, Math.min(length, 3 + DIGITS))
   if (start[0] !== OPENING) return yield refuse('roll-malformed', NO_LIST)
   const isWeighted = start[2 + DIGITS] === COMMA
-  for (let [at, before] = [1, 0]; ; before += PIECE_VOTERS) {
-    const text = json.read(at, Math.min(length - at, PIECE_VOTERS * MAX_LINE + 1))
+  for (let [at, before] = [1, 0]; ; before += STREAM_CHUNK_VOTERS) {
+    const text = json.read(at, Math.min(length - at, STREAM_CHUNK_VOTERS * MAX_LINE + 1))
     const read = readLines(text, before, isWeighted, leastWeight)
     if (!read.ok) return yield read
     at += read.value.length
@@ -75,27 +75,27 @@ function readLines(
   before: number,
   isWeighted: boolean,
   leastWeight: number,
-): Result<{ readonly piece: FlatRoll; readonly length: number }, RollRefusal> {
-  const room = Math.min(Math.ceil(text.length / (DIGITS + 2)), PIECE_VOTERS)
+): Result<{ readonly piece: FlatRoll; readonly length: number }, RollRejection> {
+  const room = Math.min(Math.ceil(text.length / (DIGITS + 2)), STREAM_CHUNK_VOTERS)
   const credentials = new Uint8Array(room * POINT_BYTES)
   const weights = new Float64Array(room).fill(1)
   let [at, voters, totalWeight] = [0, 0, 0n]
-  const fault = (code: RollRefusal['code'], what: string): Result<never, RollRefusal> =>
+  const error = (code: RollRejection['code'], what: string): Result<never, RollRejection> =>
     refuse(code, `line ${before + voters + 1} ${what}`)
-  while (text[at] !== CLOSING && voters < PIECE_VOTERS) {
+  while (text[at] !== CLOSING && voters < STREAM_CHUNK_VOTERS) {
     if (before + voters === MAX_ROLL_ENTRIES)
       return refuse('roll-malformed', `more than ${MAX_ROLL_ENTRIES} lines`)
     const isBegun = (before + voters === 0 || text[at++] === COMMA) && text[at++] === QUOTE
     if (!isBegun || !readHex(text, at, credentials, voters * POINT_BYTES))
-      return fault('roll-malformed', NO_LINE)
+      return error('roll-malformed', NO_LINE)
     at += DIGITS
     if (text[at] !== (isWeighted ? COMMA : QUOTE))
-      return fault('roll-weight', 'differs from the first: weights stand on every line or on none')
+      return error('roll-weight', 'differs from the first: weights stand on every line or on none')
     if (isWeighted) {
       const weight = weightAt(text, at + 1)
       at += 1 + String(weight).length
-      if (weight === undefined || text[at] !== QUOTE) return fault('roll-malformed', NO_LINE)
-      if (weight < leastWeight) return fault('roll-malformed', 'has weight 0, and must have at least 1')
+      if (weight === undefined || text[at] !== QUOTE) return error('roll-malformed', NO_LINE)
+      if (weight < leastWeight) return error('roll-malformed', 'has weight 0, and must have at least 1')
       weights[voters] = weight
       totalWeight += BigInt(weight)
     }

@@ -23,9 +23,9 @@ import {
   toHex,
   utf8,
 } from '../base/index.ts'
-import { bulkFor, encodePoint, IDENTITY, POINT_BYTES, pointRefusals } from '../crypto/index.ts'
+import { bulkFor, encodePoint, IDENTITY, POINT_BYTES, pointRejections } from '../crypto/index.ts'
 import { MAX_ROLL_ENTRIES, MAX_TOTAL_WEIGHT } from './limits.ts'
-import { type FlatRoll, PIECE_VOTERS, type RollRefusal, rollPieces } from './roll-pieces.ts'
+import { type FlatRoll, STREAM_CHUNK_VOTERS, type RollRejection, streamRoll } from './roll-pieces.ts'
 import type { ByteSource } from './tar.ts'
 import type { RollEntry } from './types.ts'
 
@@ -52,7 +52,7 @@ export function publicCredentialsJson(entries: readonly RollEntry[], weighted: b
 export function parsePublicCredentials(
   json: string,
   leastWeight: 0n | 1n = 1n,
-): Result<{ readonly entries: readonly RollEntry[]; readonly weighted: boolean }, RollRefusal> {
+): Result<{ readonly entries: readonly RollEntry[]; readonly weighted: boolean }, RollRejection> {
   const roll = parseRoll(json, leastWeight)
   return roll.ok ? ok({ entries: rollEntries(roll.value), weighted: roll.value.isWeighted }) : roll
 }
@@ -60,10 +60,10 @@ export function parsePublicCredentials(
 /** Returns a roll's entries from place `from` up to `to`, with an object for each. */
 export function rollEntries(roll: FlatRoll, from = 0, to: number = roll.voters): readonly RollEntry[] {
   const entries: RollEntry[] = []
-  for (let place = from; place < Math.min(to, roll.voters); place++)
+  for (let index = from; index < Math.min(to, roll.voters); index++)
     entries.push({
-      credential: roll.credentials.slice(place * POINT_BYTES, (place + 1) * POINT_BYTES),
-      weight: BigInt(roll.weights[place]!),
+      credential: roll.credentials.slice(index * POINT_BYTES, (index + 1) * POINT_BYTES),
+      weight: BigInt(roll.weights[index]!),
     })
   return entries
 }
@@ -83,8 +83,8 @@ export function flatRoll(entries: readonly RollEntry[], isWeighted: boolean): Fl
 /** Returns a roll with the hash of its JSON. Never holds the whole JSON in memory. */
 export function hashedRoll(roll: FlatRoll): HashedRoll {
   let hash = runningSha256().with('[')
-  for (let from = 0; from < roll.voters; from += PIECE_VOTERS) {
-    const json = publicCredentialsJson(rollEntries(roll, from, from + PIECE_VOTERS), roll.isWeighted)
+  for (let from = 0; from < roll.voters; from += STREAM_CHUNK_VOTERS) {
+    const json = publicCredentialsJson(rollEntries(roll, from, from + STREAM_CHUNK_VOTERS), roll.isWeighted)
     hash = hash.with(`${from === 0 ? '' : ','}${json.slice(1, -1)}`)
   }
   return { ...roll, hash: hash.with(']').digest() }
@@ -94,26 +94,26 @@ export function hashedRoll(roll: FlatRoll): HashedRoll {
  * Like {@link parsePublicCredentials}, but suits very large rolls, because it keeps no string, object or
  * bigint per voter.
  */
-export function parseRoll(json: string, leastWeight: 0n | 1n = 1n): Result<FlatRoll, RollRefusal> {
+export function parseRoll(json: string, leastWeight: 0n | 1n = 1n): Result<FlatRoll, RollRejection> {
   // A character outside ASCII takes several bytes, but the roll is refused at the first of them.
   const read = (at: number, length: number): Uint8Array =>
     utf8(json.slice(at, at + length)).subarray(0, length)
   const roll = scanRoll({ length: json.length, read }, Number(leastWeight))
   if (!roll.ok) return roll
   const { voters, credentials, totalWeight } = roll.value
-  for (let from = 0; from < voters; from += PIECE_VOTERS) {
-    const some = credentials.subarray(from * POINT_BYTES, (from + PIECE_VOTERS) * POINT_BYTES)
-    const refused = credentialsRefusal(
+  for (let from = 0; from < voters; from += STREAM_CHUNK_VOTERS) {
+    const some = credentials.subarray(from * POINT_BYTES, (from + STREAM_CHUNK_VOTERS) * POINT_BYTES)
+    const refused = credentialsRejection(
       some,
       from,
       from === 0 ? undefined : credentialAt(roll.value, from - 1),
     )
     if (refused !== undefined) return refused
   }
-  return weightRefusal(totalWeight) ?? roll
+  return weightRejection(totalWeight) ?? roll
 }
 
-export function weightRefusal(totalWeight: bigint): Result<never, RollRefusal> | undefined {
+export function weightRejection(totalWeight: bigint): Result<never, RollRejection> | undefined {
   return totalWeight > MAX_TOTAL_WEIGHT
     ? refuse('roll-weight', `a total weight of ${totalWeight}, at most ${MAX_TOTAL_WEIGHT}`)
     : undefined
@@ -136,23 +136,23 @@ export function placeOnRoll({ voters, credentials }: FlatRoll, credential: Uint8
   return undefined
 }
 
-function credentialAt({ credentials }: FlatRoll, place: number): Uint8Array {
-  return credentials.subarray(place * POINT_BYTES, (place + 1) * POINT_BYTES)
+function credentialAt({ credentials }: FlatRoll, index: number): Uint8Array {
+  return credentials.subarray(index * POINT_BYTES, (index + 1) * POINT_BYTES)
 }
 
 /** Reads a roll without checking its credentials or its total weight. */
-function scanRoll(json: ByteSource, leastWeight: number): Result<FlatRoll, RollRefusal> {
+function scanRoll(json: ByteSource, leastWeight: number): Result<FlatRoll, RollRejection> {
   const room = Math.min(Math.floor(json.length / (2 * POINT_BYTES + 3)), MAX_ROLL_ENTRIES)
   const credentials = new Uint8Array(room * POINT_BYTES)
   const weights = new Float64Array(room)
   let [voters, totalWeight, isWeighted] = [0, 0n, false]
-  for (const piece of rollPieces(json, leastWeight)) {
-    if (!piece.ok) return piece
-    credentials.set(piece.value.credentials, voters * POINT_BYTES)
-    weights.set(piece.value.weights, voters)
-    voters += piece.value.voters
-    totalWeight += piece.value.totalWeight
-    isWeighted ||= piece.value.isWeighted
+  for (const chunk of streamRoll(json, leastWeight)) {
+    if (!chunk.ok) return chunk
+    credentials.set(chunk.value.credentials, voters * POINT_BYTES)
+    weights.set(chunk.value.weights, voters)
+    voters += chunk.value.voters
+    totalWeight += chunk.value.totalWeight
+    isWeighted ||= chunk.value.isWeighted
   }
   return ok({
     voters,
@@ -168,24 +168,24 @@ function scanRoll(json: ByteSource, leastWeight: number): Result<FlatRoll, RollR
  * not sort after the previous credential. This check takes much longer than parsing the roll. `line` is the
  * number of lines before these credentials, and `last` is the credential on the last of those lines.
  */
-export function credentialsRefusal(
+export function credentialsRejection(
   credentials: Uint8Array,
   line: number,
   last: Uint8Array | undefined,
-): Result<never, RollRefusal> | undefined {
+): Result<never, RollRejection> | undefined {
   const some = Array.from({ length: credentials.length / POINT_BYTES }, (_, i) =>
     credentials.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES),
   )
-  const refusals = areInSubgroup(credentials) ? [] : pointRefusals(some)
+  const refusals = areInSubgroup(credentials) ? [] : pointRejections(some)
   let before = last
   for (const [i, credential] of some.entries()) {
-    const place = `line ${line + i + 1}`
-    const refusal = refusals[i]
-    if (refusal !== undefined) return refuse(refusal.code, `${place}: ${refusal.detail}`)
-    if (equalBytes(credential, NEUTRAL)) return refuse('roll-malformed', `${place} is the neutral element`)
+    const index = `line ${line + i + 1}`
+    const rejection = refusals[i]
+    if (rejection !== undefined) return refuse(rejection.code, `${index}: ${rejection.detail}`)
+    if (equalBytes(credential, NEUTRAL)) return refuse('roll-malformed', `${index} is the neutral element`)
     const order = before === undefined ? -1 : compareCredentials(before, credential)
-    if (order === 0) return refuse('roll-duplicate', `${place} repeats a credential`)
-    if (order > 0) return refuse('roll-unsorted', `${place} is out of order`)
+    if (order === 0) return refuse('roll-duplicate', `${index} repeats a credential`)
+    if (order > 0) return refuse('roll-unsorted', `${index} is out of order`)
     before = credential
   }
   return undefined

@@ -6,7 +6,7 @@
  * and checks that H(A) equals the challenge.
  */
 import {
-  combination,
+  linearCombination,
   GENERATOR,
   hashToScalar,
   modOrder,
@@ -30,7 +30,7 @@ export function proveKnowledge(secret: bigint, text: (commitment: string) => str
 /** Verifies that the author of the proof knew the exponent of `key`. */
 export function verifyKnowledge(key: Point, proof: Proof, text: (commitment: string) => string): boolean {
   const { challenge, response } = proof
-  const commitment = combination([
+  const commitment = linearCombination([
     [GENERATOR, response],
     [key, challenge],
   ])
@@ -74,7 +74,7 @@ export function verifySamePower(
   text: (commitments: readonly [Point, Point]) => string,
 ): boolean {
   const commitment = (of: Point, result: Point): Point =>
-    combination([
+    linearCombination([
       [of, response],
       [result, challenge],
     ])

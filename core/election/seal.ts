@@ -10,7 +10,7 @@
 import { concatAll, toHex } from '../base/index.ts'
 import {
   arithmetic,
-  combination,
+  linearCombination,
   IDENTITY,
   modOrder,
   type Random,
@@ -74,7 +74,7 @@ export function verifySeal(register: SealedRegister, seal: Uint8Array): boolean 
     const weights = credentials.map((credential) => weightOf(digest, credential))
     const part = arithmetic().sumOfMultiples(concatAll(credentials), weights)
     if (part === undefined) return false
-    key = combination([key, part].map((point) => [point, 1n]))
+    key = linearCombination([key, part].map((point) => [point, 1n]))
   }
   return verifyKnowledge(key, proof, sealText(digest))
 }

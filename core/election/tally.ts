@@ -7,7 +7,7 @@
  * up. If there are no ballots, every ciphertext is a pair of neutral elements, as in the official Belenios
  * tool (found by running the tool).
  */
-import { assert, concatAll, ok, type Refusal, type Result, refuse } from '../base/index.ts'
+import { assert, concatAll, ok, type CodedError, type Result, refuse } from '../base/index.ts'
 import {
   arithmetic,
   decodePoint,
@@ -106,7 +106,7 @@ export function tallyJson(tally: EncryptedTally): string {
  * Parses a tally from canonical JSON and checks its points. Does not check that its rows match an election's
  * questions.
  */
-export function parseTally(json: string): Result<EncryptedTally, Refusal<'tally-malformed'>> {
+export function parseTally(json: string): Result<EncryptedTally, CodedError<'tally-malformed'>> {
   const ciphertexts = decodeJson(tallyShape(), json, MAX_TALLY_JSON, 'tally-malformed')
   return ciphertexts.ok ? ok({ ciphertexts: ciphertexts.value }) : ciphertexts
 }
@@ -120,7 +120,7 @@ export function encodeTally(tally: EncryptedTally): Uint8Array {
 export function decodeTally(
   questions: readonly AnyQuestion[],
   bytes: Uint8Array,
-): Result<EncryptedTally, Refusal<'tally-malformed'>> {
+): Result<EncryptedTally, CodedError<'tally-malformed'>> {
   const expected = 2 * POINT_BYTES * questions.reduce((sum, question) => sum + choiceCount(question), 0)
   if (bytes.length !== expected)
     return refuse('tally-malformed', `a tally of ${expected} bytes has ${bytes.length}`)
@@ -142,6 +142,6 @@ export function sizedTallyJson(numTallied: number, totalWeight: bigint, tallyHas
   })
 }
 
-export function parseSizedTally(json: string): Result<SizedTally, Refusal<'json-malformed'>> {
+export function parseSizedTally(json: string): Result<SizedTally, CodedError<'json-malformed'>> {
   return decodeJson(sizedTallyShape(), json, 4096)
 }

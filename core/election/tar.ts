@@ -16,7 +16,7 @@ import {
   equalBytes,
   fromUtf8,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
 } from '../base/index.ts'
@@ -109,13 +109,13 @@ export function readingAhead(
   }
 }
 
-export interface DatedFile extends TarFile {
+export interface DatedTarFile extends TarFile {
   /** Seconds since 1970; the same for all files. */
   readonly time: number
   readonly at: number
 }
 
-type Refused = Refusal<'archive-malformed'>
+type Refused = CodedError<'archive-malformed'>
 
 /**
  * Yields the files of a tar in order, one at a time. If it meets bytes that {@link encodeTar} would not have
@@ -124,7 +124,7 @@ type Refused = Refusal<'archive-malformed'>
 export function* tarFiles(
   source: ByteSource,
   limits: TarLimits = ARCHIVE_LIMITS,
-): Generator<Result<DatedFile, Refused>, void> {
+): Generator<Result<DatedTarFile, Refused>, void> {
   const next = createReader(limits)
   if (source.length === 0) yield EMPTY
   for (let at = 0; at < source.length; ) {
@@ -137,9 +137,9 @@ export function* tarFiles(
 
 /** Reads a tar that arrives in pieces of any size. Holds little more than one file in memory. */
 export async function* arrivingTarFiles(
-  pieces: AsyncIterable<Uint8Array>,
+  chunks: AsyncIterable<Uint8Array>,
   limits: TarLimits = ARCHIVE_LIMITS,
-): AsyncGenerator<Result<DatedFile, Refused>, void> {
+): AsyncGenerator<Result<DatedTarFile, Refused>, void> {
   const next = createReader(limits)
   let buffer = new Uint8Array()
   /**
@@ -147,14 +147,14 @@ export async function* arrivingTarFiles(
    * how many bytes must be buffered before the next file can be read.
    */
   let [start, length, needed] = [0, 0, BLOCK]
-  for await (const piece of pieces) {
-    if (length + piece.length > buffer.length) {
-      const larger = new Uint8Array(roomFor(needed, length + piece.length) + 2 * piece.length)
+  for await (const chunk of chunks) {
+    if (length + chunk.length > buffer.length) {
+      const larger = new Uint8Array(roomFor(needed, length + chunk.length) + 2 * chunk.length)
       larger.set(buffer.subarray(0, length))
       buffer = larger
     }
-    buffer.set(piece, length)
-    length += piece.length
+    buffer.set(chunk, length)
+    length += chunk.length
     if (length < needed) continue
     const bytes = buffer.subarray(0, length)
     let at = 0
@@ -192,7 +192,7 @@ function neededBytes(bytes: Uint8Array, limits: TarLimits): number {
   return size > limits.fileBytes ? BLOCK : BLOCK + size + padding(size)
 }
 
-function endOf({ at, content }: DatedFile): number {
+function endOf({ at, content }: DatedTarFile): number {
   return at + content.length + padding(content.length)
 }
 
@@ -202,7 +202,7 @@ function endOf({ at, content }: DatedFile): number {
  */
 function createReader(
   limits: TarLimits,
-): (source: ByteSource, at: number, start?: number) => Result<DatedFile, Refused> {
+): (source: ByteSource, at: number, start?: number) => Result<DatedTarFile, Refused> {
   let count = 0
   let first: number | undefined
   return (source, at, start = 0) => {

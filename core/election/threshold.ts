@@ -9,7 +9,7 @@
  * (3.0). Without these signatures, members cannot know that they all saw the same certificates. The
  * signatures cannot be optional, because an attacker could then remove them unnoticed.
  */
-import { type Refusal, type Result, refuse } from '../base/index.ts'
+import { type CodedError, type Result, refuse } from '../base/index.ts'
 import { IDENTITY, type Point, pointToHex } from '../crypto/index.ts'
 import { combinedCoefficients, commitmentAt } from './ceremony/coefficients.ts'
 import { certificateShape, certificatesText, coefficientsShape } from './ceremony/messages.ts'
@@ -23,7 +23,7 @@ import type { ThresholdParameters } from './types.ts'
  * polynomial, and the key is the product of these commitments. Returns a refusal if a commitment cannot be
  * parsed.
  */
-export function thresholdKey(parameters: ThresholdParameters): Result<Point, Refusal<'trustees-invalid'>> {
+export function thresholdKey(parameters: ThresholdParameters): Result<Point, CodedError<'trustees-invalid'>> {
   let key = IDENTITY
   for (const [index, { message }] of parameters.coefficients.entries()) {
     const coefficients = decodeJson(coefficientsShape, message, MAX_TRUSTEES_JSON)
@@ -34,7 +34,7 @@ export function thresholdKey(parameters: ThresholdParameters): Result<Point, Ref
   return { ok: true, value: key }
 }
 
-export function thresholdProblems(parameters: ThresholdParameters): readonly string[] {
+export function thresholdErrors(parameters: ThresholdParameters): readonly string[] {
   const { threshold, certificates, coefficients, signatures, verificationKeys } = parameters
   const size = certificates.length
   if (signatures === undefined)
@@ -52,7 +52,7 @@ export function thresholdProblems(parameters: ThresholdParameters): readonly str
   for (let index = 1; index <= size; index++)
     commitments.push(verifyMember(parameters, index, (what) => problems.push(`member ${index}: ${what}`)))
   if (commitments.every((list) => list.length === threshold))
-    problems.push(...verificationKeyProblems(parameters, commitments))
+    problems.push(...verificationKeyErrors(parameters, commitments))
   return problems
 }
 
@@ -104,7 +104,7 @@ function verifyMember(
  * Checks the members' verification keys (4.6.6). The key of member j must be the product of A_ik^(j^k) over
  * all i and k, where A_ik is member i's commitment to its coefficient k.
  */
-function verificationKeyProblems(
+function verificationKeyErrors(
   { verificationKeys }: ThresholdParameters,
   commitments: readonly (readonly Point[])[],
 ): readonly string[] {

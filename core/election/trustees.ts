@@ -12,7 +12,7 @@
  * - No two trustees may have the same key (`copiedKeys` has one exception). A trustee that copies another
  *   trustee's key can also copy that trustee's proofs and decryptions, so it adds no security.
  */
-import { assert, ok, type Refusal, type Result, refuse, unwrap } from '../base/index.ts'
+import { assert, ok, type CodedError, type Result, refuse, unwrap } from '../base/index.ts'
 import {
   decodePoint,
   GENERATOR,
@@ -40,7 +40,7 @@ import {
 import { pointShape, proofShape } from './formats/json-values.ts'
 import { MAX_TEXT_LENGTH, MAX_TRUSTEES, MAX_TRUSTEES_JSON } from './limits.ts'
 import { knowledgeText, proveKnowledge, verifyKnowledge } from './schnorr.ts'
-import { thresholdKey, thresholdProblems } from './threshold.ts'
+import { thresholdKey, thresholdErrors } from './threshold.ts'
 import type { ThresholdParameters, TrusteeKind, TrusteePublicKey } from './types.ts'
 
 const FORM = compactForm("trustee's key", 'key-malformed', { publicKey: 'point', proof: 'proof' })
@@ -98,7 +98,7 @@ export function encodeTrusteeKey(key: TrusteePublicKey): Uint8Array {
 /** Decodes a key from 96 bytes. Does not verify its proof. */
 export function decodeTrusteeKey(
   bytes: Uint8Array,
-): Result<TrusteePublicKey, Refusal<'key-malformed' | 'point-malformed' | 'point-outside-subgroup'>> {
+): Result<TrusteePublicKey, CodedError<'key-malformed' | 'point-malformed' | 'point-outside-subgroup'>> {
   const key = FORM.decode(bytes)
   const point =
     key.ok || bytes.length !== FORM.bytes ? undefined : decodePoint(bytes.subarray(0, POINT_BYTES))
@@ -110,12 +110,12 @@ export function trusteesJson(trustees: readonly TrusteeKind[]): string {
 }
 
 /** Parses trustees from canonical JSON. Checks points; does not verify proofs. */
-export function parseTrustees(json: string): Result<readonly TrusteeKind[], Refusal<'trustees-malformed'>> {
+export function parseTrustees(json: string): Result<readonly TrusteeKind[], CodedError<'trustees-malformed'>> {
   return decodeJson(trusteesShape(), json, MAX_TRUSTEES_JSON, 'trustees-malformed')
 }
 
-export function verifyTrustees(trustees: readonly TrusteeKind[]): Result<void, Refusal<'trustees-invalid'>> {
-  const problems = trusteesProblems(trustees)
+export function verifyTrustees(trustees: readonly TrusteeKind[]): Result<void, CodedError<'trustees-invalid'>> {
+  const problems = trusteesErrors(trustees)
   return problems.length === 0 ? ok(undefined) : refuse('trustees-invalid', problems.join('; '))
 }
 
@@ -123,16 +123,16 @@ export function verifyTrustees(trustees: readonly TrusteeKind[]): Result<void, R
  * Checks a list of trustees and returns one sentence for each problem. The result is empty if the list is
  * valid.
  */
-export function trusteesProblems(trustees: readonly TrusteeKind[]): readonly string[] {
+export function trusteesErrors(trustees: readonly TrusteeKind[]): readonly string[] {
   const problems: string[] = []
   if (trustees.length === 0) problems.push('no trustee')
   problems.push(...copiedKeys(trustees))
   for (const [index, item] of trustees.entries()) {
-    const place = `item ${index + 1}`
+    const location = `item ${index + 1}`
     if (item.kind === 'pedersen')
-      problems.push(...thresholdProblems(item.parameters).map((problem) => `${place}, ${problem}`))
+      problems.push(...thresholdErrors(item.parameters).map((error) => `${location}, ${error}`))
     else if (!verifyTrusteeKey(item.key))
-      problems.push(`${place}: the key's proof of knowledge does not verify`)
+      problems.push(`${location}: the key's proof of knowledge does not verify`)
   }
   return problems
 }

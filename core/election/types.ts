@@ -2,7 +2,7 @@
  * Defines the types of the Belenios protocol, version 1, for the group Ed25519. Section numbers refer to the
  * Belenios specification (version 3.0).
  */
-import type { Refusal } from '../base/index.ts'
+import type { CodedError } from '../base/index.ts'
 import type { Point } from '../crypto/index.ts'
 
 /**
@@ -109,7 +109,7 @@ export type BallotRefusalCode =
   | 'nonzero-proof'
   | 'numbers-proof'
   | 'bad-signature'
-export interface BallotRefusal extends Refusal<BallotRefusalCode> {
+export interface BallotRefusal extends CodedError<BallotRefusalCode> {
   readonly place: Place
 }
 

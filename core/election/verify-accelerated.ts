@@ -21,7 +21,7 @@ import {
 import { accelerateBallot } from './accelerator.ts'
 import { ballotPlan, isRecord } from './batch-plan.ts'
 import { decodeBallot } from './formats/ballot-ssz.ts'
-import { type Found, findWrong } from './halving.ts'
+import { type BisectionResult, findInvalid } from './halving.ts'
 import { MAX_BATCH_BALLOTS, MAX_SEARCH_PASSES } from './limits.ts'
 import type { Ballot, BallotRefusal, Election } from './types.ts'
 import { verifyBallots } from './verify-ballot.ts'
@@ -70,14 +70,14 @@ export function verifySentBallots(all: readonly SentBallot[], tools: BatchTools)
   let next = 0
   return sent.map(({ accelerator }, index): BallotOutcome => {
     const isMade = all[index]!.accelerator === undefined && accelerator !== undefined
-    const verdict = found[index] === 'right' ? ok(undefined) : exact[next++]!
+    const validation = found[index] === 'right' ? ok(undefined) : exact[next++]!
     // `unknown` means that the accelerator passed every other check, but the search for invalid ballots
     // stopped before it could decide on this ballot's equations. Such an accelerator is right if the ballot
     // is valid.
-    const isRight = found[index] === 'right' || (verdict.ok && found[index] === 'unknown')
-    if (isMade) return { verdict, accelerator: 'none', ...(isRight ? { made: accelerator } : {}) }
-    if (accelerator === undefined) return { verdict, accelerator: 'none' }
-    return { verdict, accelerator: isRight ? 'right' : 'wrong' }
+    const isRight = found[index] === 'right' || (validation.ok && found[index] === 'unknown')
+    if (isMade) return { verdict: validation, accelerator: 'none', ...(isRight ? { made: accelerator } : {}) }
+    if (accelerator === undefined) return { verdict: validation, accelerator: 'none' }
+    return { verdict: validation, accelerator: isRight ? 'right' : 'wrong' }
   })
 }
 
@@ -121,14 +121,14 @@ function verifyExactly(sent: readonly SentBallot[]): readonly BallotOutcome['ver
 export function verifyAccelerated(
   sent: readonly SentBallot[],
   { withBatch, random }: BatchTools,
-): readonly Found[] {
-  const found: Found[] = sent.map(() => 'wrong')
+): readonly BisectionResult[] {
+  const found: BisectionResult[] = sent.map(() => 'wrong')
   for (const groups of batchesOf(sent)) {
     const indexes = groups.flatMap(({ records }) => records.map(({ index }) => index))
     withBatch(groups, random, (batch) => {
       const faithful = [...indexes.keys()].filter((number) => batch.isFaithful[number] === true)
       // The random weights are drawn here, after all contents of the batch are fixed.
-      const results = findWrong(faithful, (part) => batch.vanishes(part), MAX_SEARCH_PASSES)
+      const results = findInvalid(faithful, (part) => batch.vanishes(part), MAX_SEARCH_PASSES)
       for (const [i, number] of faithful.entries()) found[indexes[number]!] = results[i]!
     })
   }

@@ -12,41 +12,41 @@
  * ballot gets the same result as if it were verified alone.
  */
 import { ok, type Result, toHex } from '../base/index.ts'
-import { type Arithmetic, arithmetic, GOOD_POINT, hashToScalar } from '../crypto/index.ts'
+import { type GroupArithmetic, arithmetic, GOOD_POINT, hashToScalar } from '../crypto/index.ts'
 import { pointCode, refuseBallot } from './ballot-refusal.ts'
 import { checkShape } from './ballot-shape.ts'
 import { signatureText } from './formats/ballot-json.ts'
 import { ballotText } from './homomorphic/proofs.ts'
-import { choicesFaults } from './homomorphic/verify.ts'
-import { listsFaults } from './lists/verify.ts'
-import { numbersFaults } from './numbers/verify.ts'
+import { choicesRejections } from './homomorphic/verify.ts'
+import { listsRejections } from './lists/verify.ts'
+import { numbersRejections } from './numbers/verify.ts'
 import { type AnyBallot, type AnyElection, isListsAnswer, isNumbersAnswer } from './question-types.ts'
 import type { Ballot, BallotRefusal, Election, Place, Question } from './types.ts'
 
-type Verdict = Result<void, BallotRefusal>
-const GOOD: Verdict = ok(undefined)
+type ValidationResult = Result<void, BallotRefusal>
+const GOOD: ValidationResult = ok(undefined)
 
 /** One list of faults for each ballot, or for each answer. */
-type Faults = readonly (readonly BallotRefusal[])[]
+type Rejections = readonly (readonly BallotRefusal[])[]
 
 /**
  * Verifies a ballot's election, shape, points, proofs and signature. Does not check that its credential is on
  * the roll.
  */
-export function verifyBallot(election: Election, ballot: Ballot): Verdict {
+export function verifyBallot(election: Election, ballot: Ballot): ValidationResult {
   return verifyBallots(election, [ballot])[0]!
 }
 
 /**
  * Verifies many ballots and returns one result per ballot, in order. `by` defaults to the fastest
- * `Arithmetic` implementation; tests and benchmarks can pass another one.
+ * `GroupArithmetic` implementation; tests and benchmarks can pass another one.
  */
 export function verifyBallots(
   election: Election,
   ballots: readonly Ballot[],
-  by: Arithmetic = arithmetic(),
-): readonly Verdict[] {
-  return verdicts(election, ballots, by)
+  by: GroupArithmetic = arithmetic(),
+): readonly ValidationResult[] {
+  return validationResults(election, ballots, by)
 }
 
 /** Verifies ballots with questions of any type, and returns one result per ballot, in order. */
@@ -54,19 +54,19 @@ export function verifyAnyBallots(
   election: AnyElection,
   ballots: readonly AnyBallot[],
 ): readonly Result<void, BallotRefusal>[] {
-  return verdicts(election, ballots, arithmetic())
+  return validationResults(election, ballots, arithmetic())
 }
 
 /**
  * Lists every fault of each ballot. If a ballot names the wrong election or has the wrong shape, only that
  * fault is reported.
  */
-export function anyBallotProblems(election: AnyElection, ballots: readonly AnyBallot[]): Faults {
-  return faults(election, ballots, true, arithmetic())
+export function anyBallotRejections(election: AnyElection, ballots: readonly AnyBallot[]): Rejections {
+  return rejections(election, ballots, true, arithmetic())
 }
 
-function verdicts(election: AnyElection, ballots: readonly AnyBallot[], by: Arithmetic): readonly Verdict[] {
-  return faults(election, ballots, false, by).map(([first]) =>
+function validationResults(election: AnyElection, ballots: readonly AnyBallot[], by: GroupArithmetic): readonly ValidationResult[] {
+  return rejections(election, ballots, false, by).map(([first]) =>
     first === undefined ? GOOD : { ok: false, error: first },
   )
 }
@@ -76,22 +76,22 @@ function verdicts(election: AnyElection, ballots: readonly AnyBallot[], by: Arit
  * answers with numbers. The first fault is reported as the reason for refusing the ballot. If a ballot's
  * signature is bad, its costly proofs are skipped unless `isEveryFault` is set.
  */
-function faults(
+function rejections(
   election: AnyElection,
   ballots: readonly AnyBallot[],
   isEveryFault: boolean,
-  by: Arithmetic,
-): Faults {
+  by: GroupArithmetic,
+): Rejections {
   const { publicKey, questions, fingerprint } = election
   const found: BallotRefusal[][] = ballots.map((ballot) => {
     const shape = checkShape(election, ballot)
     return shape.ok ? [] : [shape.error]
   })
-  const add = (checked: readonly { readonly index: number }[], more: Faults): void => {
+  const add = (checked: readonly { readonly index: number }[], more: Rejections): void => {
     for (const [i, { index }] of checked.entries()) found[index]!.push(...more[i]!)
   }
   const formed = ballots.flatMap((ballot, index) => (found[index]!.length === 0 ? [{ ballot, index }] : []))
-  add(formed, signatureFaults(formed, by))
+  add(formed, signatureRejections(formed, by))
   const rest = isEveryFault ? formed : formed.filter(({ index }) => found[index]!.length === 0)
   const choices = []
   const lists = []
@@ -104,17 +104,17 @@ function faults(
       else if (isNumbersAnswer(answer)) numbers.push({ index, at, s0, answer })
       else choices.push({ index, at, s0, answer, question: questions[at] as Question })
   }
-  add(choices, choicesFaults(publicKey, choices, by))
+  add(choices, choicesRejections(publicKey, choices, by))
   add(
     lists,
-    lists.map((stated) => listsFaults(publicKey, stated, by)),
+    lists.map((stated) => listsRejections(publicKey, stated, by)),
   )
-  add(numbers, numbersFaults(publicKey, numbers, by))
+  add(numbers, numbersRejections(publicKey, numbers, by))
   return found
 }
 
 /** Checks the signatures (4.16): A = g^response credential^challenge, and challenge = H("sig|hash|A"). */
-function signatureFaults(ballots: readonly { readonly ballot: AnyBallot }[], by: Arithmetic): Faults {
+function signatureRejections(ballots: readonly { readonly ballot: AnyBallot }[], by: GroupArithmetic): Rejections {
   const place: Place = { proof: 'signature' }
   const commitments = by.schnorrCommitments(
     ballots.map(({ ballot }) => ({ point: ballot.credential, ...ballot.signature })),

@@ -6,8 +6,8 @@
  * The parser is strict. It refuses unknown fields, wrong types, parties that share a name or a public key,
  * and values beyond the limits.
  */
-import { fromHex, fromUtf8, type Refusal, type Result, refuse, toHex, utf8 } from '../base/index.ts'
-import { checkedJson, fault, list, object } from '../base/json/index.ts'
+import { fromHex, fromUtf8, type CodedError, type Result, refuse, toHex, utf8 } from '../base/index.ts'
+import { checkedJson, throwJsonError, list, object } from '../base/json/index.ts'
 import { PUBLIC_KEY_BYTES, sha256 } from '../crypto/index.ts'
 import * as limits from './limits.ts'
 import { PARAMETER_NAMES } from './parameters.ts'
@@ -34,15 +34,15 @@ const LIMITS: Readonly<Record<keyof Parameters, readonly [number, number]>> = {
 
 function name(value: unknown, where: string): string {
   if (typeof value !== 'string' || value.length === 0 || value.length > limits.MAX_NAME_LENGTH)
-    fault(where, `must be a text of 1 to ${limits.MAX_NAME_LENGTH} characters`)
-  if (/\p{C}/u.test(value)) fault(where, 'must not contain control characters')
+    throwJsonError(where, `must be a text of 1 to ${limits.MAX_NAME_LENGTH} characters`)
+  if (/\p{C}/u.test(value)) throwJsonError(where, 'must not contain control characters')
   return value
 }
 
 function address(value: unknown, where: string): string {
   if (typeof value !== 'string' || !isMultiaddr(value))
-    fault(where, `must be a multiaddr of at most ${limits.MAX_ADDRESS_LENGTH} characters`)
-  if (!isAddress(value)) fault(where, 'must end in /p2p/ and the peer id')
+    throwJsonError(where, `must be a multiaddr of at most ${limits.MAX_ADDRESS_LENGTH} characters`)
+  if (!isAddress(value)) throwJsonError(where, 'must end in /p2p/ and the peer id')
   return value
 }
 
@@ -56,7 +56,7 @@ export function isAddress(text: string): boolean {
 
 function wholeNumber(value: unknown, where: string, [min, max]: readonly [number, number]): number {
   if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < min || value > max)
-    fault(where, `must be a whole number from ${min} to ${max}`)
+    throwJsonError(where, `must be a whole number from ${min} to ${max}`)
   return value
 }
 
@@ -81,7 +81,7 @@ function distinct<P extends Party>(read: readonly P[], where: string): readonly 
     const seen = new Set<string>()
     for (const [i, party] of read.entries()) {
       const value = field === 'name' ? party.name : toHex(party.publicKey)
-      if (seen.has(value)) fault(`${where}[${i}].${field}`, `"${value}" is there twice`)
+      if (seen.has(value)) throwJsonError(`${where}[${i}].${field}`, `"${value}" is there twice`)
       seen.add(value)
     }
   }
@@ -94,9 +94,9 @@ function parameters(value: unknown): Parameters {
   for (const key of PARAMETER_NAMES)
     if (given[key] !== undefined) read[key] = wholeNumber(given[key], `parameters.${key}`, LIMITS[key])
   if (read.heartbeatMs < read.blockIntervalMs)
-    fault('parameters.heartbeatMs', 'must not be below blockIntervalMs')
+    throwJsonError('parameters.heartbeatMs', 'must not be below blockIntervalMs')
   if (read.roundTimeoutCapMs < read.roundTimeoutMs)
-    fault('parameters.roundTimeoutCapMs', 'must not be below roundTimeoutMs')
+    throwJsonError('parameters.roundTimeoutCapMs', 'must not be below roundTimeoutMs')
   return read
 }
 
@@ -115,14 +115,14 @@ export function parametersFault(given: Parameters): string | undefined {
 function protocolVersion(value: unknown): number {
   const version = wholeNumber(value, 'protocolVersion', [OLDEST_VERSION + 1, limits.MAX_PROTOCOL_VERSION])
   if (version > NEWEST_VERSION)
-    fault(
+    throwJsonError(
       'protocolVersion',
       `is ${version}, and this release knows none above ${NEWEST_VERSION}: install a newer one`,
     )
   return version
 }
 
-export function parseGenesis(bytes: Uint8Array): Result<Genesis, Refusal<'genesis-invalid'>> {
+export function parseGenesis(bytes: Uint8Array): Result<Genesis, CodedError<'genesis-invalid'>> {
   if (bytes.length > limits.MAX_GENESIS_BYTES)
     return refuse('genesis-invalid', `${bytes.length} bytes, at most ${limits.MAX_GENESIS_BYTES}`)
   const text = fromUtf8(bytes)
@@ -132,7 +132,7 @@ export function parseGenesis(bytes: Uint8Array): Result<Genesis, Refusal<'genesi
   return checkedJson('genesis-invalid', () => {
     const keys = ['network', 'time', 'validators', 'administrators', 'registrars', 'trustees']
     const fields = object(JSON.parse(text), 'genesis', keys, ['parameters', 'protocolVersion', 'practice'])
-    if (fields.practice !== undefined && fields.practice !== true) fault('practice', 'must be true or absent')
+    if (fields.practice !== undefined && fields.practice !== true) throwJsonError('practice', 'must be true or absent')
     return {
       network: name(fields.network, 'network'),
       ...(fields.practice === true && { practice: true as const }),
@@ -177,5 +177,5 @@ export function networkIdOf(file: Uint8Array): Uint8Array {
 
 export function publicKey(value: unknown, where: string): Uint8Array {
   const key = typeof value === 'string' ? fromHex(value, PUBLIC_KEY_BYTES) : undefined
-  return key ?? fault(where, `must be ${2 * PUBLIC_KEY_BYTES} lower-case hexadecimal digits`)
+  return key ?? throwJsonError(where, `must be ${2 * PUBLIC_KEY_BYTES} lower-case hexadecimal digits`)
 }

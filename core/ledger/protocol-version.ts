@@ -158,16 +158,16 @@ type Recorded = Pick<ElectionRecord, 'safeguards' | 'ending' | 'reconciliation'>
 const FLAGS = { ...BLOCK_RULES, ...ELECTION_RULES, ...DRAFT_RULES }
 
 /** A block with the rules of its version. They are undefined if the release does not know that version. */
-export interface Versioned {
+export interface VersionedBlock {
   readonly versionRules: VersionRules | undefined
   /** Set if a pool asks before the block exists. */
   readonly isPool?: true
 }
 
 /** Whether a rule applies in a protocol version, in a block, or to the election with this record. */
-export function applies(rule: ProtocolRule, where: number | Versioned): boolean
+export function applies(rule: ProtocolRule, where: number | VersionedBlock): boolean
 export function applies(rule: RecordRule, where: Recorded): boolean
-export function applies(rule: ProtocolRule, where: number | Versioned | Recorded): boolean {
+export function applies(rule: ProtocolRule, where: number | VersionedBlock | Recorded): boolean {
   const flag = FLAGS[rule]
   if (typeof where === 'number') return numbered(where)?.[flag] === true
   if ('versionRules' in where)

@@ -45,17 +45,17 @@ export const SENTENCES = {
 } as const
 
 /** The causes that only elections of protocol version 5 can have. The state never has these words. */
-const LATER_WORDS = {
+const LATER_TEMPLATES = {
   tooFewBallots: 'not counted, because it has {ballots} of the {least} ballots that keep them secret',
   countTimedOut: 'the trustees did not finish the count in time',
   countGivenUp: 'the registrars gave up the count: {reason}',
   exchangeStalled: 'not decrypted, because the network stood still while the exchange was open',
 } as const
 
-const WORDS: typeof SENTENCES & typeof LATER_WORDS = { ...SENTENCES, ...LATER_WORDS }
+const TEMPLATES: typeof SENTENCES & typeof LATER_TEMPLATES = { ...SENTENCES, ...LATER_TEMPLATES }
 const BLANK = /\{(\w+)\}/g
 
-export type CauseCode = keyof typeof WORDS
+export type CauseCode = keyof typeof TEMPLATES
 
 export interface Cause {
   readonly code: CauseCode
@@ -65,12 +65,12 @@ export interface Cause {
 
 type Blanks<Text> = Text extends `${string}{${infer Blank}}${infer Rest}` ? Blank | Blanks<Rest> : never
 type Value = string | number | bigint | readonly Cause[]
-type Values<C extends CauseCode> = Readonly<Record<Blanks<(typeof WORDS)[C]>, Value>>
+type Values<C extends CauseCode> = Readonly<Record<Blanks<(typeof TEMPLATES)[C]>, Value>>
 
 /** Returns the names of a code's values, in order; undefined if there is no such code. */
 export function blanksOf(code: string): readonly string[] | undefined {
-  if (!Object.hasOwn(WORDS, code)) return undefined
-  return [...WORDS[code as CauseCode].matchAll(BLANK)].map(([, blank]) => blank!)
+  if (!Object.hasOwn(TEMPLATES, code)) return undefined
+  return [...TEMPLATES[code as CauseCode].matchAll(BLANK)].map(([, blank]) => blank!)
 }
 
 export function causeOf<C extends CauseCode>(code: C, values: Values<C>): Cause {
@@ -79,9 +79,9 @@ export function causeOf<C extends CauseCode>(code: C, values: Values<C>): Cause 
 }
 
 /** Words a cause in English. Braces in the values stay as they are. */
-export function wordsOf({ code, values }: Cause): string {
-  const texts = values.map((value) => (typeof value === 'string' ? value : value.map(wordsOf).join('; ')))
-  return WORDS[code].replace(BLANK, () => texts.shift() ?? '')
+export function causeSentence({ code, values }: Cause): string {
+  const texts = values.map((value) => (typeof value === 'string' ? value : value.map(causeSentence).join('; ')))
+  return TEMPLATES[code].replace(BLANK, () => texts.shift() ?? '')
 }
 
 /** Keeps the first parts or faults of a cause, so that the summary of its election stays small. */

@@ -254,7 +254,7 @@ export interface Pieces {
 }
 
 /** A block's time, with the settings on which deadlines depend. */
-export interface Moment {
+export interface BlockMoment {
   readonly time: number
   /** The network's parameters, if the protocol version gives steps a minimum length. */
   readonly bounds?: Parameters

@@ -24,21 +24,21 @@ import { meterFrames } from '../patches/gossip-frames.ts'
 import { detachMessages, dropMessagesOf, reporterOf } from '../patches/gossip-messages.ts'
 import { separateOpenings } from '../patches/gossip-openings.ts'
 import { limitTables } from '../patches/gossip-tables.ts'
-import { hearKeptCopies } from '../patches/kept-copies.ts'
+import { validateDuplicates } from '../patches/kept-copies.ts'
 import { sendVotesFirst } from '../patches/votes-first.ts'
 import { TOPIC_LIMITS } from '../protocols.ts'
-import { shareThread } from '../thread.ts'
+import { createFairScheduler } from '../thread.ts'
 import {
   type GossipHandler,
-  type IsKept,
+  type IsPersistentPeer,
   NetworkError,
   type PeerName,
-  type TakeTurn,
+  type FairScheduler,
   type Topic,
-  type Validators,
-  type Verdict,
+  type GossipValidators,
+  type ValidationResult,
 } from '../types.ts'
-import { createVerdictQueue } from './verdict-queue.ts'
+import { createValidationQueue } from './verdict-queue.ts'
 
 /** Returns the id of a message: a hash of topic and content, so that no two messages share an id. */
 export function messageId(topic: string, payload: Uint8Array): Uint8Array {
@@ -59,7 +59,7 @@ function idText(id: Uint8Array): string {
 /** Caches the ids of large messages, because forwarding needs the id again for each peer. */
 const knownIds = new WeakMap<Uint8Array, { readonly topic: string; readonly id: Uint8Array }>()
 
-function rememberedId(topic: string, payload: Uint8Array): Uint8Array {
+function memoizedId(topic: string, payload: Uint8Array): Uint8Array {
   const known = knownIds.get(payload)
   if (known?.topic === topic) return known.id
   const id = messageId(topic, payload)
@@ -68,7 +68,7 @@ function rememberedId(topic: string, payload: Uint8Array): Uint8Array {
 }
 
 const TOPICS: readonly Topic[] = ['transactions', 'consensus', 'blocks', 'pulses']
-const RESULTS: Readonly<Record<Verdict, TopicValidatorResult>> = {
+const RESULTS: Readonly<Record<ValidationResult, TopicValidatorResult>> = {
   accept: TopicValidatorResult.Accept,
   ignore: TopicValidatorResult.Ignore,
   reject: TopicValidatorResult.Reject,
@@ -122,7 +122,7 @@ function gossipOptions(
   const topics = TOPICS.map((topic) => topicName(networkId, topic))
   return {
     globalSignaturePolicy: 'StrictNoSign',
-    msgIdFn: ({ topic, data }) => rememberedId(topic, data),
+    msgIdFn: ({ topic, data }) => memoizedId(topic, data),
     msgIdToStrFn: idText,
     allowedTopics: [...topics, topicName(networkId, 'direct')],
     asyncValidation: true,
@@ -171,7 +171,7 @@ export interface Gossip {
    * Waits until it is a peer's turn to use the main thread (`thread.ts`). The host also calls this function
    * for requests and answers.
    */
-  readonly takeTurn: TakeTurn
+  readonly takeTurn: FairScheduler
   /** Joins all topics that have a subscriber. After `start`, `subscribe` joins its topic at once. */
   start(): void
   subscribe(topic: Topic, handler: GossipHandler): void
@@ -197,20 +197,20 @@ export function gossipService(
 export function createGossip(
   pubsub: GossipSub,
   networkId: Uint8Array,
-  onVerdict: (from: PeerName, topic: Topic, verdict: Verdict) => void,
+  onVerdict: (from: PeerName, topic: Topic, result: ValidationResult) => void,
   onOverflow: (from: PeerName, topic: Topic) => void,
-  isKept: IsKept = () => false,
+  isKept: IsPersistentPeer = () => false,
   onBroken: (from: PeerName, reason: string) => void = () => undefined,
-  validators?: () => Validators,
+  validators?: () => GossipValidators,
 ): Gossip {
   const topicOf = new Map(TOPICS.map((topic) => [topicName(networkId, topic), topic]))
-  const queues = new Map<Topic, ReturnType<typeof createVerdictQueue>>()
+  const queues = new Map<Topic, ReturnType<typeof createValidationQueue>>()
   let isStarted = false
   const forwarding = new Set<ReturnType<typeof setTimeout>>()
 
   separateOpenings(pubsub)
   limitTables(pubsub)
-  const takeTurn = shareThread(isKept)
+  const takeTurn = createFairScheduler(isKept)
   meterFrames(pubsub, takeTurn, onBroken)
   detachMessages(pubsub)
   dropMessagesOf(pubsub, topicName(networkId, 'direct'))
@@ -220,8 +220,8 @@ export function createGossip(
   const reportResult = reporterOf(pubsub)
   const votes = topicName(networkId, 'consensus')
 
-  const report = (id: string, from: PeerName, verdict: Verdict): void => {
-    if (isStarted) reportResult(id, from, RESULTS[verdict])
+  const report = (id: string, from: PeerName, result: ValidationResult): void => {
+    if (isStarted) reportResult(id, from, RESULTS[result])
   }
   /**
    * Forwards a batch of transactions after a delay. The delay gives peers that got the batch directly from
@@ -239,9 +239,9 @@ export function createGossip(
   // Also validate duplicates from kept peers (the peers that this host stays connected to, such as
   // validators). Report the verdict to gossipsub only if it is `accept`, because any other verdict would stop
   // gossipsub from forwarding the message's first copy.
-  const copies = hearKeptCopies(pubsub, votes, isKept, async (id, from, payload) => {
-    const verdict = await queues.get('consensus')?.judge(from, payload)
-    if (verdict === 'accept' && copies.noteAccepted(id)) report(id, from, verdict)
+  const copies = validateDuplicates(pubsub, votes, isKept, async (id, from, payload) => {
+    const result = await queues.get('consensus')?.judge(from, payload)
+    if (result === 'accept' && copies.noteAccepted(id)) report(id, from, result)
   })
 
   const onMessage = (event: CustomEvent<GossipsubMessage>): void => {
@@ -250,13 +250,13 @@ export function createGossip(
     const queue = topic && queues.get(topic)
     if (topic === undefined || queue === undefined) return
     const from = propagationSource.toString()
-    queue.judge(from, msg.data).then((verdict) => {
+    queue.judge(from, msg.data).then((result) => {
       if (!isStarted) return
-      if (topic === 'consensus' && verdict === 'accept') copies.noteAccepted(msgId)
+      if (topic === 'consensus' && result === 'accept') copies.noteAccepted(msgId)
       const isBatch = topic === 'transactions' && msg.data.length >= limits.ANNOUNCED_BYTES
-      if (isBatch && verdict === 'accept') forwardLater(msgId, from)
-      else report(msgId, from, verdict)
-      onVerdict(from, topic, verdict)
+      if (isBatch && result === 'accept') forwardLater(msgId, from)
+      else report(msgId, from, result)
+      onVerdict(from, topic, result)
     })
   }
   return {
@@ -270,7 +270,7 @@ export function createGossip(
     subscribe: (topic, handler) => {
       queues.set(
         topic,
-        createVerdictQueue(
+        createValidationQueue(
           handler,
           TOPIC_LIMITS[topic],
           (from) => onOverflow(from, topic),
@@ -286,7 +286,7 @@ export function createGossip(
       if (payload.length > limit) {
         throw new NetworkError('too-large', `a message of topic ${topic} has at most ${limit} bytes`)
       }
-      if (topic === 'consensus') copies.noteOwn(rememberedId(votes, payload))
+      if (topic === 'consensus') copies.noteOwn(memoizedId(votes, payload))
       await pubsub.publish(topicName(networkId, topic), payload)
     },
     stop: () => {

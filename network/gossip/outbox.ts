@@ -10,16 +10,16 @@
  * Consensus messages have no connection of their own, because a proposed block would then arrive long before
  * the ballots that it names.
  */
-import type { SetTimer } from '../deadline.ts'
+import type { DeadlineTimer } from '../deadline.ts'
 import * as limits from '../limits.ts'
 
-export interface Parcel {
+export interface OutboxMessage {
   readonly bytes: number
   /** Sends the batch. Returns false and sends nothing if the peer has said that it has the batch. */
   send(): boolean
 }
 
-export interface OutboxDependencies {
+export interface GossipOutboxDependencies {
   /**
    * Resolves when the peer has received everything sent so far. If the connection has ended, the promise may
    * reject or never settle.
@@ -27,11 +27,11 @@ export interface OutboxDependencies {
   readonly ping: () => Promise<unknown>
   /** Returns the time in milliseconds from a monotonic clock. */
   readonly now: () => number
-  readonly setTimer: SetTimer
+  readonly setTimer: DeadlineTimer
 }
 
 interface Waiting {
-  readonly parcel: Parcel
+  readonly parcel: OutboxMessage
   readonly since: number
 }
 
@@ -44,8 +44,8 @@ const SHRINKING = 2
 /** Maximum amount by which the answer to one ping raises the estimate of the shortest round trip. */
 const LENGTHENING_MS = 50
 
-export class Outbox {
-  readonly #dependencies: OutboxDependencies
+export class GossipOutbox {
+  readonly #dependencies: GossipOutboxDependencies
   readonly #own: Waiting[] = []
   readonly #forwarded: Waiting[] = []
   #waitingBytes = 0
@@ -58,10 +58,10 @@ export class Outbox {
    */
   #shortestMs = Number.POSITIVE_INFINITY
   #usualMs = 0
-  #timer: ReturnType<SetTimer> | undefined
+  #timer: ReturnType<DeadlineTimer> | undefined
 
   /** Measures the round trip at once, before queued batches slow the connection. */
-  constructor(dependencies: OutboxDependencies) {
+  constructor(dependencies: GossipOutboxDependencies) {
     this.#dependencies = dependencies
     this.#ping()
   }
@@ -70,7 +70,7 @@ export class Outbox {
    * Adds a batch that this node created. Such batches keep their order, and are sent before forwarded
    * batches.
    */
-  publish(parcel: Parcel): void {
+  publish(parcel: OutboxMessage): void {
     this.#add(this.#own, parcel)
   }
 
@@ -78,11 +78,11 @@ export class Outbox {
    * Adds a batch that another node created. The peer probably gets the batch directly from its author, so
    * forwarding waits a moment in case the peer reports that it has the batch.
    */
-  forward(parcel: Parcel): void {
+  forward(parcel: OutboxMessage): void {
     this.#add(this.#forwarded, parcel)
   }
 
-  #add(queue: Waiting[], parcel: Parcel): void {
+  #add(queue: Waiting[], parcel: OutboxMessage): void {
     if (this.#waitingBytes + parcel.bytes <= limits.MAX_GOSSIP_OUTBOUND_BYTES) {
       queue.push({ parcel, since: this.#dependencies.now() })
       this.#waitingBytes += parcel.bytes
@@ -106,7 +106,7 @@ export class Outbox {
     while (queue[0] !== undefined && queue[0].since < time) this.#take(queue)
   }
 
-  #take(queue: Waiting[]): Parcel | undefined {
+  #take(queue: Waiting[]): OutboxMessage | undefined {
     const parcel = queue.shift()?.parcel
     this.#waitingBytes -= parcel?.bytes ?? 0
     return parcel
@@ -116,7 +116,7 @@ export class Outbox {
    * Takes the oldest forwarded batch if it has waited long enough. Otherwise sets a timer for when the batch
    * is due.
    */
-  #takeForwarded(now: number): Parcel | undefined {
+  #takeForwarded(now: number): OutboxMessage | undefined {
     const [first] = this.#forwarded
     if (first === undefined) return undefined
     // Cap the delay. After a stall, the average round trip stays too high until the next ping. That ping

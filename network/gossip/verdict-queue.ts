@@ -3,7 +3,7 @@
  * fit are ignored, so that a flood costs its sender more than it costs this node.
  *
  * There is a limited number of validation *slots*, and each message needs one. Each peer has its own queue (a
- * `Line`), and the peers take turns for the slots. Once a message has a slot, it waits for its peer's turn on
+ * `PeerQueue`), and the peers take turns for the slots. Once a message has a slot, it waits for its peer's turn on
  * the main thread (`thread.ts`).
  *
  * Equal shares for all peers would not be enough, because anyone can create many peer ids. So *kept peers*
@@ -12,23 +12,23 @@
  * peers' messages when the queue is full.
  */
 import { type CreateDeadline, createDeadline, orAborted } from '../deadline.ts'
-import { VERDICT_TIMEOUT_MS } from '../limits.ts'
+import { VALIDATION_TIMEOUT_MS } from '../limits.ts'
 import type { TopicLimits } from '../protocols.ts'
-import { shareThread } from '../thread.ts'
-import type { GossipHandler, IsKept, PeerName, Verdict } from '../types.ts'
+import { createFairScheduler } from '../thread.ts'
+import type { GossipHandler, IsPersistentPeer, PeerName, ValidationResult } from '../types.ts'
 
-export interface VerdictQueue {
+export interface ValidationQueue {
   /**
    * Passes a message to the subscriber for validation, and resolves to the verdict. The verdict is `ignore`
    * if the queue is full, or if the subscriber throws or takes too long. Never rejects.
    */
-  judge(from: PeerName, payload: Uint8Array): Promise<Verdict>
+  judge(from: PeerName, payload: Uint8Array): Promise<ValidationResult>
 }
 
 interface Waiting {
   readonly from: PeerName
   readonly payload: Uint8Array
-  readonly resolve: (verdict: Verdict) => void
+  readonly resolve: (result: ValidationResult) => void
 }
 
 /** Counts the messages that are waiting or being validated, for one peer or for the whole queue. */
@@ -38,7 +38,7 @@ interface Load {
   running: number
 }
 
-interface Line extends Load {
+interface PeerQueue extends Load {
   readonly from: PeerName
   readonly isKept: boolean
   readonly waiting: Waiting[]
@@ -54,26 +54,26 @@ interface Line extends Load {
  * default, deadlines use the system's timers, and the queue has its own scheduler for turns on the main
  * thread.
  */
-export function createVerdictQueue(
+export function createValidationQueue(
   handler: GossipHandler,
   limits: TopicLimits,
   onOverflow: (from: PeerName) => void,
   deadlines: CreateDeadline = createDeadline,
-  isKept: IsKept = () => false,
+  isKept: IsPersistentPeer = () => false,
   turnOf: (from: PeerName) => Promise<void> = ownTurns(isKept),
-): VerdictQueue {
-  const lines = new Lines(limits, isKept, ({ from, resolve }) => {
+): ValidationQueue {
+  const lines = new PeerQueues(limits, isKept, ({ from, resolve }) => {
     onOverflow(from)
     resolve('ignore')
   })
   const run = async (message: Waiting): Promise<void> => {
     await turnOf(message.from)
     lines.leaveThread(message)
-    const judging = verdictOf(handler, message, deadlines)
+    const judging = runValidation(handler, message, deadlines)
     work()
-    const verdict = await judging
+    const result = await judging
     lines.end(message)
-    message.resolve(verdict)
+    message.resolve(result)
     work()
   }
   const work = (): void => {
@@ -82,28 +82,28 @@ export function createVerdictQueue(
   return {
     judge: (from, payload) => {
       if (payload.length > limits.payloadBytes) return Promise.resolve('reject')
-      return new Promise<Verdict>((resolve) => {
+      return new Promise<ValidationResult>((resolve) => {
         if (lines.add({ from, payload, resolve })) work()
       })
     },
   }
 }
 
-function ownTurns(isKept: IsKept): (from: PeerName) => Promise<void> {
-  const takeTurn = shareThread(isKept)
+function ownTurns(isKept: IsPersistentPeer): (from: PeerName) => Promise<void> {
+  const takeTurn = createFairScheduler(isKept)
   return (from) => takeTurn(from, 'consensus')
 }
 
-class Lines {
+class PeerQueues {
   readonly #limits: TopicLimits
-  readonly #isKept: IsKept
+  readonly #isKept: IsPersistentPeer
   readonly #drop: (message: Waiting) => void
   /** The queue of each peer that has messages, in the order in which the peers are served. */
-  readonly #lines = new Map<PeerName, Line>()
+  readonly #lines = new Map<PeerName, PeerQueue>()
   readonly #all: Load = { messages: 0, bytes: 0, running: 0 }
   #isTurnOfKept = true
 
-  constructor(limits: TopicLimits, isKept: IsKept, drop: (message: Waiting) => void) {
+  constructor(limits: TopicLimits, isKept: IsPersistentPeer, drop: (message: Waiting) => void) {
     this.#limits = limits
     this.#isKept = isKept
     this.#drop = drop
@@ -112,20 +112,20 @@ class Lines {
   /** Adds a message to its sender's queue. If the message does not fit, drops it and returns false. */
   add(message: Waiting): boolean {
     const { from, payload } = message
-    const line = this.#lines.get(from) ?? this.#newLine(from)
+    const queue = this.#lines.get(from) ?? this.#newLine(from)
     const { messages, queuedBytes } = this.#limits
-    const isInShare = line.messages < messages / 2 && line.bytes + payload.length <= queuedBytes / 2
+    const isInShare = queue.messages < messages / 2 && queue.bytes + payload.length <= queuedBytes / 2
     const fits =
       isInShare &&
-      this.#makeSpace(line, 'messages', 1, messages) &&
-      this.#makeSpace(line, 'bytes', payload.length, queuedBytes)
+      this.#makeSpace(queue, 'messages', 1, messages) &&
+      this.#makeSpace(queue, 'bytes', payload.length, queuedBytes)
     if (!fits) {
       this.#drop(message)
       return false
     }
-    line.waiting.push(message)
-    this.#lines.set(from, line)
-    this.#account(line, message, 1)
+    queue.waiting.push(message)
+    this.#lines.set(from, queue)
+    this.#account(queue, message, 1)
     return true
   }
 
@@ -137,11 +137,11 @@ class Lines {
     const free = this.#limits.concurrency - this.#all.running
     if (free <= 0) return undefined
     const isReserve = free <= this.#limits.concurrency / 4
-    let next: Line | undefined
-    for (const line of this.#lines.values()) {
-      if (line.waiting.length === 0 || line.isAtThread) continue
-      if (isReserve && (!line.isKept || line.running > 0)) continue
-      if (next === undefined || line.isKept === this.#isTurnOfKept) next = line
+    let next: PeerQueue | undefined
+    for (const queue of this.#lines.values()) {
+      if (queue.waiting.length === 0 || queue.isAtThread) continue
+      if (isReserve && (!queue.isKept || queue.running > 0)) continue
+      if (next === undefined || queue.isKept === this.#isTurnOfKept) next = queue
       if (next.isKept === this.#isTurnOfKept) break
     }
     if (next === undefined) return undefined
@@ -158,12 +158,12 @@ class Lines {
   }
 
   end(message: Waiting): void {
-    const line = this.#lines.get(message.from)!
-    for (const load of [line, this.#all]) load.running -= 1
-    this.#account(line, message, -1)
+    const queue = this.#lines.get(message.from)!
+    for (const load of [queue, this.#all]) load.running -= 1
+    this.#account(queue, message, -1)
   }
 
-  #newLine(from: PeerName): Line {
+  #newLine(from: PeerName): PeerQueue {
     const isKept = this.#isKept(from)
     return { from, isKept, waiting: [], isAtThread: false, messages: 0, bytes: 0, running: 0 }
   }
@@ -172,12 +172,12 @@ class Lines {
    * Drops other peers' newest messages until `needed` more messages or bytes fit. Drops from the longest
    * queue first, and from the queues of kept peers (such as validators) last.
    */
-  #makeSpace(own: Line, unit: 'messages' | 'bytes', needed: number, limit: number): boolean {
-    const rank = (line: Line): number => line[unit] + (line.isKept ? 0 : limit)
+  #makeSpace(own: PeerQueue, unit: 'messages' | 'bytes', needed: number, limit: number): boolean {
+    const rank = (queue: PeerQueue): number => queue[unit] + (queue.isKept ? 0 : limit)
     while (this.#all[unit] + needed > limit) {
       let longest = own
-      for (const line of this.#lines.values()) {
-        if (line.waiting.length > 0 && rank(line) > rank(longest)) longest = line
+      for (const queue of this.#lines.values()) {
+        if (queue.waiting.length > 0 && rank(queue) > rank(longest)) longest = queue
       }
       if (rank(longest) <= rank(own) + needed) return false
       const message = longest.waiting.pop()!
@@ -187,21 +187,21 @@ class Lines {
     return true
   }
 
-  #account(line: Line, { payload }: Waiting, sign: 1 | -1): void {
-    for (const load of [line, this.#all]) {
+  #account(queue: PeerQueue, { payload }: Waiting, sign: 1 | -1): void {
+    for (const load of [queue, this.#all]) {
       load.messages += sign
       load.bytes += sign * payload.length
     }
-    if (line.messages === 0) this.#lines.delete(line.from)
+    if (queue.messages === 0) this.#lines.delete(queue.from)
   }
 }
 
-async function verdictOf(
+async function runValidation(
   handler: GossipHandler,
   { from, payload }: Waiting,
   deadlines: CreateDeadline,
-): Promise<Verdict> {
-  const deadline = deadlines(VERDICT_TIMEOUT_MS, 'gossip')
+): Promise<ValidationResult> {
+  const deadline = deadlines(VALIDATION_TIMEOUT_MS, 'gossip')
   try {
     return await orAborted(handler(from, payload), deadline.signal)
   } catch {

@@ -1,7 +1,7 @@
 /** Declares the interface of a libp2p host and its options. */
 import type { ComponentLogger, Metrics } from '@libp2p/interface'
-import type { Tuning } from '../tuning.ts'
-import type { Topic, Transport, Validators } from '../types.ts'
+import type { TransportTuning } from '../tuning.ts'
+import type { Topic, Transport, GossipValidators } from '../types.ts'
 
 /** The level of a log line: `info` is for operators, and `debug` for tracing a fault. */
 export type HostLogLevel = 'info' | 'debug'
@@ -29,11 +29,11 @@ export interface Libp2pOptions {
   /** Whether the host takes part in gossip. Clients do not. */
   readonly gossip: boolean
   /** Returns the current validators. Without it, the host forwards all gossip at once. */
-  readonly validators?: () => Validators
+  readonly validators?: () => GossipValidators
   readonly log?: (message: string, fields: Readonly<Record<string, unknown>>, level: HostLogLevel) => void
   /** Called for each gossip message that is ignored because its topic's queue is full. */
   readonly onOverflow?: (topic: Topic) => void
   /** Creates libp2p's metrics, which are off by default. */
   readonly metrics?: (components: { readonly logger: ComponentLogger }) => Metrics
-  readonly tuning?: Tuning
+  readonly tuning?: TransportTuning
 }

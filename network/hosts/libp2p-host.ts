@@ -18,34 +18,34 @@ import { protocolId } from '../names.ts'
 import { type AddressBook, createAddressBook } from '../peers/address-book.ts'
 import { parseAddress } from '../peers/addresses.ts'
 import { keepConnected } from '../peers/bootstrap.ts'
-import { Membership } from '../peers/membership.ts'
+import { ConnectionManager } from '../peers/membership.ts'
 import { watchPeers } from '../peers/pings.ts'
 import { hostOf } from '../peers/room.ts'
-import { createScores, type Scores } from '../peers/scores.ts'
+import { createPeerScores, type PeerScores } from '../peers/scores.ts'
 import { createAdmission, refuseBusy } from '../requests/admission.ts'
-import { inTurns, isTheirFault } from '../requests/answers.ts'
+import { scheduleChunks, isProtocolViolation } from '../requests/answers.ts'
 import { EARLY } from '../requests/early-streams.ts'
-import type { Holder } from '../requests/places.ts'
-import { ask, serve } from '../requests/request-response.ts'
+import type { SlotHolder } from '../requests/places.ts'
+import { sendRequest, handleRequest } from '../requests/request-response.ts'
 import { monotonic, protocolLimits } from '../tuning.ts'
 import {
   type GossipHandler,
-  type IsKept,
+  type IsPersistentPeer,
   NetworkError,
   type Peer,
   type PeerName,
   type Protocol,
   type RequestHandler,
-  type TakeTurn,
+  type FairScheduler,
   type Topic,
 } from '../types.ts'
 import type { HostLogLevel, Libp2pOptions, Libp2pTransport } from './host.ts'
-import { createNode, type Node, type Resolvers, type Transports } from './libp2p-node.ts'
+import { createLibp2pNode, type Libp2pNode, type DnsResolvers, type Libp2pTransports } from './libp2p-node.ts'
 
 /** The parts of a host that depend on the platform. */
-export interface Platform {
-  readonly transports: Transports
-  readonly resolvers?: Resolvers
+export interface HostPlatform {
+  readonly transports: Libp2pTransports
+  readonly resolvers?: DnsResolvers
   /**
    * Converts the error that libp2p throws when it cannot listen. Absent if hosts on this platform only dial.
    */
@@ -54,14 +54,14 @@ export interface Platform {
   readonly gossip?: { readonly service: typeof gossipService; readonly over: typeof createGossip }
 }
 
-export async function createHost(options: Libp2pOptions, platform: Platform): Promise<Libp2pTransport> {
-  const scores = createScores(options.tuning?.now ?? monotonic, options.tuning?.scores)
+export async function createHost(options: Libp2pOptions, platform: HostPlatform): Promise<Libp2pTransport> {
+  const scores = createPeerScores(options.tuning?.now ?? monotonic, options.tuning?.scores)
   const book = createAddressBook()
   const bootstrap = book.keep(options.bootstrap)
   for (const address of options.listen) parseAddress(address)
   const gossip = options.gossip ? platform.gossip : undefined
   assert(options.gossip === (gossip !== undefined), 'gossip is asked for where there is gossip')
-  const node = await createNode({
+  const node = await createLibp2pNode({
     networkId: options.networkId,
     privateKey: options.privateKey ?? randomBytes(32),
     listen: options.listen,
@@ -78,22 +78,22 @@ export async function createHost(options: Libp2pOptions, platform: Platform): Pr
 class Libp2pHost implements Libp2pTransport {
   readonly self: PeerName
   readonly #options: Libp2pOptions
-  readonly #platform: Platform
-  readonly #node: Node
-  readonly #scores: Scores
+  readonly #platform: HostPlatform
+  readonly #node: Libp2pNode
+  readonly #scores: PeerScores
   readonly #book: AddressBook
   /**
    * The peers that this host stays connected to, each with a controller that stops the redialling of that
    * peer.
    */
   readonly #kept = new Map<PeerName, AbortController>()
-  readonly isKept: IsKept = (peer) => this.#kept.has(peer)
+  readonly isKept: IsPersistentPeer = (peer) => this.#kept.has(peer)
   /**
    * Waits until it is a peer's turn to use the main thread. A host without gossip is a client, and never
    * waits.
    */
-  readonly takeTurn: TakeTurn = (...turn) => this.#gossip?.takeTurn(...turn) ?? Promise.resolve()
-  readonly #members: Membership
+  readonly takeTurn: FairScheduler = (...turn) => this.#gossip?.takeTurn(...turn) ?? Promise.resolve()
+  readonly #members: ConnectionManager
   readonly #gossip: Gossip | undefined
   readonly #stopping = new AbortController()
   readonly #tasks = new Set<Promise<void>>()
@@ -103,11 +103,11 @@ class Libp2pHost implements Libp2pTransport {
 
   constructor(
     options: Libp2pOptions,
-    node: Node,
-    scores: Scores,
+    node: Libp2pNode,
+    scores: PeerScores,
     book: AddressBook,
     bootstrap: ReadonlySet<PeerName>,
-    platform: Platform,
+    platform: HostPlatform,
   ) {
     this.self = node.libp2p.peerId.toString()
     this.#options = options
@@ -121,7 +121,7 @@ class Libp2pHost implements Libp2pTransport {
     // requests is limited elsewhere: `admission.ts` limits incoming requests, and the callers limit outgoing
     // ones.
     setMaxListeners(Number.POSITIVE_INFINITY, signal)
-    this.#members = new Membership({
+    this.#members = new ConnectionManager({
       node,
       scores,
       book,
@@ -136,9 +136,9 @@ class Libp2pHost implements Libp2pTransport {
       platform.gossip?.over(
         node.pubsub,
         options.networkId,
-        (from, topic, verdict) => {
-          if (verdict === 'accept') this.#members.wasOfUse(from)
-          if (verdict === 'reject')
+        (from, topic, result) => {
+          if (result === 'accept') this.#members.wasOfUse(from)
+          if (result === 'reject')
             this.penalise(from, REJECTED_MESSAGE_POINTS, `rejected message on ${topic}`)
         },
         (from, topic) => {
@@ -259,19 +259,19 @@ class Libp2pHost implements Libp2pTransport {
           const from = connection.remotePeer.toString()
           const displaced = new AbortController()
           const host = hostOf(connection.remoteAddr)
-          const holder: Holder = { host, end: (reason) => displaced.abort(reason) }
+          const holder: SlotHolder = { host, end: (reason) => displaced.abort(reason) }
           // Count a request towards the limit on concurrent requests only once it has fully arrived.
           // Otherwise a peer could block other requests for a long time by sending its own request slowly.
           const admit: RequestHandler = (_, request, ended) => {
             const isAdmitted = admission.enter(from, holder)
-            return inTurns(
+            return scheduleChunks(
               () => (isAdmitted ? handler : refuseBusy)(from, request, ended, host),
               () => this.takeTurn(from, 'requests', ended),
             )
           }
           this.#members.wasOfUse(from)
           try {
-            await serve(stream, {
+            await handleRequest(stream, {
               from,
               handler: admit,
               limits,
@@ -309,8 +309,8 @@ class Libp2pHost implements Libp2pTransport {
     }
     const what = `${protocol} from ${peer}`
     try {
-      const answer = ask(what, id, open, request, limits, signal, this.#stopping.signal)
-      for await (const chunk of answer) {
+      const response = sendRequest(what, id, open, request, limits, signal, this.#stopping.signal)
+      for await (const chunk of response) {
         await isMember
         await this.takeTurn(peer, 'answers')
         yield chunk
@@ -324,7 +324,7 @@ class Libp2pHost implements Libp2pTransport {
         () => failure,
         (stranger: unknown) => stranger,
       )
-      if (isTheirFault(error, request, limits)) this.penalise(peer, BROKEN_FRAME_POINTS, String(error))
+      if (isProtocolViolation(error, request, limits)) this.penalise(peer, BROKEN_FRAME_POINTS, String(error))
       throw error
     }
   }

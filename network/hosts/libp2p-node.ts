@@ -15,36 +15,36 @@ import { assert, concat } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'
 import * as limits from '../limits.ts'
 import { networkTag } from '../names.ts'
-import { type Direct, directDials } from '../patches/direct-dials.ts'
+import { type DirectDialer, directDials } from '../patches/direct-dials.ts'
 import { strictNoise } from '../patches/handshake.ts'
 import { limitIdentities } from '../patches/identities.ts'
 import { muxer } from '../patches/muxer.ts'
 import { limitPeerStore } from '../patches/peer-store.ts'
-import { mergePiecesOfClass } from '../patches/pieces.ts'
+import { mergeChunksOfClass } from '../patches/pieces.ts'
 import { paced } from '../patches/wire.ts'
 import { createPendingLimit } from '../peers/room.ts'
-import { socketLimit, type Tuning } from '../tuning.ts'
+import { socketLimit, type TransportTuning } from '../tuning.ts'
 import type { PeerName } from '../types.ts'
 
-export type Transports = NonNullable<Libp2pOptions['transports']>
-export type Resolvers = NonNullable<NonNullable<Libp2pOptions['connectionManager']>['resolvers']>
+export type Libp2pTransports = NonNullable<Libp2pOptions['transports']>
+export type DnsResolvers = NonNullable<NonNullable<Libp2pOptions['connectionManager']>['resolvers']>
 
-export interface NodeOptions {
+export interface Libp2pNodeOptions {
   readonly networkId: Uint8Array
   readonly privateKey: Uint8Array
   readonly listen: readonly string[]
-  readonly transports: Transports
+  readonly transports: Libp2pTransports
   /** The resolvers for `/dnsaddr` addresses. Without them, such addresses cannot be dialled. */
-  readonly resolvers?: Resolvers | undefined
+  readonly resolvers?: DnsResolvers | undefined
   /** The gossipsub service. Without it, the node takes no part in gossip. */
   readonly gossip?: ServiceFactoryMap[string]
   readonly isDenied: (peer: PeerName) => boolean
   readonly metrics?: Libp2pOptions['metrics']
-  readonly tuning?: Tuning | undefined
+  readonly tuning?: TransportTuning | undefined
 }
 
-export interface Node {
-  readonly direct: Direct
+export interface Libp2pNode {
+  readonly direct: DirectDialer
   readonly libp2p: Libp2p
   readonly identify: Identify
   readonly pubsub?: GossipSub
@@ -52,9 +52,9 @@ export interface Node {
 
 const prefixOf = (networkId: Uint8Array): string => `psephos/${networkTag(networkId)}`
 
-export async function createNode(options: NodeOptions): Promise<Node> {
-  mergePiecesOfClass(new Uint8ArrayList())
-  mergePiecesOfClass(encode.single(new Uint8Array()))
+export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp2pNode> {
+  mergeChunksOfClass(new Uint8ArrayList())
+  mergeChunksOfClass(encode.single(new Uint8Array()))
   const protocolPrefix = prefixOf(options.networkId)
   const { tuning } = options
   const maxConnections = tuning?.maxConnections ?? socketLimit(tuning, limits.MAX_CONNECTIONS)
@@ -126,7 +126,7 @@ export async function createNode(options: NodeOptions): Promise<Node> {
     ...(options.metrics && { metrics: options.metrics }),
   })
   limitPeerStore(libp2p, 2 * maxConnections)
-  const node = { libp2p, ...(libp2p.services as unknown as Omit<Node, 'libp2p'>) }
+  const node = { libp2p, ...(libp2p.services as unknown as Omit<Libp2pNode, 'libp2p'>) }
   limitIdentities(node.identify)
   return node
 }

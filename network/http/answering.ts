@@ -5,7 +5,7 @@
 
 import { createDeadline } from '../deadline.ts'
 import { PROTOCOL_LIMITS } from '../protocols.ts'
-import { answerFrames, type WholeAnswer, wholeFrames } from '../requests/answers.ts'
+import { responseFrames, type WholeResponse, wholeFrames } from '../requests/answers.ts'
 import type { Protocol, RequestHandler, Transport } from '../types.ts'
 import { prefixOf, withLengths } from './frames.ts'
 
@@ -20,7 +20,7 @@ export const WEB_PROTOCOLS: readonly Protocol[] = [
 const IN_ONE_TURN: ReadonlySet<Protocol> = new Set<Protocol>(['voter', 'cast', 'watch'])
 
 /** Answers one HTTP request with the same handler that answers libp2p peers. */
-export type Answerer = (
+export type HttpResponder = (
   protocol: Protocol,
   ...request: Parameters<RequestHandler>
 ) => ReturnType<RequestHandler>
@@ -29,9 +29,9 @@ export type Answerer = (
  * Makes a transport's handlers callable for requests that arrive over HTTP. HTTP requests wait for their turn
  * on the main thread, just as peers' requests do.
  */
-export function withAnswerer<T extends Transport>(
+export function withHttpResponder<T extends Transport>(
   transport: T,
-): { readonly transport: T; readonly answer: Answerer } {
+): { readonly transport: T; readonly answer: HttpResponder } {
   const handlers = new Map<Protocol, RequestHandler>()
   const handle = transport.handle.bind(transport)
   transport.handle = (protocol, handler) => {
@@ -39,7 +39,7 @@ export function withAnswerer<T extends Transport>(
     handle(protocol, handler)
   }
   async function* answer(
-    ...[protocol, from, request, signal]: Parameters<Answerer>
+    ...[protocol, from, request, signal]: Parameters<HttpResponder>
   ): AsyncGenerator<Uint8Array> {
     const handler = handlers.get(protocol)
     if (handler === undefined) throw new Error(`nothing answers ${protocol} yet`)
@@ -60,7 +60,7 @@ export function withAnswerer<T extends Transport>(
  * Yields the body of a response, within the protocol's limits. `onFailure` receives this node's internal
  * errors, whose details are hidden from the client.
  */
-export async function* answerBody(
+export async function* responseBody(
   protocol: Protocol,
   chunks: (signal: AbortSignal) => AsyncIterable<Uint8Array>,
   { signal, onFailure }: { readonly signal: AbortSignal; readonly onFailure: (error: unknown) => void },
@@ -68,15 +68,15 @@ export async function* answerBody(
   const limits = PROTOCOL_LIMITS[protocol]
   const deadline = createDeadline(limits.idleMs, protocol, signal)
   try {
-    yield* withLengths(answerFrames(chunks(deadline.signal), limits, deadline, onFailure))
+    yield* withLengths(responseFrames(chunks(deadline.signal), limits, deadline, onFailure))
   } finally {
     deadline.stop()
   }
 }
 
 /** Like {@link answerBody}, for an answer in memory. Returns the parts that make up the body. */
-export function wholeBody(protocol: Protocol, answer: WholeAnswer): readonly Uint8Array[] {
-  return wholeFrames(answer, PROTOCOL_LIMITS[protocol]).flatMap((parts) => [
+export function wholeBody(protocol: Protocol, response: WholeResponse): readonly Uint8Array[] {
+  return wholeFrames(response, PROTOCOL_LIMITS[protocol]).flatMap((parts) => [
     prefixOf(parts.reduce((sum, { length }) => sum + length, 0)),
     ...parts,
   ])

@@ -10,7 +10,7 @@ import { createHttpTransport } from './transport.ts'
  * Creates a transport that uses HTTP for web addresses. For other addresses it starts and uses the transport
  * that `load` returns.
  */
-export function createEitherTransport(
+export function createHybridTransport(
   networkId: Uint8Array,
   load: () => Promise<Transport>,
   send?: Fetch,

@@ -24,16 +24,16 @@ export async function* withLengths(frames: AsyncIterable<Uint8Array>): AsyncGene
  * ends inside a frame.
  */
 export async function* framesIn(
-  pieces: AsyncIterable<Uint8Array>,
+  chunks: AsyncIterable<Uint8Array>,
   maxBytes: number,
 ): AsyncGenerator<Uint8Array> {
   let parts: Uint8Array[] = []
   let held = 0
   let wanted = PREFIX_BYTES
   let isPrefix = true
-  for await (const piece of pieces) {
-    parts.push(piece)
-    held += piece.length
+  for await (const chunk of chunks) {
+    parts.push(chunk)
+    held += chunk.length
     while (held >= wanted) {
       const all = parts.length === 1 ? parts[0]! : concatAll(parts)
       const found = all.slice(0, wanted)

@@ -7,9 +7,9 @@ import type { Server as NetServer, Socket } from 'node:net'
 import { shareSockets } from '../peers/socket-places.ts'
 import {
   MAX_HTTP_SOCKETS,
-  MAX_MISSING_PIECE_BYTES,
+  MAX_MISSING_CHUNK_BYTES,
   MAX_PIPELINED_REQUESTS,
-  MIN_BODY_PIECE_BYTES,
+  MIN_BODY_CHUNK_BYTES,
 } from '../wire-limits.ts'
 
 /** The state of a connection's unanswered requests. */
@@ -52,11 +52,11 @@ export function guardRequests(server: Server): void {
     const isFirst = response.socket !== null
     const held = (isFirst ? undefined : connections.get(socket)) ?? {
       waiting: 0,
-      allowsPiece: createPieceLimit(),
+      allowsPiece: createChunkLimit(),
     }
     connections.set(socket, held)
-    limitPieces(request, held)
-    // Read the rest of an unread body here. If Node.js discarded it, `limitPieces` would not see its pieces.
+    limitChunks(request, held)
+    // Read the rest of an unread body here. If Node.js discarded it, `limitChunks` would not see its pieces.
     response.prependOnceListener('finish', () => request.resume())
     const begin = (): void => {
       if (!socket.destroyed) for (const handler of handlers) handler.call(server, request, response)
@@ -72,21 +72,21 @@ export function guardRequests(server: Server): void {
 }
 
 /** Returns a function that takes the size of each piece of a body, and refuses if too many are tiny. */
-export function createPieceLimit(): (bytes: number) => boolean {
+export function createChunkLimit(): (bytes: number) => boolean {
   let missing = 0
   return (bytes) => {
-    missing = Math.max(0, missing + MIN_BODY_PIECE_BYTES - bytes)
-    return missing <= MAX_MISSING_PIECE_BYTES
+    missing = Math.max(0, missing + MIN_BODY_CHUNK_BYTES - bytes)
+    return missing <= MAX_MISSING_CHUNK_BYTES
   }
 }
 
 /** Ends the connection if a body keeps arriving in tiny pieces, whether they are chunks or packets. */
-function limitPieces(request: IncomingMessage, held: Held): void {
+function limitChunks(request: IncomingMessage, held: Held): void {
   const { socket } = request
   const push = request.push.bind(request)
-  request.push = (piece: Uint8Array | null) => {
-    if (piece !== null && !held.allowsPiece(piece.length) && !socket.destroyed) cut(socket)
-    return !socket.destroyed && push(piece)
+  request.push = (chunk: Uint8Array | null) => {
+    if (chunk !== null && !held.allowsPiece(chunk.length) && !socket.destroyed) cut(socket)
+    return !socket.destroyed && push(chunk)
   }
 }
 

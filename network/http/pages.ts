@@ -1,6 +1,6 @@
 /** The transport for web pages. A page that contacts only HTTP(S) addresses never loads libp2p. */
 import type { Transport } from '../types.ts'
-import { createEitherTransport } from './either.ts'
+import { createHybridTransport } from './either.ts'
 import type { Fetch } from './question.ts'
 
 /**
@@ -12,5 +12,5 @@ export async function createPageTransport(networkId: Uint8Array, send?: Fetch): 
     const { createBrowserTransport } = await import('../browser-transport.ts')
     return createBrowserTransport(networkId)
   }
-  return createEitherTransport(networkId, load, send)
+  return createHybridTransport(networkId, load, send)
 }

@@ -66,6 +66,6 @@ const PROTOCOL_VERSIONS: Readonly<Partial<Record<Protocol, number>>> = {
  * Returns a protocol's URL path, relative to a node's base address. `tag` is the first 16 hexadecimal digits
  * of the network id.
  */
-export function questionPath(tag: string, protocol: Protocol): string {
+export function requestPath(tag: string, protocol: Protocol): string {
   return `psephos/${tag}/${protocol}/${PROTOCOL_VERSIONS[protocol] ?? 1}`
 }

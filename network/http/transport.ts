@@ -4,10 +4,10 @@
  * serves no requests and takes no part in gossip.
  */
 
-import { abortedBy, createDeadline, type Deadline } from '../deadline.ts'
+import { abortedBy, createDeadline, type RestartableDeadline } from '../deadline.ts'
 import { webPath } from '../names.ts'
 import { PROTOCOL_LIMITS } from '../protocols.ts'
-import { maxFrameBytes, readAnswer } from '../requests/answers.ts'
+import { maxFrameBytes, readResponse } from '../requests/answers.ts'
 import { NetworkError, type Protocol, type Transport } from '../types.ts'
 import { framesIn } from './frames.ts'
 import { type Fetch, post, webAddress } from './question.ts'
@@ -84,7 +84,7 @@ function createPoster(
   send: Fetch,
 ): (peer: string, path: string, request: Uint8Array, signal: AbortSignal) => Promise<Response> {
   const older = new Set<string>()
-  // See `ANSWER_TYPE`. Browsers hide most other headers of another site.
+  // See `RESPONSE_TYPE`. Browsers hide most other headers of another site.
   const readsForms = ({ headers }: Response): boolean => /forms=/.test(headers.get('content-type') ?? '')
   return async (peer, path, request, signal) => {
     if (!older.has(peer) && request.length > 0) {
@@ -108,7 +108,7 @@ function createPoster(
 async function* chunksOf(
   answer: Promise<Response>,
   protocol: Protocol,
-  deadline: Deadline,
+  deadline: RestartableDeadline,
 ): AsyncGenerator<Uint8Array> {
   const limits = PROTOCOL_LIMITS[protocol]
   const { signal } = deadline
@@ -131,7 +131,7 @@ async function* chunksOf(
     if (!response.ok || response.body === null)
       throw new NetworkError('refused', `${protocol}: the server answers with HTTP status ${response.status}`)
     const reader = response.body.getReader()
-    yield* readAnswer(framesIn(piecesOf(reader), maxFrameBytes(limits)), limits, deadline)
+    yield* readResponse(framesIn(bodyChunksOf(reader), maxFrameBytes(limits)), limits, deadline)
     // Read the end of the body, which follows the last frame, so that the connection stays open for the next
     // request.
     deadline.restart()
@@ -144,7 +144,7 @@ async function* chunksOf(
 }
 
 /** Yields the pieces of a body. It uses a reader because Safari's streams are not async iterable. */
-async function* piecesOf(reader: ReadableStreamDefaultReader<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* bodyChunksOf(reader: ReadableStreamDefaultReader<Uint8Array>): AsyncGenerator<Uint8Array> {
   for (;;) {
     const { done, value } = await reader.read()
     if (done) return

@@ -1,7 +1,7 @@
 /** Messages for agreement, synchronisation and light clients. */
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
-import { type Message, message } from './message.ts'
+import { type MessageCodec, message } from './message.ts'
 
 /**
  * A message on the gossip topic `consensus`. If it is a proposal, or a round change that refers to a prepared
@@ -17,12 +17,12 @@ export interface ConsensusEnvelope {
   readonly repeat?: number
 }
 
-const REPEAT: ssz.Schema<number | undefined> = ssz.converted(
+const REPEAT: ssz.SszSchema<number | undefined> = ssz.converted(
   ssz.SAFE_UINT64,
   (repeat) => repeat ?? 0,
   (number) => (number === 0 ? undefined : number),
 )
-export const ENVELOPE: Message<ConsensusEnvelope> = message(
+export const ENVELOPE: MessageCodec<ConsensusEnvelope> = message(
   'consensus envelope',
   ssz.container({
     message: ssz.bytesUpTo(limits.MAX_CONSENSUS_MESSAGE_BYTES),
@@ -30,8 +30,8 @@ export const ENVELOPE: Message<ConsensusEnvelope> = message(
     repeat: REPEAT,
   }),
 )
-export const encodeEnvelope: ssz.Encode<ConsensusEnvelope> = ENVELOPE.encode
-export const decodeEnvelope: ssz.Decode<ConsensusEnvelope> = ENVELOPE.decode
+export const encodeEnvelope: ssz.SszEncode<ConsensusEnvelope> = ENVELOPE.encode
+export const decodeEnvelope: ssz.SszDecode<ConsensusEnvelope> = ENVELOPE.decode
 
 /**
  * An encoded block with its encoded certificate. It is sent as a chunk of the `blocks` response, and as a
@@ -42,18 +42,18 @@ export interface CertifiedBlock {
   readonly certificate: Uint8Array
 }
 
-export const CERTIFIED_BLOCK: Message<CertifiedBlock> = message(
+export const CERTIFIED_BLOCK: MessageCodec<CertifiedBlock> = message(
   'certified block',
   ssz.container({
     block: ssz.bytesUpTo(limits.MAX_BLOCK_BYTES),
     certificate: ssz.bytesUpTo(limits.MAX_CERTIFICATE_BYTES),
   }),
 )
-export const encodeCertifiedBlock: ssz.Encode<CertifiedBlock> = CERTIFIED_BLOCK.encode
-export const decodeCertifiedBlock: ssz.Decode<CertifiedBlock> = CERTIFIED_BLOCK.decode
+export const encodeCertifiedBlock: ssz.SszEncode<CertifiedBlock> = CERTIFIED_BLOCK.encode
+export const decodeCertifiedBlock: ssz.SszDecode<CertifiedBlock> = CERTIFIED_BLOCK.decode
 
 /** Response of `status`. The request is empty. */
-export interface Status {
+export interface StatusResponse {
   readonly networkId: Uint8Array
   readonly height: number
   readonly blockId: Uint8Array
@@ -64,7 +64,7 @@ export interface Status {
   readonly time: number
 }
 
-export const STATUS: Message<Status> = message(
+export const STATUS: MessageCodec<StatusResponse> = message(
   'status',
   ssz.container({
     networkId: ssz.BYTES32,
@@ -73,8 +73,8 @@ export const STATUS: Message<Status> = message(
     time: ssz.SAFE_UINT64,
   }),
 )
-export const encodeStatus: ssz.Encode<Status> = STATUS.encode
-export const decodeStatus: ssz.Decode<Status> = STATUS.decode
+export const encodeStatus: ssz.SszEncode<StatusResponse> = STATUS.encode
+export const decodeStatus: ssz.SszDecode<StatusResponse> = STATUS.decode
 
 /**
  * Request of `statement`: asks for the latest consensus vote by `validator` that the peer knows. The response
@@ -84,12 +84,12 @@ export interface StatementRequest {
   readonly validator: Uint8Array
 }
 
-export const STATEMENT_REQUEST: Message<StatementRequest> = message(
+export const STATEMENT_REQUEST: MessageCodec<StatementRequest> = message(
   'statement request',
   ssz.container({ validator: ssz.BYTES32 }),
 )
-export const encodeStatementRequest: ssz.Encode<StatementRequest> = STATEMENT_REQUEST.encode
-export const decodeStatementRequest: ssz.Decode<StatementRequest> = STATEMENT_REQUEST.decode
+export const encodeStatementRequest: ssz.SszEncode<StatementRequest> = STATEMENT_REQUEST.encode
+export const decodeStatementRequest: ssz.SszDecode<StatementRequest> = STATEMENT_REQUEST.decode
 
 /**
  * Request of `reached`: asks a validator for the height that it has reached. The validator signs the height
@@ -99,14 +99,14 @@ export interface ReachedRequest {
   readonly nonce: Uint8Array
 }
 
-export const REACHED_REQUEST: Message<ReachedRequest> = message(
+export const REACHED_REQUEST: MessageCodec<ReachedRequest> = message(
   'request for a height',
   ssz.container({ nonce: ssz.BYTES32 }),
 )
-export const encodeReachedRequest: ssz.Encode<ReachedRequest> = REACHED_REQUEST.encode
-export const decodeReachedRequest: ssz.Decode<ReachedRequest> = REACHED_REQUEST.decode
+export const encodeReachedRequest: ssz.SszEncode<ReachedRequest> = REACHED_REQUEST.encode
+export const decodeReachedRequest: ssz.SszDecode<ReachedRequest> = REACHED_REQUEST.decode
 
-export interface Reached {
+export interface ReachedResponse {
   readonly validator: number
   readonly signature: Uint8Array
   /**
@@ -116,7 +116,7 @@ export interface Reached {
   readonly certificate: Uint8Array
 }
 
-export const REACHED: Message<Reached> = message(
+export const REACHED: MessageCodec<ReachedResponse> = message(
   'height of a validator',
   ssz.container({
     validator: ssz.SAFE_UINT64,
@@ -124,36 +124,36 @@ export const REACHED: Message<Reached> = message(
     certificate: ssz.bytesUpTo(limits.MAX_CERTIFICATE_BYTES),
   }),
 )
-export const encodeReached: ssz.Encode<Reached> = REACHED.encode
-export const decodeReached: ssz.Decode<Reached> = REACHED.decode
+export const encodeReached: ssz.SszEncode<ReachedResponse> = REACHED.encode
+export const decodeReached: ssz.SszDecode<ReachedResponse> = REACHED.decode
 
 /** Request of `around`: asks a node to send `reached` and `statement` to validators within `hops` of it. */
 export interface AroundRequest extends ReachedRequest, StatementRequest {
   readonly hops: number
 }
 
-export const AROUND_REQUEST: Message<AroundRequest> = message(
+export const AROUND_REQUEST: MessageCodec<AroundRequest> = message(
   'request for the heights of neighbours',
   ssz.container({ nonce: ssz.BYTES32, validator: ssz.BYTES32, hops: ssz.SAFE_UINT64 }),
 )
-export const encodeAroundRequest: ssz.Encode<AroundRequest> = AROUND_REQUEST.encode
-export const decodeAroundRequest: ssz.Decode<AroundRequest> = AROUND_REQUEST.decode
+export const encodeAroundRequest: ssz.SszEncode<AroundRequest> = AROUND_REQUEST.encode
+export const decodeAroundRequest: ssz.SszDecode<AroundRequest> = AROUND_REQUEST.decode
 
 /** One validator's answers to `reached` and `statement`. The second is empty if it knows no statement. */
-export interface Relayed {
+export interface RelayedResponse {
   readonly reached: Uint8Array
   readonly statement: Uint8Array
 }
 
-export const RELAYED: Message<Relayed> = message(
+export const RELAYED: MessageCodec<RelayedResponse> = message(
   'relayed height of a validator',
   ssz.container({
     reached: ssz.bytesUpTo(REACHED.maxBytes),
     statement: ssz.bytesUpTo(limits.MAX_STATEMENT_BYTES),
   }),
 )
-export const encodeRelayed: ssz.Encode<Relayed> = RELAYED.encode
-export const decodeRelayed: ssz.Decode<Relayed> = RELAYED.decode
+export const encodeRelayed: ssz.SszEncode<RelayedResponse> = RELAYED.encode
+export const decodeRelayed: ssz.SszDecode<RelayedResponse> = RELAYED.decode
 
 /**
  * Request of `blocks`: asks for at most `count` blocks (1..MAX_BLOCKS_PER_REQUEST), starting at height
@@ -164,21 +164,21 @@ export interface BlocksRequest {
   readonly count: number
 }
 
-const COUNT: ssz.Schema<number> = ssz.converted(
+const COUNT: ssz.SszSchema<number> = ssz.converted(
   ssz.SAFE_UINT64,
   (count) => Math.min(count, limits.MAX_BLOCKS_PER_REQUEST),
   (count) => {
     if (count < 1 || count > limits.MAX_BLOCKS_PER_REQUEST)
-      throw new ssz.Unreadable(`a request for ${count} blocks`)
+      throw new ssz.SszDecodeError(`a request for ${count} blocks`)
     return count
   },
 )
-export const BLOCKS_REQUEST: Message<BlocksRequest> = message(
+export const BLOCKS_REQUEST: MessageCodec<BlocksRequest> = message(
   'blocks request',
   ssz.container({ from: ssz.SAFE_UINT64, count: COUNT }),
 )
-export const encodeBlocksRequest: ssz.Encode<BlocksRequest> = BLOCKS_REQUEST.encode
-export const decodeBlocksRequest: ssz.Decode<BlocksRequest> = BLOCKS_REQUEST.decode
+export const encodeBlocksRequest: ssz.SszEncode<BlocksRequest> = BLOCKS_REQUEST.encode
+export const decodeBlocksRequest: ssz.SszDecode<BlocksRequest> = BLOCKS_REQUEST.decode
 
 /**
  * Request of `light`: asks for the headers that a light client needs to get from height `from` to the target
@@ -192,12 +192,12 @@ export interface LightRequest {
   readonly to: number
 }
 
-export const LIGHT_REQUEST: Message<LightRequest> = message(
+export const LIGHT_REQUEST: MessageCodec<LightRequest> = message(
   'light request',
   ssz.container({ from: ssz.SAFE_UINT64, to: ssz.SAFE_UINT64 }),
 )
-export const encodeLightRequest: ssz.Encode<LightRequest> = LIGHT_REQUEST.encode
-export const decodeLightRequest: ssz.Decode<LightRequest> = LIGHT_REQUEST.decode
+export const encodeLightRequest: ssz.SszEncode<LightRequest> = LIGHT_REQUEST.encode
+export const decodeLightRequest: ssz.SszDecode<LightRequest> = LIGHT_REQUEST.decode
 
 /** A header with its certificate and the public keys of the validators that are entitled to sign it. */
 export interface SentLightBlock {
@@ -209,8 +209,8 @@ export interface SentLightBlock {
   readonly nextValidators: readonly Uint8Array[]
 }
 
-const KEYS: ssz.Schema<readonly Uint8Array[]> = ssz.listOf(ssz.BYTES32, limits.MAX_VALIDATOR_KEYS)
-export const LIGHT_BLOCK: Message<SentLightBlock> = message(
+const KEYS: ssz.SszSchema<readonly Uint8Array[]> = ssz.listOf(ssz.BYTES32, limits.MAX_VALIDATOR_KEYS)
+export const LIGHT_BLOCK: MessageCodec<SentLightBlock> = message(
   'light block',
   ssz.container({
     header: ssz.bytesUpTo(limits.MAX_HEADER_BYTES),
@@ -219,5 +219,5 @@ export const LIGHT_BLOCK: Message<SentLightBlock> = message(
     nextValidators: KEYS,
   }),
 )
-export const encodeLightBlock: ssz.Encode<SentLightBlock> = LIGHT_BLOCK.encode
-export const decodeLightBlock: ssz.Decode<SentLightBlock> = LIGHT_BLOCK.decode
+export const encodeLightBlock: ssz.SszEncode<SentLightBlock> = LIGHT_BLOCK.encode
+export const decodeLightBlock: ssz.SszDecode<SentLightBlock> = LIGHT_BLOCK.decode

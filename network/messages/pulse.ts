@@ -1,6 +1,6 @@
 /** Encodes the pulse, which a validator gossips during a rest and to end one (`node/rest/pulses.ts`). */
 import * as ssz from '../../core/base/ssz/index.ts'
-import { type Message, message } from './message.ts'
+import { type MessageCodec, message } from './message.ts'
 
 export interface Pulse {
   /** The author's index among the validators of the next block. */
@@ -14,7 +14,7 @@ export interface Pulse {
   readonly signature: Uint8Array
 }
 
-export const PULSE: Message<Pulse> = message(
+export const PULSE: MessageCodec<Pulse> = message(
   'pulse',
   ssz.container({
     validator: ssz.UINT16,
@@ -24,5 +24,5 @@ export const PULSE: Message<Pulse> = message(
     signature: ssz.fixedBytes(64),
   }),
 )
-export const encodePulse: ssz.Encode<Pulse> = PULSE.encode
-export const decodePulse: ssz.Decode<Pulse> = PULSE.decode
+export const encodePulse: ssz.SszEncode<Pulse> = PULSE.encode
+export const decodePulse: ssz.SszDecode<Pulse> = PULSE.decode

@@ -2,20 +2,20 @@
 import { assert, fromHex, toHex } from '../../core/base/index.ts'
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
-import { type Message, message } from './message.ts'
+import { type MessageCodec, message } from './message.ts'
 
 export interface CertifiedHead {
   readonly header: Uint8Array
   readonly certificate: Uint8Array
 }
 
-export interface CertifiedAnswer {
+export interface CertifiedResponse {
   readonly head: CertifiedHead
   /** The proof, in the form that the ledger defines for the question. */
   readonly proof: Uint8Array
 }
 
-export const ANSWER: Message<CertifiedAnswer> = message(
+export const CERTIFIED_RESPONSE: MessageCodec<CertifiedResponse> = message(
   'certified answer',
   ssz.container({
     head: ssz.container({
@@ -29,26 +29,26 @@ export const ANSWER: Message<CertifiedAnswer> = message(
  * Maximum bytes of an answer whose proof contains only the small fields of an election's record (its
  * "outline").
  */
-export const MAX_SMALL_ANSWER_BYTES: number =
-  ANSWER.maxBytes - limits.MAX_PROOF_BYTES + limits.MAX_SMALL_PROOF_BYTES
-export const encodeCertifiedAnswer: ssz.Encode<CertifiedAnswer> = ANSWER.encode
-export const decodeCertifiedAnswer: ssz.Decode<CertifiedAnswer> = ANSWER.decode
+export const MAX_SMALL_RESPONSE_BYTES: number =
+  CERTIFIED_RESPONSE.maxBytes - limits.MAX_PROOF_BYTES + limits.MAX_SMALL_PROOF_BYTES
+export const encodeCertifiedResponse: ssz.SszEncode<CertifiedResponse> = CERTIFIED_RESPONSE.encode
+export const decodeCertifiedResponse: ssz.SszDecode<CertifiedResponse> = CERTIFIED_RESPONSE.decode
 
-export const UUID_TEXT: ssz.Schema<string> = ssz.converted(
+export const UUID_TEXT: ssz.SszSchema<string> = ssz.converted(
   ssz.textUpTo(limits.MAX_UUID_BYTES),
   (uuid) => {
     assert(uuid.length > 0, 'a uuid is not empty')
     return uuid
   },
   (text) => {
-    if (text === '') throw new ssz.Unreadable('a uuid is empty')
+    if (text === '') throw new ssz.SszDecodeError('a uuid is empty')
     return text
   },
 )
 /** An election's uuid. Several protocols use it as their whole request. */
-export const UUID: Message<string> = message('uuid', UUID_TEXT)
-export const encodeUuid: ssz.Encode<string> = UUID.encode
-export const decodeUuid: ssz.Decode<string> = UUID.decode
+export const UUID: MessageCodec<string> = message('uuid', UUID_TEXT)
+export const encodeUuid: ssz.SszEncode<string> = UUID.encode
+export const decodeUuid: ssz.SszDecode<string> = UUID.decode
 
 /**
  * Request of `elections`: asks for as many elections as fit into one answer, starting at position `from` of
@@ -58,12 +58,12 @@ export interface ElectionsRequest {
   readonly from: number
 }
 
-export const ELECTIONS_REQUEST: Message<ElectionsRequest> = message(
+export const ELECTIONS_REQUEST: MessageCodec<ElectionsRequest> = message(
   'elections request',
   ssz.container({ from: ssz.SAFE_UINT64 }),
 )
-export const encodeElectionsRequest: ssz.Encode<ElectionsRequest> = ELECTIONS_REQUEST.encode
-export const decodeElectionsRequest: ssz.Decode<ElectionsRequest> = ELECTIONS_REQUEST.decode
+export const encodeElectionsRequest: ssz.SszEncode<ElectionsRequest> = ELECTIONS_REQUEST.encode
+export const decodeElectionsRequest: ssz.SszDecode<ElectionsRequest> = ELECTIONS_REQUEST.decode
 
 /**
  * Request of `ballot`: whether a ballot is on the board, and which ballot counts for a credential. `ballotId`
@@ -75,7 +75,7 @@ export interface BallotRequest {
   readonly credential?: Uint8Array
 }
 
-export const BALLOT_REQUEST: Message<BallotRequest> = message(
+export const BALLOT_REQUEST: MessageCodec<BallotRequest> = message(
   'ballot request',
   ssz.container({
     uuid: UUID_TEXT,
@@ -83,8 +83,8 @@ export const BALLOT_REQUEST: Message<BallotRequest> = message(
     credential: ssz.optional(ssz.BYTES32),
   }),
 )
-export const encodeBallotRequest: ssz.Encode<BallotRequest> = BALLOT_REQUEST.encode
-export const decodeBallotRequest: ssz.Decode<BallotRequest> = BALLOT_REQUEST.decode
+export const encodeBallotRequest: ssz.SszEncode<BallotRequest> = BALLOT_REQUEST.encode
+export const decodeBallotRequest: ssz.SszDecode<BallotRequest> = BALLOT_REQUEST.decode
 
 /**
  * Request of `envelopes`: asks a trustee for the sealed return codes of a credential's ballot. Without
@@ -92,12 +92,12 @@ export const decodeBallotRequest: ssz.Decode<BallotRequest> = BALLOT_REQUEST.dec
  */
 export type EnvelopesRequest = Omit<BallotRequest, 'ballotId'>
 
-export const ENVELOPES_REQUEST: Message<EnvelopesRequest> = message(
+export const ENVELOPES_REQUEST: MessageCodec<EnvelopesRequest> = message(
   'envelopes request',
   ssz.container({ uuid: UUID_TEXT, credential: ssz.optional(ssz.BYTES32) }),
 )
-export const encodeEnvelopesRequest: ssz.Encode<EnvelopesRequest> = ENVELOPES_REQUEST.encode
-export const decodeEnvelopesRequest: ssz.Decode<EnvelopesRequest> = ENVELOPES_REQUEST.decode
+export const encodeEnvelopesRequest: ssz.SszEncode<EnvelopesRequest> = ENVELOPES_REQUEST.encode
+export const decodeEnvelopesRequest: ssz.SszDecode<EnvelopesRequest> = ENVELOPES_REQUEST.decode
 
 /**
  * Request of `growth`: asks for proof that the board has only been appended to since it held `ballots`
@@ -108,12 +108,12 @@ export interface GrowthRequest {
   readonly ballots: number
 }
 
-export const GROWTH_REQUEST: Message<GrowthRequest> = message(
+export const GROWTH_REQUEST: MessageCodec<GrowthRequest> = message(
   'growth request',
   ssz.container({ uuid: UUID_TEXT, ballots: ssz.SAFE_UINT64 }),
 )
-export const encodeGrowthRequest: ssz.Encode<GrowthRequest> = GROWTH_REQUEST.encode
-export const decodeGrowthRequest: ssz.Decode<GrowthRequest> = GROWTH_REQUEST.decode
+export const encodeGrowthRequest: ssz.SszEncode<GrowthRequest> = GROWTH_REQUEST.encode
+export const decodeGrowthRequest: ssz.SszDecode<GrowthRequest> = GROWTH_REQUEST.decode
 
 /**
  * Request of `acts`: asks for the heights of the blocks that contain an election's non-ballot transactions,
@@ -129,12 +129,12 @@ export interface ActsRequest {
  */
 export type LeftOutRequest = ActsRequest
 
-export const PAGE_REQUEST: Message<ActsRequest> = message(
+export const PAGE_REQUEST: MessageCodec<ActsRequest> = message(
   'page request',
   ssz.container({ uuid: UUID_TEXT, from: ssz.SAFE_UINT64 }),
 )
-export const encodeActsRequest: ssz.Encode<ActsRequest> = PAGE_REQUEST.encode
-export const decodeActsRequest: ssz.Decode<ActsRequest> = PAGE_REQUEST.decode
+export const encodeActsRequest: ssz.SszEncode<ActsRequest> = PAGE_REQUEST.encode
+export const decodeActsRequest: ssz.SszDecode<ActsRequest> = PAGE_REQUEST.decode
 
 /**
  * Returns the text to put in place of the uuid in an `acts` request, to ask for transactions whose ids share
@@ -148,37 +148,37 @@ export function idSubject(id: Uint8Array): string {
 export function idInSubject(subject: string): Uint8Array | undefined {
   return subject.startsWith('id:') ? fromHex(subject.slice(3), 4) : undefined
 }
-export const encodeLeftOutRequest: ssz.Encode<LeftOutRequest> = PAGE_REQUEST.encode
-export const decodeLeftOutRequest: ssz.Decode<LeftOutRequest> = PAGE_REQUEST.decode
+export const encodeLeftOutRequest: ssz.SszEncode<LeftOutRequest> = PAGE_REQUEST.encode
+export const decodeLeftOutRequest: ssz.SszDecode<LeftOutRequest> = PAGE_REQUEST.decode
 
 /**
  * Chunk of `left-out`: a struck-off voter's ballot as an encoded transaction, and its position among all
  * ballots.
  */
-export interface PlacedBallot {
+export interface IndexedBallot {
   readonly position: number
   readonly transaction: Uint8Array
 }
 
-export const PLACED_BALLOT: Message<PlacedBallot> = message(
+export const INDEXED_BALLOT: MessageCodec<IndexedBallot> = message(
   'placed ballot',
   ssz.container({ position: ssz.SAFE_UINT64, transaction: ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES) }),
 )
-export const encodePlacedBallot: ssz.Encode<PlacedBallot> = PLACED_BALLOT.encode
-export const decodePlacedBallot: ssz.Decode<PlacedBallot> = PLACED_BALLOT.decode
+export const encodeIndexedBallot: ssz.SszEncode<IndexedBallot> = INDEXED_BALLOT.encode
+export const decodeIndexedBallot: ssz.SszDecode<IndexedBallot> = INDEXED_BALLOT.decode
 
 /** Response of `acts`: heights, which must be at least 1 and strictly ascending. */
-export const HEIGHTS: Message<readonly number[]> = message(
+export const HEIGHTS: MessageCodec<readonly number[]> = message(
   'list of heights',
   ssz.converted(
     ssz.listOf(ssz.SAFE_UINT64, limits.MAX_ACT_HEIGHTS),
     (heights) => heights,
     (heights) => {
       if (heights.some((height, i) => height <= (heights[i - 1] ?? 0)))
-        throw new ssz.Unreadable('heights do not ascend')
+        throw new ssz.SszDecodeError('heights do not ascend')
       return heights
     },
   ),
 )
-export const encodeHeights: ssz.Encode<readonly number[]> = HEIGHTS.encode
-export const decodeHeights: ssz.Decode<readonly number[]> = HEIGHTS.decode
+export const encodeHeights: ssz.SszEncode<readonly number[]> = HEIGHTS.encode
+export const decodeHeights: ssz.SszDecode<readonly number[]> = HEIGHTS.decode

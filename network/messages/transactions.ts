@@ -2,15 +2,15 @@
  * Messages for transactions that are not yet in a block: batches (the gossip topic `transactions` and the
  * `submit` request), the outcomes of submissions, and requests for transactions by id.
  */
-import { ok, remembered, utf8 } from '../../core/base/index.ts'
+import { ok, memoize, utf8 } from '../../core/base/index.ts'
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { batchParts, type OfferedTransaction } from './batch-parts.ts'
-import { type Message, message } from './message.ts'
+import { type MessageCodec, message } from './message.ts'
 
 export type { OfferedTransaction }
 
-export const ACCELERATOR: ssz.Schema<Uint8Array | undefined> = ssz.converted(
+export const ACCELERATOR: ssz.SszSchema<Uint8Array | undefined> = ssz.converted(
   ssz.bytesUpTo(limits.MAX_ACCELERATOR_BYTES),
   (accelerator) => accelerator ?? new Uint8Array(),
   (bytes) => (bytes.length === 0 ? undefined : bytes),
@@ -20,7 +20,7 @@ export const ACCELERATOR: ssz.Schema<Uint8Array | undefined> = ssz.converted(
  * chunk of the response of `offered`. The caller must respect the limits MAX_BATCH_*. Decoded transactions
  * are views into the message's bytes.
  */
-export const BATCH: Message<readonly OfferedTransaction[]> = message(
+export const BATCH: MessageCodec<readonly OfferedTransaction[]> = message(
   'batch of transactions',
   {
     reuseBytes: true,
@@ -34,8 +34,8 @@ export const BATCH: Message<readonly OfferedTransaction[]> = message(
   },
   limits.MAX_BATCH_BYTES,
 )
-export const encodeTransactionBatch: ssz.Encode<readonly OfferedTransaction[]> = BATCH.encode
-export const decodeTransactionBatch: ssz.Decode<readonly OfferedTransaction[]> = (bytes) => {
+export const encodeTransactionBatch: ssz.SszEncode<readonly OfferedTransaction[]> = BATCH.encode
+export const decodeTransactionBatch: ssz.SszDecode<readonly OfferedTransaction[]> = (bytes) => {
   const parts = batchParts(bytes)
   return parts === undefined ? BATCH.decode(bytes) : ok(parts)
 }
@@ -45,12 +45,12 @@ export const decodeTransactionBatch: ssz.Decode<readonly OfferedTransaction[]> =
  * of `transactions` has one chunk (an encoded transaction) for each id that the peer knows. The response of
  * `offered` has batches of transactions, with their accelerators.
  */
-export const IDS: Message<readonly Uint8Array[]> = message(
+export const IDS: MessageCodec<readonly Uint8Array[]> = message(
   'list of ids',
   ssz.listOf(ssz.BYTES32, limits.MAX_IDS_PER_REQUEST),
 )
-export const encodeIds: ssz.Encode<readonly Uint8Array[]> = IDS.encode
-export const decodeIds: ssz.Decode<readonly Uint8Array[]> = IDS.decode
+export const encodeIds: ssz.SszEncode<readonly Uint8Array[]> = IDS.encode
+export const decodeIds: ssz.SszDecode<readonly Uint8Array[]> = IDS.decode
 
 export interface SubmitOutcome {
   /**
@@ -62,19 +62,19 @@ export interface SubmitOutcome {
   readonly detail: string
 }
 
-const OUTCOME: ssz.Schema<SubmitOutcome> = ssz.container({
+const OUTCOME: ssz.SszSchema<SubmitOutcome> = ssz.container({
   code: ssz.textUpTo(limits.MAX_CODE_BYTES),
   detail: ssz.converted(ssz.textUpTo(limits.MAX_DETAIL_BYTES), cutText, (detail) => detail),
 })
 
 /** Response of `submit`: one chunk with an outcome for each transaction, in order. */
-export const OUTCOMES: Message<readonly SubmitOutcome[]> = message(
+export const OUTCOMES: MessageCodec<readonly SubmitOutcome[]> = message(
   'list of outcomes',
   // Nearly all outcomes in a list are the same object, so cache that object's conversion to SSZ.
-  ssz.listOf({ ...OUTCOME, toSsz: remembered(OUTCOME.toSsz) }, limits.MAX_BATCH_TRANSACTIONS),
+  ssz.listOf({ ...OUTCOME, toSsz: memoize(OUTCOME.toSsz) }, limits.MAX_BATCH_TRANSACTIONS),
 )
-export const encodeOutcomes: ssz.Encode<readonly SubmitOutcome[]> = OUTCOMES.encode
-export const decodeOutcomes: ssz.Decode<readonly SubmitOutcome[]> = OUTCOMES.decode
+export const encodeOutcomes: ssz.SszEncode<readonly SubmitOutcome[]> = OUTCOMES.encode
+export const decodeOutcomes: ssz.SszDecode<readonly SubmitOutcome[]> = OUTCOMES.decode
 
 /** Truncates a text to at most MAX_DETAIL_BYTES of UTF-8, without splitting a character. */
 export function cutText(text: string): string {

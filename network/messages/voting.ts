@@ -1,7 +1,7 @@
 /** The requests with which a voter's device reads its standing, casts a ballot, and waits for a change. */
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
-import { type Message, message } from './message.ts'
+import { type MessageCodec, message } from './message.ts'
 import { UUID_TEXT } from './questions.ts'
 import { ACCELERATOR, type OfferedTransaction } from './transactions.ts'
 
@@ -21,9 +21,9 @@ const VOTER = ssz.container<VoterRequest>({
   credential: ssz.BYTES32,
   wantsOffices: ssz.BOOLEAN,
 })
-export const VOTER_REQUEST: Message<VoterRequest> = message('voter request', VOTER)
-export const encodeVoterRequest: ssz.Encode<VoterRequest> = VOTER_REQUEST.encode
-export const decodeVoterRequest: ssz.Decode<VoterRequest> = VOTER_REQUEST.decode
+export const VOTER_REQUEST: MessageCodec<VoterRequest> = message('voter request', VOTER)
+export const encodeVoterRequest: ssz.SszEncode<VoterRequest> = VOTER_REQUEST.encode
+export const decodeVoterRequest: ssz.SszDecode<VoterRequest> = VOTER_REQUEST.decode
 
 /**
  * Request of `cast`: submits a ballot, and waits until it is final or refused, but at most `waitMs`. The
@@ -37,7 +37,7 @@ export interface CastRequest extends OfferedTransaction {
   readonly waitMs: number
 }
 
-export const CAST_REQUEST: Message<CastRequest> = message('cast request', {
+export const CAST_REQUEST: MessageCodec<CastRequest> = message('cast request', {
   reuseBytes: true,
   ...ssz.container<CastRequest>({
     uuid: UUID_TEXT,
@@ -48,8 +48,8 @@ export const CAST_REQUEST: Message<CastRequest> = message('cast request', {
     accelerator: ACCELERATOR,
   }),
 })
-export const encodeCastRequest: ssz.Encode<CastRequest> = CAST_REQUEST.encode
-export const decodeCastRequest: ssz.Decode<CastRequest> = CAST_REQUEST.decode
+export const encodeCastRequest: ssz.SszEncode<CastRequest> = CAST_REQUEST.encode
+export const decodeCastRequest: ssz.SszDecode<CastRequest> = CAST_REQUEST.decode
 
 /**
  * What a client waits for. `course` is a new election, or a change of its status or its times. `record` is
@@ -69,7 +69,7 @@ export interface WatchRequest {
   readonly voter?: VoterRequest | undefined
 }
 
-export const WATCH_REQUEST: Message<WatchRequest> = message(
+export const WATCH_REQUEST: MessageCodec<WatchRequest> = message(
   'watch request',
   ssz.container({
     subjects: ssz.listOf(ssz.textUpTo(limits.MAX_UUID_BYTES), limits.MAX_WATCHED_SUBJECTS),
@@ -78,11 +78,11 @@ export const WATCH_REQUEST: Message<WatchRequest> = message(
     voter: ssz.optional(VOTER),
   }),
 )
-export const encodeWatchRequest: ssz.Encode<WatchRequest> = WATCH_REQUEST.encode
-export const decodeWatchRequest: ssz.Decode<WatchRequest> = WATCH_REQUEST.decode
+export const encodeWatchRequest: ssz.SszEncode<WatchRequest> = WATCH_REQUEST.encode
+export const decodeWatchRequest: ssz.SszDecode<WatchRequest> = WATCH_REQUEST.decode
 
 /** First chunk of the answer to `watch`. It proves nothing, and only tells a client when to read. */
-export interface Changes {
+export interface WatchResponse {
   /** The height up to which the answer is valid. */
   readonly height: number
   /** The changed elections, each with the height of its last change. */
@@ -91,7 +91,7 @@ export interface Changes {
   readonly isComplete: boolean
 }
 
-export const CHANGES: Message<Changes> = message(
+export const CHANGES: MessageCodec<WatchResponse> = message(
   'list of changes',
   ssz.container({
     height: ssz.SAFE_UINT64,
@@ -102,5 +102,5 @@ export const CHANGES: Message<Changes> = message(
     isComplete: ssz.BOOLEAN,
   }),
 )
-export const encodeChanges: ssz.Encode<Changes> = CHANGES.encode
-export const decodeChanges: ssz.Decode<Changes> = CHANGES.decode
+export const encodeChanges: ssz.SszEncode<WatchResponse> = CHANGES.encode
+export const decodeChanges: ssz.SszDecode<WatchResponse> = CHANGES.decode

@@ -7,12 +7,12 @@ import type { Connection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { internalsOf } from './internals.ts'
 
-export interface Direct {
+export interface DirectDialer {
   dial(target: Multiaddr, options: { signal: AbortSignal }): Promise<Connection>
 }
 
-export function directDials(components: object): Direct {
-  const { transportManager } = internalsOf<{ transportManager: Direct }>(components, 'components', {
+export function directDials(components: object): DirectDialer {
+  const { transportManager } = internalsOf<{ transportManager: DirectDialer }>(components, 'components', {
     transportManager: { dial: 'function' },
   })
   // Return a wrapper. If the manager itself were the service, libp2p would start and stop it a second time.

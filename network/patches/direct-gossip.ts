@@ -14,7 +14,7 @@
 import { fromHex } from '../../core/base/index.ts'
 import * as limits from '../limits.ts'
 import { topicName } from '../names.ts'
-import type { PeerName, Validators } from '../types.ts'
+import type { PeerName, GossipValidators } from '../types.ts'
 import { internalsOf } from './internals.ts'
 
 interface Message {
@@ -43,7 +43,7 @@ interface Routing {
 }
 
 /** Patches a gossipsub service. `validators` returns the current validators. */
-export function gossipDirectly(service: object, networkId: Uint8Array, validators: () => Validators): void {
+export function gossipDirectly(service: object, networkId: Uint8Array, validators: () => GossipValidators): void {
   const pubsub = internalsOf<Routing>(service, 'gossipsub', {
     components: { peerId: 'object' },
     peers: 'map',

@@ -13,8 +13,8 @@ import { STREAM_WINDOW_BYTES } from '../limits.ts'
 import { NetworkError } from '../types.ts'
 import * as limits from '../wire-limits.ts'
 import { internalsOf } from './internals.ts'
-import { mergePiecesOfClass, unpinned } from './pieces.ts'
-import { limitReplies, type Wire, wireOf } from './wire.ts'
+import { mergeChunksOfClass, unpinned } from './pieces.ts'
+import { limitReplies, type ConnectionPacer, pacerOf } from './wire.ts'
 
 interface Frame {
   readonly header: { readonly flag: number }
@@ -36,14 +36,14 @@ export function withFrameLimits(
   connection: MessageStream,
   create: (connection: MessageStream) => StreamMuxer,
 ): StreamMuxer {
-  const wire = wireOf(internalsOf<{ stream: object }>(connection, 'noise', { stream: 'object' }).stream)
+  const wire = pacerOf(internalsOf<{ stream: object }>(connection, 'noise', { stream: 'object' }).stream)
   const readOn = (): void => void connection.dispatchEvent(new StreamMessageEvent(new Uint8Array()))
   let lastWork = 0
-  // When the connection closes normally, read its buffered frames at once, up to `TURN_WORK` units of work.
+  // When the connection closes normally, read its buffered frames at once, up to `SLICE_WORK` units of work.
   // This listener must be added before the muxer adds its own.
   connection.addEventListener('close', ({ error }) => {
     if (error !== undefined || !wire.isWaiting()) return
-    lastWork = limits.TURN_WORK
+    lastWork = limits.SLICE_WORK
     readOn()
   })
   const muxer = create(connection)
@@ -53,7 +53,7 @@ export function withFrameLimits(
     onRemoteStream: 'function',
   })
   const { decoder } = inside
-  mergePiecesOfClass(decoder.buffer)
+  mergeChunksOfClass(decoder.buffer)
   const isClogged = watchUnsent(inside, connection, wire)
   const read = decoder.readFrame.bind(decoder)
   // If `readFrame` throws, the muxer cuts the connection.
@@ -70,9 +70,9 @@ export function withFrameLimits(
     if (isIncomplete && decoder.buffer.getUint32(LENGTH_AT) > STREAM_WINDOW_BYTES)
       throw new NetworkError('too-large', 'a frame is larger than any window')
     if (frame?.data !== undefined) {
-      const pieces = Array.from(frame.data, unpinned)
+      const chunks = Array.from(frame.data, unpinned)
       frame.data = new Uint8ArrayList()
-      frame.data.appendAll(pieces)
+      frame.data.appendAll(chunks)
     }
     return frame
   }
@@ -90,7 +90,7 @@ export function withFrameLimits(
 }
 
 /** Returns a function that tells whether too many frames or bytes are waiting to be sent. */
-function watchUnsent(muxer: Muxer, connection: MessageStream, wire: Wire): () => boolean {
+function watchUnsent(muxer: Muxer, connection: MessageStream, wire: ConnectionPacer): () => boolean {
   const unsent = (): number => connection.writeBufferLength + wire.unsentBytes()
   const send = muxer.send.bind(muxer)
   let total = 0

@@ -8,13 +8,13 @@
 import type { Stream } from '@libp2p/interface'
 import { fieldsOf } from '../gossip/gossip-fields.ts'
 import * as limits from '../limits.ts'
-import { NetworkError, type PeerName, type TakeTurn } from '../types.ts'
-import { MAX_GOSSIP_UNREAD_PIECES } from '../wire-limits.ts'
+import { NetworkError, type PeerName, type FairScheduler } from '../types.ts'
+import { MAX_GOSSIP_UNREAD_CHUNKS } from '../wire-limits.ts'
 import { internalsOf } from './internals.ts'
 
 type Frames = AsyncIterable<{ subarray(): Uint8Array }>
 
-export interface Reading {
+export interface FrameReading {
   /** The peers that gossipsub knows. It adds a peer here before it reads from the peer's stream. */
   readonly peers: ReadonlyMap<PeerName, object>
   readonly streamsInbound: ReadonlyMap<PeerName, object>
@@ -36,10 +36,10 @@ const MAX_WAITING_STREAMS = 4
  */
 export function meterFrames(
   service: object,
-  takeTurn: TakeTurn,
+  takeTurn: FairScheduler,
   onBroken: (from: PeerName, reason: string) => void,
 ): void {
-  const pubsub = internalsOf<Reading>(service, 'gossipsub', {
+  const pubsub = internalsOf<FrameReading>(service, 'gossipsub', {
     peers: 'map',
     streamsInbound: 'map',
     createInboundStream: 'function',
@@ -59,12 +59,12 @@ export function meterFrames(
      * Number of data chunks that arrived while the stream was waiting for a turn. It is reset when all data
      * has been read.
      */
-    let pieces = 0
-    const isFull = (): boolean => unread > limits.MAX_GOSSIP_UNREAD_BYTES || pieces > MAX_GOSSIP_UNREAD_PIECES
+    let chunks = 0
+    const isFull = (): boolean => unread > limits.MAX_GOSSIP_UNREAD_BYTES || chunks > MAX_GOSSIP_UNREAD_CHUNKS
     // Limit the unread data, because the library queues everything that arrives, however slowly it is read.
     stream.addEventListener('message', ({ data }) => {
       unread += data.byteLength
-      if (isWaiting) pieces += 1
+      if (isWaiting) chunks += 1
       if (isFull()) cut('too much unread gossip', false)
     })
     // Limit the frames that are read after a stream has closed. Otherwise each of many short-lived peers
@@ -86,7 +86,7 @@ export function meterFrames(
       if (!pubsub.peers.has(from)) return stream.abort(new NetworkError('unreachable', 'the peer has left'))
       const bytes = frame.subarray()
       unread -= prefixBytes(bytes.length) + bytes.length
-      if (unread === 0) pieces = 0
+      if (unread === 0) chunks = 0
       if (fieldsOf(bytes) === undefined) return cut('a gossip frame is malformed or over its limits', true)
       yield bytes
     }

@@ -9,7 +9,7 @@ import { NetworkError, type PeerName } from '../types.ts'
 import { MAX_DELIVERY_RECORDS, MAX_SEEN_IDS } from '../wire-limits.ts'
 import { internalsOf } from './internals.ts'
 
-export interface Tables {
+export interface GossipTables {
   readonly peers: ReadonlyMap<PeerName, object>
   readonly components: { readonly events: EventTarget }
   removePeer(peer: object): void
@@ -30,7 +30,7 @@ export interface Tables {
 
 /** Patches a gossipsub service so that its tables of peers and messages stay bounded. */
 export function limitTables(service: object): void {
-  const pubsub = internalsOf<Tables>(service, 'gossipsub', {
+  const pubsub = internalsOf<GossipTables>(service, 'gossipsub', {
     peers: 'map',
     components: { events: 'object' },
     removePeer: 'function',
@@ -52,7 +52,7 @@ export function limitTables(service: object): void {
  * Lets only connected peers create entries in gossipsub's tables, and removes the entries that gossipsub
  * would keep after a peer has left.
  */
-function forgetLeavers(pubsub: Tables): void {
+function forgetLeavers(pubsub: GossipTables): void {
   const { peers, score } = pubsub
   // Remove every peer that disconnects. libp2p notifies gossipsub only about peers that advertise the gossip
   // protocol, and a peer can stop advertising it.
@@ -81,7 +81,7 @@ function forgetLeavers(pubsub: Tables): void {
 }
 
 /** Caps gossipsub's tables of seen ids and delivery records, by dropping the oldest entries. */
-function capMessageTables({ seenCache, score: { deliveryRecords } }: Tables): void {
+function capMessageTables({ seenCache, score: { deliveryRecords } }: GossipTables): void {
   const { records, queue } = deliveryRecords
   const ensure = deliveryRecords.ensureRecord.bind(deliveryRecords)
   deliveryRecords.ensureRecord = (id) => {

@@ -16,7 +16,7 @@ type Kind = 'function' | 'number' | 'object' | 'map' | 'array' | 'declared'
  * The expected kind of each member of `T`. For a member that is an object, its own members can be listed
  * instead.
  */
-export type Members<T> = { readonly [Name in keyof T]-?: Kind | Members<T[Name]> }
+export type ExpectedMembers<T> = { readonly [Name in keyof T]-?: Kind | ExpectedMembers<T[Name]> }
 
 interface AnyMembers {
   readonly [name: string]: Kind | AnyMembers
@@ -26,7 +26,7 @@ interface AnyMembers {
  * Asserts that `object` has these members, and returns it with their types. `what` names the object in the
  * error.
  */
-export function internalsOf<T extends object>(object: unknown, what: string, members: Members<T>): T {
+export function internalsOf<T extends object>(object: unknown, what: string, members: ExpectedMembers<T>): T {
   check(object, what, members as AnyMembers)
   return object as T
 }

@@ -1,14 +1,14 @@
 /**
  * Lets the node validate further copies of a consensus message until it accepts one. This applies only to
- * copies from peers that the node always stays connected to, such as validators (see `IsKept`).
+ * copies from peers that the node always stays connected to, such as validators (see `IsPersistentPeer`).
  *
  * Unpatched, gossipsub drops all later copies of a message, even if the first copy was not accepted. So an
  * unknown peer or a faulty validator could suppress an honest vote. It would only have to deliver the vote
  * first, in a way that makes the node ignore that copy.
  */
-import { RecentMap } from '../../core/base/index.ts'
-import { MAX_KEPT_MESSAGE_IDS } from '../limits.ts'
-import type { IsKept, PeerName } from '../types.ts'
+import { LruMap } from '../../core/base/index.ts'
+import { MAX_STORED_MESSAGE_IDS } from '../limits.ts'
+import type { IsPersistentPeer, PeerName } from '../types.ts'
 import { internalsOf } from './internals.ts'
 
 interface Receiving {
@@ -25,7 +25,7 @@ interface Receiving {
   readonly publishedMessageIds: { has(id: string): boolean }
 }
 
-export interface KeptCopies {
+export interface DuplicateValidation {
   /**
    * Records that a message was accepted, so that further copies are dropped. Returns false if the message was
    * already recorded.
@@ -42,20 +42,20 @@ export interface KeptCopies {
  * Calls `onCopy` when gossipsub drops a message on `topic` as a duplicate and `isKept` is true for the
  * sender. `onCopy` is called at most once for each peer and message.
  */
-export function hearKeptCopies(
+export function validateDuplicates(
   service: object,
   topic: string,
-  isKept: IsKept,
+  isKept: IsPersistentPeer,
   onCopy: (id: string, from: PeerName, payload: Uint8Array) => void,
-): KeptCopies {
+): DuplicateValidation {
   const pubsub = internalsOf<Receiving>(service, 'gossipsub', {
     validateReceivedMessage: 'function',
     msgIdToStrFn: 'function',
     seenCache: { entries: 'map' },
     publishedMessageIds: { has: 'function' },
   })
-  const settled = new RecentMap<'accepted' | 'own'>(MAX_KEPT_MESSAGE_IDS)
-  const heard = new RecentMap<true>(MAX_KEPT_MESSAGE_IDS)
+  const settled = new LruMap<'accepted' | 'own'>(MAX_STORED_MESSAGE_IDS)
+  const heard = new LruMap<true>(MAX_STORED_MESSAGE_IDS)
   const validate = pubsub.validateReceivedMessage.bind(pubsub)
   pubsub.validateReceivedMessage = (peer, message) => {
     const validated = validate(peer, message)

@@ -7,7 +7,7 @@
  * list's bytes, and short lists are left alone.
  */
 import { concatAll } from '../../core/base/index.ts'
-import { MERGED_PIECE_BYTES, UNMERGED_PIECES } from '../wire-limits.ts'
+import { MERGED_CHUNK_BYTES, UNMERGED_CHUNKS } from '../wire-limits.ts'
 import { internalsOf } from './internals.ts'
 
 interface List {
@@ -21,16 +21,16 @@ const changed = new WeakSet<List>()
  * Patches the class of the list `sample`, so that all its instances merge small pieces. The class is found
  * through an instance because `node_modules` has several copies of it.
  */
-export function mergePiecesOfClass(sample: object): void {
+export function mergeChunksOfClass(sample: object): void {
   const prototype: List = Object.getPrototypeOf(sample)
   if (changed.has(prototype)) return
   const { appendAll } = internalsOf<List>(sample, 'Uint8ArrayList', { bufs: 'array', appendAll: 'function' })
   changed.add(prototype)
   prototype.appendAll = function (added) {
-    const firstNew = Math.max(this.bufs.length, UNMERGED_PIECES)
+    const firstNew = Math.max(this.bufs.length, UNMERGED_CHUNKS)
     appendAll.call(this, added)
     if (this.bufs.length <= firstNew) return
-    for (const piece of this.bufs.splice(firstNew)) pushMerged(this.bufs, piece)
+    for (const chunk of this.bufs.splice(firstNew)) pushMerged(this.bufs, chunk)
   }
 }
 
@@ -38,18 +38,18 @@ export function mergePiecesOfClass(sample: object): void {
  * Appends a piece and merges it with the preceding pieces. A preceding piece is included only if it is at
  * most twice as large as the data merged so far. This way each byte is copied fewer than 30 times.
  */
-function pushMerged(pieces: Uint8Array[], piece: Uint8Array): void {
-  let start = pieces.length
-  let size = piece.length
-  for (; start > UNMERGED_PIECES; start--) {
-    const before = pieces[start - 1]!.length
-    if (before > 2 * size || before + size > MERGED_PIECE_BYTES) break
+function pushMerged(chunks: Uint8Array[], chunk: Uint8Array): void {
+  let start = chunks.length
+  let size = chunk.length
+  for (; start > UNMERGED_CHUNKS; start--) {
+    const before = chunks[start - 1]!.length
+    if (before > 2 * size || before + size > MERGED_CHUNK_BYTES) break
     size += before
   }
-  pieces.push(start === pieces.length ? unpinned(piece) : concatAll([...pieces.splice(start), piece]))
+  chunks.push(start === chunks.length ? unpinned(chunk) : concatAll([...chunks.splice(start), chunk]))
 }
 
 /** Returns the piece, or a copy if the piece would keep a much larger buffer alive. */
-export function unpinned(piece: Uint8Array): Uint8Array {
-  return 2 * piece.length < piece.buffer.byteLength ? new Uint8Array(piece) : piece
+export function unpinned(chunk: Uint8Array): Uint8Array {
+  return 2 * chunk.length < chunk.buffer.byteLength ? new Uint8Array(chunk) : chunk
 }

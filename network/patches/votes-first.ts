@@ -2,8 +2,8 @@
  * Lets votes overtake batches of transactions. Batches that gossipsub publishes or forwards go through a
  * per-peer outbox (`gossip/outbox.ts`), while votes are sent directly.
  */
-import { remembered } from '../../core/base/index.ts'
-import { Outbox, type Parcel } from '../gossip/outbox.ts'
+import { memoize } from '../../core/base/index.ts'
+import { GossipOutbox, type OutboxMessage } from '../gossip/outbox.ts'
 import { ANNOUNCED_BYTES } from '../limits.ts'
 import { monotonic } from '../tuning.ts'
 import type { PeerName } from '../types.ts'
@@ -53,17 +53,17 @@ export function sendVotesFirst(service: object, topic: string): void {
   const send = pubsub.sendRpc.bind(pubsub)
   const sendToAll = pubsub.sendRpcInBatch.bind(pubsub)
   const idOf = (message: Message): string => pubsub.msgIdToStrFn(pubsub.msgIdFn(message))
-  const outboxOf = remembered((stream: object) => {
+  const outboxOf = memoize((stream: object) => {
     const rawStream = rawStreamOf(stream)
     const connections = pubsub.components.connectionManager.getConnections()
     const connection = connections.find(({ streams }) => streams.includes(rawStream))
     const muxer = connection && muxerOf(connection)
     const ping = async (): Promise<unknown> => muxer && pingAnew(muxer)
-    return new Outbox({ ping, now: monotonic, setTimer: backgroundTimer })
+    return new GossipOutbox({ ping, now: monotonic, setTimer: backgroundTimer })
   })
   const batchIn = ({ messages, control }: Rpc): Message | undefined =>
     control === undefined && messages.length === 1 && messages[0]!.topic === topic ? messages[0] : undefined
-  const parcelOf = (peer: PeerName, rpc: Rpc, batch: Message): Parcel => ({
+  const parcelOf = (peer: PeerName, rpc: Rpc, batch: Message): OutboxMessage => ({
     bytes: batch.data.length,
     // Pass a copy of the frame, because gossipsub adds this peer's control messages to the frame that it
     // sends.

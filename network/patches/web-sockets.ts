@@ -8,7 +8,7 @@ import type { Server as HttpServer, ServerResponse } from 'node:http'
 import type { Server, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { webSockets } from '@libp2p/websockets'
-import type { Transports } from '../hosts/libp2p-node.ts'
+import type { Libp2pTransports } from '../hosts/libp2p-node.ts'
 import { guardHttp } from '../http/guard.ts'
 import {
   CLOSE_TIMEOUT_MS,
@@ -20,7 +20,7 @@ import { MAX_UPGRADE_BYTES, MAX_WEBSOCKET_FRAGMENTS, MAX_WEBSOCKET_READS } from 
 import { internalsOf } from './internals.ts'
 import { dialWithLimits } from './web-socket-dials.ts'
 
-type Transport = ReturnType<Transports[number]>
+type Transport = ReturnType<Libp2pTransports[number]>
 type Listener = ReturnType<Transport['createListener']>
 
 interface Inside {
@@ -43,7 +43,7 @@ type Take = (socket: { on(event: 'error', listener: () => void): void }, request
 export function limitedWebSockets(
   upgradeMs: number = UPGRADE_TIMEOUT_MS,
   maxSockets: number = MAX_WEBSOCKET_SOCKETS,
-): Transports[number] {
+): Libp2pTransports[number] {
   const create = webSockets()
   return (components) => {
     const transport = create(components)

@@ -14,9 +14,9 @@ import { assert } from '../../core/base/index.ts'
 import { CLOSE_TIMEOUT_MS } from '../limits.ts'
 import { hostOf } from '../peers/room.ts'
 import { NetworkError } from '../types.ts'
-import { CONNECTIONS_PER_TURN, MAX_CONNECTION_REPLIES, TURN_WORK } from '../wire-limits.ts'
+import { CONNECTIONS_PER_SLICE, MAX_CONNECTION_REPLIES, SLICE_WORK } from '../wire-limits.ts'
 import { internalsOf } from './internals.ts'
-import { mergePiecesOfClass } from './pieces.ts'
+import { mergeChunksOfClass } from './pieces.ts'
 
 interface Inside {
   readonly remoteAddr: Multiaddr
@@ -41,7 +41,7 @@ interface Socket {
 }
 
 /** The functions that the multiplexer uses to limit the work that a connection causes. */
-export interface Wire {
+export interface ConnectionPacer {
   isWaiting(): boolean
   spend(work: number): void
   unsentBytes(): number
@@ -52,12 +52,12 @@ export interface Wire {
   establish(onTurn: () => void): void
 }
 
-const wires = new WeakMap<object, Wire>()
+const wires = new WeakMap<object, ConnectionPacer>()
 /** The waiting connections of each host. The most recently served host is last in the map. */
 const lines = new Map<string, (() => void)[]>()
 
-/** Returns the `Wire` of a connection that {@link paced} has patched. */
-export function wireOf(connection: object): Wire {
+/** Returns the `ConnectionPacer` of a connection that {@link paced} has patched. */
+export function pacerOf(connection: object): ConnectionPacer {
   const wire = wires.get(connection)
   assert(wire !== undefined, 'each connection is paced from its start')
   return wire
@@ -77,7 +77,7 @@ export function paced<C extends MessageStream>(connection: C): C {
   const socket =
     web?.websocket ??
     internalsOf<{ socket: Socket }>(connection, 'TCP connection', { socket: 'object' }).socket
-  mergePiecesOfClass(inside.readBuffer)
+  mergeChunksOfClass(inside.readBuffer)
   const host = hostOf(inside.remoteAddr)
   let work = 0
   let isWaiting = false
@@ -90,13 +90,13 @@ export function paced<C extends MessageStream>(connection: C): C {
   }
   const spend = (more: number): void => {
     work += more
-    if (work < TURN_WORK || isWaiting || socket.pause === undefined) return
+    if (work < SLICE_WORK || isWaiting || socket.pause === undefined) return
     isWaiting = true
     socket.pause()
     if (lines.size === 0) setImmediate(nextTurn)
-    const line = lines.get(host) ?? []
-    line.push(goOn)
-    lines.set(host, line)
+    const queue = lines.get(host) ?? []
+    queue.push(goOn)
+    lines.set(host, queue)
   }
   const take = inside.onData.bind(inside)
   inside.onData = (data) => {
@@ -145,11 +145,11 @@ function cutAfterEnd(socket: Socket): void {
 function nextTurn(): void {
   const turns: (() => void)[] = []
   // A host with more waiting connections is put back at the end of the map, where this loop visits it again.
-  for (const [host, line] of lines) {
+  for (const [host, queue] of lines) {
     lines.delete(host)
-    turns.push(line.shift()!)
-    if (line.length > 0) lines.set(host, line)
-    if (turns.length === CONNECTIONS_PER_TURN) break
+    turns.push(queue.shift()!)
+    if (queue.length > 0) lines.set(host, queue)
+    if (turns.length === CONNECTIONS_PER_SLICE) break
   }
   if (lines.size > 0) setImmediate(nextTurn)
   for (const goOn of turns) goOn()

@@ -4,7 +4,7 @@
  */
 import { REDIAL_CAP_MS, REDIAL_FIRST_MS } from '../limits.ts'
 
-export interface Kept {
+export interface PersistentPeer {
   readonly isConnected: () => boolean
   readonly dial: (signal: AbortSignal) => Promise<unknown>
   /** Waits for `ms` milliseconds. May resolve or reject early if the signal is aborted. */
@@ -16,7 +16,7 @@ export interface Kept {
 }
 
 /** Keeps the peer connected until the signal is aborted. Never rejects. */
-export async function keepConnected(kept: Kept, signal: AbortSignal): Promise<void> {
+export async function keepConnected(kept: PersistentPeer, signal: AbortSignal): Promise<void> {
   let wait = REDIAL_FIRST_MS
   let isReported = false
   while (!signal.aborted) {

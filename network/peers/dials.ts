@@ -8,7 +8,7 @@
 import type { Connection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { createDeadline, orAborted } from '../deadline.ts'
-import type { Node } from '../hosts/libp2p-node.ts'
+import type { Libp2pNode } from '../hosts/libp2p-node.ts'
 import { DIAL_TIMEOUT_MS } from '../limits.ts'
 import { peerOf } from './addresses.ts'
 
@@ -24,7 +24,7 @@ interface Attempt {
  * Creates the dial function. Concurrent dials to the same address share one attempt, which is cancelled only
  * when all its callers have given up.
  */
-export function createDial({ libp2p, direct }: Node): Dial {
+export function createDial({ libp2p, direct }: Libp2pNode): Dial {
   const attempts = new Map<string, Attempt>()
   const begin = (target: Multiaddr): Attempt => {
     const cancel = new AbortController()

@@ -5,7 +5,7 @@
  */
 import { Resolver } from 'node:dns/promises'
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
-import type { Resolvers } from '../hosts/libp2p-node.ts'
+import type { DnsResolvers } from '../hosts/libp2p-node.ts'
 import { MAX_ADDRESSES_PER_PEER } from '../limits.ts'
 import { MAX_REPORTED_ADDRESS_BYTES } from '../wire-limits.ts'
 import { peerOf, usablePeerAt } from './addresses.ts'
@@ -19,7 +19,7 @@ type ReadTexts = (name: string, signal?: AbortSignal) => Promise<readonly (reado
  * Returns a resolver that takes the first few addresses listed under a DNS name, and ignores references to
  * other names.
  */
-export function dnsaddrResolvers(readTexts: ReadTexts = readTextsFromDns): Resolvers {
+export function dnsaddrResolvers(readTexts: ReadTexts = readTextsFromDns): DnsResolvers {
   const resolve = async (address: Multiaddr, options?: { signal?: AbortSignal }): Promise<Multiaddr[]> => {
     const peer = peerOf(address)
     const records = await readTexts(`_dnsaddr.${nameIn(address)}`, options?.signal)

@@ -9,7 +9,7 @@
  * Resolves to the first successful result and aborts the other attempts. If all attempts fail, rejects with
  * an AggregateError. If there is only one target, rejects with that target's own error instead.
  */
-export function firstAnswer<A, T>(
+export function raceStaggered<A, T>(
   targets: readonly A[],
   headStartMs: number,
   signal: AbortSignal,

@@ -13,32 +13,32 @@ import type { Multiaddr } from '@multiformats/multiaddr'
 import { abortedBy, createDeadline, orAborted, sleep } from '../deadline.ts'
 import { dialError } from '../errors.ts'
 import type { Libp2pOptions } from '../hosts/host.ts'
-import type { Node } from '../hosts/libp2p-node.ts'
+import type { Libp2pNode } from '../hosts/libp2p-node.ts'
 import * as limits from '../limits.ts'
 import { PROTOCOL_LIMITS } from '../protocols.ts'
-import { monotonic, socketLimit, type Tuning } from '../tuning.ts'
+import { monotonic, socketLimit, type TransportTuning } from '../tuning.ts'
 import { NetworkError, type Peer, type PeerName } from '../types.ts'
 import type { AddressBook } from './address-book.ts'
 import { parseAddress, peerAt, peerOf, toPeerId, usablePeerAt, withPeer } from './addresses.ts'
 import { createDial, type Dial } from './dials.ts'
-import { firstAnswer } from './first-answer.ts'
-import { firstToLeave, hostOf, isOpen } from './room.ts'
-import type { Scores } from './scores.ts'
+import { raceStaggered } from './first-answer.ts'
+import { connectionToPrune, hostOf, isOpen } from './room.ts'
+import type { PeerScores } from './scores.ts'
 
-export interface MembershipOptions {
-  readonly node: Node
-  readonly scores: Scores
+export interface ConnectionManagerOptions {
+  readonly node: Libp2pNode
+  readonly scores: PeerScores
   readonly book: AddressBook
   /** Whether a peer stays connected even if there are too many connections. */
   readonly isImportant: (peer: PeerName) => boolean
   readonly stopping: AbortSignal
   readonly gossipCheckMs: number
-  readonly tuning: Tuning | undefined
+  readonly tuning: TransportTuning | undefined
   readonly log: NonNullable<Libp2pOptions['log']>
 }
 
-export class Membership {
-  readonly #options: MembershipOptions
+export class ConnectionManager {
+  readonly #options: ConnectionManagerOptions
   readonly #dial: Dial
   readonly #identities = new WeakMap<Connection, Promise<IdentifyResult>>()
   readonly #members = new Map<PeerName, { readonly peer: Peer; readonly identity: IdentifyResult }>()
@@ -46,7 +46,7 @@ export class Membership {
   readonly #usedAt = new Map<PeerName, number>()
   readonly #leaving = new WeakSet<Connection>()
 
-  constructor(options: MembershipOptions) {
+  constructor(options: ConnectionManagerOptions) {
     this.#options = options
     this.#dial = createDial(options.node)
     const { libp2p } = options.node
@@ -140,7 +140,7 @@ export class Membership {
       return [await this.#dial(target, ended), target]
     }
     try {
-      const [connection, answered] = await firstAnswer(targets, limits.NEXT_ADDRESS_MS, deadline.signal, dial)
+      const [connection, answered] = await raceStaggered(targets, limits.NEXT_ADDRESS_MS, deadline.signal, dial)
       deadline.restart()
       if (waits) await this.identified(connection, what, deadline.signal)
       const name = connection.remotePeer.toString()
@@ -178,11 +178,11 @@ export class Membership {
     const guests = open.map((connection) => {
       const peer = connection.remotePeer.toString()
       const usedAt = connection.streams.some(isRequest) ? monotonic() : (this.#usedAt.get(peer) ?? 0)
-      const place = this.#connectionsTo(peer).indexOf(connection)
-      const isKept = isImportant(peer) && place < limits.MAX_KEPT_CONNECTIONS_PER_PEER
+      const index = this.#connectionsTo(peer).indexOf(connection)
+      const isKept = isImportant(peer) && index < limits.MAX_CONNECTIONS_PER_PERSISTENT_PEER
       return { connection, peer, host: hostOf(connection.remoteAddr), isKept, usedAt }
     })
-    const leaver = firstToLeave(
+    const leaver = connectionToPrune(
       guests,
       tuning?.shareOfHost ?? socketLimit(tuning, limits.CONNECTIONS_SHARE_OF_HOST),
     )

@@ -9,7 +9,7 @@
 import type { Connection, MultiaddrConnection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
 
-export interface Candidate {
+export interface PruningCandidate {
   readonly host: string
   readonly isKept: boolean
   /** When the peer last sent a request, an answer or new gossip, in milliseconds. Any clock will do. */
@@ -20,7 +20,7 @@ export interface Candidate {
  * Picks the connection to close, or returns undefined if all are marked `isKept`. A host with more than
  * `share` connections is the first to lose one.
  */
-export function firstToLeave<T extends Candidate>(connections: readonly T[], share: number): T | undefined {
+export function connectionToPrune<T extends PruningCandidate>(connections: readonly T[], share: number): T | undefined {
   const others = connections.filter(({ isKept }) => !isKept)
   const ofHosts = new Map<string, T[]>()
   for (const one of others) ofHosts.set(one.host, [...(ofHosts.get(one.host) ?? []), one])

@@ -5,14 +5,14 @@
 import { DENY_MS, MAX_SCORED_PEERS, SCORE_HALF_LIFE_MS, SCORE_THRESHOLD } from '../limits.ts'
 import type { PeerName } from '../types.ts'
 
-export interface ScoreOptions {
+export interface PeerScoreOptions {
   readonly threshold?: number
   readonly halfLifeMs?: number
   readonly denyMs?: number
   readonly maxPeers?: number
 }
 
-export interface Scores {
+export interface PeerScores {
   /** Adds penalty points. Returns true if these points get the peer banned. */
   penalise(peer: PeerName, points: number): boolean
   /** Returns a peer's current points, or the threshold if the peer is banned. */
@@ -26,7 +26,7 @@ interface Entry {
 }
 
 /** Creates an empty table of scores. `now` returns the time in milliseconds and must be monotonic. */
-export function createScores(now: () => number, options: ScoreOptions = {}): Scores {
+export function createPeerScores(now: () => number, options: PeerScoreOptions = {}): PeerScores {
   const threshold = options.threshold ?? SCORE_THRESHOLD
   const halfLifeMs = options.halfLifeMs ?? SCORE_HALF_LIFE_MS
   const denyMs = options.denyMs ?? DENY_MS

@@ -9,39 +9,39 @@
  */
 
 import type { ProtocolLimits } from '../protocols.ts'
-import { type IsKept, NetworkError, type PeerName, type RequestHandler } from '../types.ts'
-import { displace, type Holder } from './places.ts'
+import { type IsPersistentPeer, NetworkError, type PeerName, type RequestHandler } from '../types.ts'
+import { displace, type SlotHolder } from './places.ts'
 
-export interface Admission {
-  enter(peer: PeerName, holder?: Holder): boolean
+export interface RequestAdmission {
+  enter(peer: PeerName, holder?: SlotHolder): boolean
   /**
    * Releases the slot of a request that `enter` admitted with the same arguments. Does nothing if the request
    * was already evicted to make room for another host's request.
    */
-  leave(peer: PeerName, holder?: Holder): void
+  leave(peer: PeerName, holder?: SlotHolder): void
 }
 
 /** All requests whose host is unknown count as coming from one host. */
-const UNKNOWN: Holder = { host: '', end: () => undefined }
+const UNKNOWN: SlotHolder = { host: '', end: () => undefined }
 
-export function createAdmission(limits: ProtocolLimits, isKept: IsKept = () => false): Admission {
-  const places = new Set<Holder & { readonly peer: PeerName; readonly holder: Holder }>()
+export function createAdmission(limits: ProtocolLimits, isKept: IsPersistentPeer = () => false): RequestAdmission {
+  const slots = new Set<SlotHolder & { readonly peer: PeerName; readonly holder: SlotHolder }>()
   return {
     enter: (peer, holder = UNKNOWN) => {
-      const all = [...places]
+      const all = [...slots]
       if (all.filter((one) => one.peer === peer).length >= limits.streamsPerPeer) return false
       const common = all.filter((one) => !isKept(one.peer))
       if (!isKept(peer) && common.length >= limits.streams) {
         const freed = displace(common, holder.host)
         if (freed === undefined) return false
-        places.delete(freed)
+        slots.delete(freed)
       }
-      places.add({ host: holder.host, end: holder.end, peer, holder })
+      slots.add({ host: holder.host, end: holder.end, peer, holder })
       return true
     },
     leave: (peer, holder = UNKNOWN) => {
-      const place = [...places].find((one) => one.peer === peer && one.holder === holder)
-      if (place !== undefined) places.delete(place)
+      const slot = [...slots].find((one) => one.peer === peer && one.holder === holder)
+      if (slot !== undefined) slots.delete(slot)
     },
   }
 }

@@ -6,7 +6,7 @@
  * - 2: the request is refused, and a human-readable reason follows. A busy peer's reason begins with "busy"
  */
 import { concat, fromUtf8, utf8 } from '../../core/base/index.ts'
-import { type Deadline, untilAborted } from '../deadline.ts'
+import { type RestartableDeadline, untilAborted } from '../deadline.ts'
 import { MAX_DETAIL_BYTES } from '../limits.ts'
 import { cutText } from '../messages/transactions.ts'
 import type { ProtocolLimits } from '../protocols.ts'
@@ -36,7 +36,7 @@ function measuring(limits: ProtocolLimits): (chunk: Uint8Array) => boolean {
   }
 }
 
-function refusalFor(error: unknown): Uint8Array {
+function errorFrameFor(error: unknown): Uint8Array {
   return concat(
     REFUSED,
     utf8(cutText(error instanceof NetworkError ? error.message : 'the peer failed to answer')),
@@ -44,23 +44,23 @@ function refusalFor(error: unknown): Uint8Array {
 }
 
 /** An answer that is in memory. `error` is set if the answer broke off after these chunks. */
-export interface WholeAnswer {
+export interface WholeResponse {
   readonly chunks: readonly Uint8Array[]
   readonly error?: unknown
 }
 
 /** Like {@link answerFrames}, for an answer in memory. Returns each frame in parts, to save a copy. */
-export function wholeFrames(answer: WholeAnswer, limits: ProtocolLimits): readonly (readonly Uint8Array[])[] {
+export function wholeFrames(response: WholeResponse, limits: ProtocolLimits): readonly (readonly Uint8Array[])[] {
   const frames: (readonly Uint8Array[])[] = []
   const fits = measuring(limits)
   try {
-    for (const chunk of answer.chunks) {
+    for (const chunk of response.chunks) {
       if (!fits(chunk)) break
       frames.push([CHUNK, chunk])
     }
-    frames.push([answer.error === undefined ? END : refusalFor(answer.error)])
+    frames.push([response.error === undefined ? END : errorFrameFor(response.error)])
   } catch (error) {
-    frames.push([refusalFor(error)])
+    frames.push([errorFrameFor(error)])
   }
   return frames
 }
@@ -69,10 +69,10 @@ export function wholeFrames(answer: WholeAnswer, limits: ProtocolLimits): readon
  * Yields the frames of an answer. A NetworkError is sent as a refusal that carries the error's message. Any
  * other error is our own fault, so the peer gets a refusal without details.
  */
-export async function* answerFrames(
+export async function* responseFrames(
   chunks: AsyncIterable<Uint8Array>,
   limits: ProtocolLimits,
-  deadline: Deadline,
+  deadline: RestartableDeadline,
   onError: (error: unknown) => void,
 ): AsyncGenerator<Uint8Array> {
   const fits = measuring(limits)
@@ -85,7 +85,7 @@ export async function* answerFrames(
     yield END
   } catch (error) {
     if (!(error instanceof NetworkError)) onError(error)
-    yield refusalFor(error)
+    yield errorFrameFor(error)
   }
 }
 
@@ -93,10 +93,10 @@ export async function* answerFrames(
  * Decodes the chunks of an answer. Throws if the answer is incomplete or exceeds the limits. The deadline
  * runs only while waiting for the peer.
  */
-export async function* readAnswer(
+export async function* readResponse(
   frames: AsyncIterable<Uint8Array>,
   limits: ProtocolLimits,
-  deadline: Deadline,
+  deadline: RestartableDeadline,
 ): AsyncGenerator<Uint8Array> {
   let count = 0
   let total = 0
@@ -128,7 +128,7 @@ export async function* readAnswer(
 }
 
 /** Whether a request failed because the peer's answer violated the protocol. */
-export function isTheirFault(error: unknown, request: Uint8Array, limits: ProtocolLimits): boolean {
+export function isProtocolViolation(error: unknown, request: Uint8Array, limits: ProtocolLimits): boolean {
   if (!(error instanceof NetworkError)) return false
   return error.code === 'malformed' || (error.code === 'too-large' && request.length <= limits.requestBytes)
 }
@@ -144,12 +144,12 @@ function printable(bytes: Uint8Array): string {
  * before sending it. One turn is not enough, because any wait ends a turn. Producing a chunk may wait for the
  * disk, and sending it may wait for the peer to read.
  */
-export async function* inTurns(
-  answer: () => AsyncIterable<Uint8Array>,
+export async function* scheduleChunks(
+  response: () => AsyncIterable<Uint8Array>,
   turn: () => Promise<void>,
 ): AsyncGenerator<Uint8Array> {
   await turn()
-  for await (const chunk of answer()) {
+  for await (const chunk of response()) {
     await turn()
     yield chunk
     await turn()

@@ -11,7 +11,7 @@ const LATER = Symbol('later')
  * Yields the source's bytes, combined into pieces of about GATHERED_BYTES. Waits at most one turn of the
  * event loop for more bytes.
  */
-export async function* gathered(
+export async function* coalesce(
   source: AsyncIterable<Uint8Array | Uint8ArrayList>,
 ): AsyncGenerator<Uint8ArrayList> {
   const iterator = source[Symbol.asyncIterator]()
@@ -19,18 +19,18 @@ export async function* gathered(
   let isDone = false
   try {
     while (!isDone) {
-      const pieces = new Uint8ArrayList()
+      const chunks = new Uint8ArrayList()
       let turn: Promise<typeof LATER> | undefined
-      while (pieces.byteLength < GATHERED_BYTES) {
+      while (chunks.byteLength < GATHERED_BYTES) {
         const found = await (turn === undefined ? next : Promise.race([next, turn]))
         if (found === LATER) break
         isDone = found.done === true
         if (found.done === true) break
-        pieces.append(found.value)
+        chunks.append(found.value)
         next = iterator.next()
         turn ??= new Promise((resolve) => setTimeout(resolve, 0, LATER))
       }
-      if (pieces.byteLength > 0) yield pieces
+      if (chunks.byteLength > 0) yield chunks
     }
   } finally {
     // Do not await `next` or `return`, because their results are no longer needed and the source may hang.

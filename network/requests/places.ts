@@ -6,14 +6,14 @@
 import { NetworkError } from '../types.ts'
 
 /** A request that occupies one of the places for concurrent requests. */
-export interface Holder {
+export interface SlotHolder {
   readonly host: string
   /** Ends the request, to make room for another host's request. */
   readonly end: (reason: NetworkError) => void
 }
 
 /** The requests that occupy places, by host. Finding the busiest host needs no search. */
-export class Holders<T extends Holder = Holder> {
+export class RequestSlots<T extends SlotHolder = SlotHolder> {
   /** Each host's requests, the newest last. */
   readonly #ofHosts = new Map<string, T[]>()
   /** The hosts with one request, those with two, and so on, up to the busiest host. */
@@ -60,8 +60,8 @@ export class Holders<T extends Holder = Holder> {
 }
 
 /** Like {@link Holders.displace}, for a few requests that are kept elsewhere. */
-export function displace<T extends Holder>(holders: Iterable<T>, host: string): T | undefined {
-  const all = new Holders<T>()
+export function displace<T extends SlotHolder>(holders: Iterable<T>, host: string): T | undefined {
+  const all = new RequestSlots<T>()
   for (const holder of holders) all.add(holder)
   return all.displace(host)
 }

@@ -11,9 +11,9 @@ import type { Uint8ArrayList } from 'uint8arraylist'
 import { abortedBy, createDeadline } from '../deadline.ts'
 import type { ProtocolLimits } from '../protocols.ts'
 import { NetworkError, type PeerName, type RequestHandler } from '../types.ts'
-import { answerFrames, maxFrameBytes, readAnswer } from './answers.ts'
+import { responseFrames, maxFrameBytes, readResponse } from './answers.ts'
 import { afterAgreement, choiceOf } from './early-streams.ts'
-import { gathered } from './gathered.ts'
+import { coalesce } from './gathered.ts'
 import { bytesOf, send, sendAll } from './stream-bytes.ts'
 
 /** Maximum bytes of a frame's length prefix. 4 bytes are enough for lengths up to 256 MiB. */
@@ -37,7 +37,7 @@ async function* copies(frames: AsyncIterable<Uint8ArrayList>): AsyncGenerator<Ui
  * and yields the chunks of the answer. Aborting any of the signals ends the request. Throws only
  * NetworkErrors.
  */
-export async function* ask(
+export async function* sendRequest(
   what: string,
   protocol: string,
   open: (signal: AbortSignal) => Promise<Stream>,
@@ -61,7 +61,7 @@ export async function* ask(
     // Close our half of the stream only after the peer has agreed to the protocol. Peers with older releases
     // lose the request if the stream closes before that.
     const close = (): Promise<void> => stream!.close({ signal })
-    yield* readAnswer(afterAgreement(frames, protocol, what, close), limits, deadline)
+    yield* readResponse(afterAgreement(frames, protocol, what, close), limits, deadline)
   } catch (error) {
     throw framingError(error, what) ?? asNetworkError(error, what, deadline.signal)
   } finally {
@@ -73,7 +73,7 @@ export async function* ask(
   }
 }
 
-export interface Served {
+export interface ServedProtocol {
   readonly from: PeerName
   readonly handler: RequestHandler
   readonly limits: ProtocolLimits
@@ -88,7 +88,7 @@ export interface Served {
 }
 
 /** Answers the request on an inbound stream. Never rejects. */
-export async function serve(stream: Stream, served: Served): Promise<void> {
+export async function handleRequest(stream: Stream, served: ServedProtocol): Promise<void> {
   const { from, handler, limits } = served
   const deadline = createDeadline(limits.idleMs, 'request', served.signal, served.displaced)
   const { signal } = deadline
@@ -98,9 +98,9 @@ export async function serve(stream: Stream, served: Served): Promise<void> {
     const request = await firstFrame(framesOf(stream, limits.requestBytes, signal))
     deadline.restart()
     await pipe(
-      answerFrames(handler(from, request, signal), limits, deadline, served.onFailure),
+      responseFrames(handler(from, request, signal), limits, deadline, served.onFailure),
       (frames) => encode(frames),
-      gathered,
+      coalesce,
       (bytes) => sendAll(stream, bytes, signal, deadline.restart),
     )
   } catch (error) {

@@ -7,17 +7,17 @@
 import { toHex } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'
 import { awaitedSeat, encodeTransaction, SETTLED_AHEAD, signTransaction } from '../../core/ledger/index.ts'
-import type { SubmitterDependencies } from './evidence.ts'
+import type { EvidenceSubmitterDependencies } from './evidence.ts'
 
 export class SeatAcceptance {
   readonly #networkId: Uint8Array
   readonly #key: Uint8Array
   readonly #publicKey: Uint8Array
-  readonly #dependencies: SubmitterDependencies
+  readonly #dependencies: EvidenceSubmitterDependencies
   /** Height of the latest decision for which this node has submitted an acceptance. */
   #answered = 0
 
-  constructor(networkId: Uint8Array, key: Uint8Array, dependencies: SubmitterDependencies) {
+  constructor(networkId: Uint8Array, key: Uint8Array, dependencies: EvidenceSubmitterDependencies) {
     this.#networkId = networkId
     this.#key = key
     this.#publicKey = publicKeyOf(key)

@@ -10,7 +10,7 @@
 
 import type { AuthenticMessage, Evidence, Message, Signed, Statement } from '../../consensus/index.ts'
 import { authenticate, decodeMessage, isFlawed } from '../../consensus/index.ts'
-import { ok, RecentMap } from '../../core/base/index.ts'
+import { ok, LruMap } from '../../core/base/index.ts'
 import { sha256Hex } from '../../core/crypto/index.ts'
 import {
   beleniosElection,
@@ -20,76 +20,76 @@ import {
   type ReferringBlock,
   type WholeBlock,
 } from '../../core/ledger/index.ts'
-import { decodeEnvelope, type PeerName, type Transport, type Verdict } from '../../network/index.ts'
+import { decodeEnvelope, type PeerName, type Transport, type ValidationResult } from '../../network/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
-import type { Committed } from '../chain/chain.ts'
+import type { CommittedBlock } from '../chain/chain.ts'
 import type { QueueFill } from '../meter.ts'
 import type { OwnTransactions } from '../peers/own-transactions.ts'
-import type { Pool } from '../pool/pool.ts'
-import type { Sync } from '../sync/sync.ts'
+import type { Mempool } from '../pool/pool.ts'
+import type { BlockSync } from '../sync/sync.ts'
 import { SeatAcceptance } from './acceptance.ts'
-import { Assembly } from './assembly.ts'
+import { BlockAssembly } from './assembly.ts'
 import { hasOnlyIds, isAttached, isPadded } from './attached-block.ts'
 import { envelopeOf } from './consensus-message.ts'
 import { EvidenceSubmitter } from './evidence.ts'
 import { KnownStatements } from './known-statements.ts'
-import { type Heard, LatestVotes } from './latest-votes.ts'
+import { type LastHeard, LatestVotes } from './latest-votes.ts'
 import { MAX_HEIGHTS_AHEAD, MAX_SEEN_MESSAGES, REPEAT_INTERVAL_MS } from './limits.ts'
-import { type OwnKeyDependencies, OwnKeyWatch } from './own-key.ts'
-import { PeerBudgets } from './peer-budgets.ts'
+import { type TwinDetectorDependencies, TwinDetector } from './own-key.ts'
+import { PeerRateLimits } from './peer-budgets.ts'
 import { PreparedFetches } from './prepared-fetches.ts'
 import { Proposer } from './proposer.ts'
-import { Runner, type RunnerDependencies } from './runner.ts'
+import { ConsensusRunner, type ConsensusRunnerDependencies } from './runner.ts'
 import { hasShortForms, isShort } from './short-form.ts'
-import { SignerLimits } from './signer-limits.ts'
-import type { AgreementOptions } from './validator-sets.ts'
+import { SignerRateLimits } from './signer-limits.ts'
+import type { ConsensusOptions } from './validator-sets.ts'
 
-export interface AgreementDependencies extends Omit<RunnerDependencies, 'proposer' | 'onEvidence'> {
-  readonly pool: Pool
-  readonly sync: Sync
+export interface ConsensusReactorDependencies extends Omit<ConsensusRunnerDependencies, 'proposer' | 'onEvidence'> {
+  readonly pool: Mempool
+  readonly sync: BlockSync
   readonly transport: Transport
   readonly ownTransactions: OwnTransactions
-  readonly takeOver: OwnKeyDependencies['takeOver']
+  readonly takeOver: TwinDetectorDependencies['takeOver']
 }
 
-export class Agreement {
-  readonly #options: AgreementOptions
-  readonly #dependencies: AgreementDependencies
-  readonly #ownKey: OwnKeyWatch
+export class ConsensusReactor {
+  readonly #options: ConsensusOptions
+  readonly #dependencies: ConsensusReactorDependencies
+  readonly #ownKey: TwinDetector
   readonly #latestVotes: LatestVotes
   readonly #evidence: EvidenceSubmitter
   readonly #acceptance: SeatAcceptance | undefined
-  readonly #assembly: Assembly
+  readonly #assembly: BlockAssembly
   readonly #fetches: PreparedFetches
-  readonly #runner: Runner
+  readonly #runner: ConsensusRunner
   /** When each message was last forwarded, by the hash of the message without its envelope. */
-  readonly #passed = new RecentMap<number>(MAX_SEEN_MESSAGES)
+  readonly #passed = new LruMap<number>(MAX_SEEN_MESSAGES)
   readonly #known = new KnownStatements()
-  readonly #budgets: PeerBudgets
-  readonly #signers: SignerLimits
+  readonly #budgets: PeerRateLimits
+  readonly #signers: SignerRateLimits
 
   /** `key` is the validator's private key. Without a key, the node follows the chain as an observer. */
-  constructor(options: AgreementOptions, key: Uint8Array | undefined, dependencies: AgreementDependencies) {
+  constructor(options: ConsensusOptions, key: Uint8Array | undefined, dependencies: ConsensusReactorDependencies) {
     this.#options = options
     this.#dependencies = dependencies
     const { networkId, validatorSets } = options
     const { clock, sync } = dependencies
-    this.#budgets = new PeerBudgets(validatorSets, clock)
-    this.#signers = new SignerLimits(clock)
+    this.#budgets = new PeerRateLimits(validatorSets, clock)
+    this.#signers = new SignerRateLimits(clock)
     const onFailure = (error: unknown): void => this.#runner.halt(error)
-    this.#ownKey = new OwnKeyWatch(options, { ...dependencies, onFailure })
+    this.#ownKey = new TwinDetector(options, { ...dependencies, onFailure })
     this.#latestVotes = new LatestVotes(validatorSets, clock, (signed) => this.#ownKey.hear(signed))
     this.#evidence = new EvidenceSubmitter(options, dependencies)
     this.#acceptance = key && new SeatAcceptance(networkId, key, dependencies)
     const find = (id: string): Decoded | undefined => this.transaction(id)
     const electionBy: FindBelenios = (uuid) => beleniosElection(dependencies.chain.state(), uuid)
-    this.#assembly = new Assembly({ ...dependencies, find, electionBy, nodes: () => sync.nodes() })
+    this.#assembly = new BlockAssembly({ ...dependencies, find, electionBy, nodes: () => sync.nodes() })
     this.#fetches = new PreparedFetches({
       ...dependencies,
       isMissing: (signed) => this.#runner.prepared(signed) === undefined,
       receive: (from, payload) => this.receive(from, payload),
     })
-    this.#runner = new Runner(options, {
+    this.#runner = new ConsensusRunner(options, {
       ...dependencies,
       proposer: new Proposer(() => validatorSets.genesis().parameters, dependencies),
       onEvidence: (evidence) => this.#onEvidence(evidence),
@@ -108,7 +108,7 @@ export class Agreement {
     if (isAllowed) this.#acceptance?.submit()
   }
 
-  afterCommit(committed: Committed): void {
+  afterCommit(committed: CommittedBlock): void {
     this.#latestVotes.noteCertificate(committed.certificate)
     this.#evidence.afterCommit(committed)
     this.#runner.afterCommit(committed)
@@ -122,7 +122,7 @@ export class Agreement {
   }
 
   /** Checks a gossiped consensus message, with the cheap checks first, and gives it to the consensus core. */
-  async receive(from: PeerName, payload: Uint8Array): Promise<Verdict> {
+  async receive(from: PeerName, payload: Uint8Array): Promise<ValidationResult> {
     const { clock, chain, sync, meter } = this.#dependencies
     if (!this.#budgets.take(from, payload)) return 'ignore'
     const envelope = decodeEnvelope(payload)
@@ -190,7 +190,7 @@ export class Agreement {
     payload: Uint8Array,
     short: AuthenticMessage,
     hash: string,
-  ): Promise<Verdict> {
+  ): Promise<ValidationResult> {
     const { signed } = short
     const { height } = signed.statement
     const round = this.#runner.roundAt(height)
@@ -220,7 +220,7 @@ export class Agreement {
     whole: WholeBlock | undefined,
     hash: string,
     round: number,
-  ): Promise<Verdict> {
+  ): Promise<ValidationResult> {
     const { signed } = message
     this.#passed.set(hash, this.#dependencies.clock.monotonic())
     this.#latestVotes.hear(signed)
@@ -287,11 +287,11 @@ export class Agreement {
     return this.#latestVotes.of(publicKey)
   }
 
-  heard(): ReadonlyMap<string, Heard> {
+  heard(): ReadonlyMap<string, LastHeard> {
     return this.#latestVotes.heard()
   }
 
-  current(): ReturnType<Runner['current']> {
+  current(): ReturnType<ConsensusRunner['current']> {
     return this.#runner.current()
   }
 

@@ -18,17 +18,17 @@
  * - A fetch that a stranger started never sends requests to kept peers.
  */
 import { setMaxListeners } from 'node:events'
-import { fromHex, RecentMap } from '../../core/base/index.ts'
+import { fromHex, LruMap } from '../../core/base/index.ts'
 import type { Decoded, FindBelenios, ReferringBlock, WholeBlock } from '../../core/ledger/index.ts'
 import { decodeSparingWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../../core/ledger/index.ts'
 import { NetworkError, type PeerName } from '../../network/index.ts'
-import type { CommonParts } from '../chain/chain.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
 import { sleep } from '../clock.ts'
-import { MAX_PEER_BUDGETS } from '../limits.ts'
-import { linkedTo } from '../linked.ts'
+import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
+import { linkAbort } from '../linked.ts'
 import type { QueueFill } from '../meter.ts'
 import { fitting } from '../pool/entry.ts'
-import { type Fetched, PartialBlocks } from './fetched.ts'
+import { type FetchedTransactions, PartialBlocks } from './fetched.ts'
 import {
   ASSEMBLY_HEDGE_MS,
   ASSEMBLY_HEDGE_PEERS,
@@ -40,21 +40,21 @@ import {
 import { SharedStreams } from './shared-streams.ts'
 import { TransactionsById } from './transactions-by-id.ts'
 
-export interface AssemblyDependencies extends Omit<CommonParts, 'chain'> {
+export interface BlockAssemblyDependencies extends Omit<CommonDependencies, 'chain'> {
   readonly find: (id: string) => Decoded | undefined
   readonly electionBy?: FindBelenios
   readonly nodes: () => readonly PeerName[]
 }
 
-export class Assembly {
-  readonly #dependencies: AssemblyDependencies
+export class BlockAssembly {
+  readonly #dependencies: BlockAssemblyDependencies
   readonly #transactions: TransactionsById
   readonly #stopping = new AbortController()
   /**
    * The most recently completed blocks, by id. They are cached because several peers send the same block, and
    * repeat it until its height is final.
    */
-  readonly #whole = new RecentMap<WholeBlock>(MAX_WHOLE_BLOCKS)
+  readonly #whole = new LruMap<WholeBlock>(MAX_WHOLE_BLOCKS)
   readonly #fetches = new Set<Fetch>()
   readonly #partly = new PartialBlocks()
   readonly #shared = new SharedStreams()
@@ -62,11 +62,11 @@ export class Assembly {
    * For each peer, a moving average of the milliseconds until a request is answered or fails. Each new
    * measurement is averaged with the previous value.
    */
-  readonly #answerMs = new RecentMap<number>(MAX_PEER_BUDGETS)
+  readonly #answerMs = new LruMap<number>(MAX_PEER_RATE_LIMITERS)
   /** For each peer, how many of its messages are waiting for a fetch. */
   readonly #ofPeer = new Map<PeerName, number>()
 
-  constructor(dependencies: AssemblyDependencies) {
+  constructor(dependencies: BlockAssemblyDependencies) {
     this.#dependencies = dependencies
     this.#transactions = new TransactionsById(dependencies)
     // Lift the listener limit, because each fetch adds a listener. The number of fetches has its own limits.
@@ -127,7 +127,7 @@ export class Assembly {
   }
 
   /** Completes and remembers a block. Returns undefined if the transactions do not match its header. */
-  #resolve(block: ReferringBlock, find: AssemblyDependencies['find']): WholeBlock | undefined {
+  #resolve(block: ReferringBlock, find: BlockAssemblyDependencies['find']): WholeBlock | undefined {
     const whole = resolve(block, find)
     if (!whole.ok) return undefined
     this.#whole.set(block.id, whole.value)
@@ -164,12 +164,12 @@ export class Assembly {
   /** Fetches the missing transactions into `fetched`. Peers may be added to `senders` during the fetch. */
   async #fetch(
     missing: ReadonlySet<string>,
-    fetched: Fetched,
+    fetched: FetchedTransactions,
     from: PeerName,
     senders: ReadonlySet<PeerName>,
   ): Promise<void> {
     const { clock, nodes } = this.#dependencies
-    const over = linkedTo(this.#stopping.signal)
+    const over = linkAbort(this.#stopping.signal)
     // Lift the listener limit, because each request adds a listener. The fetch's timeout bounds the number of
     // requests.
     setMaxListeners(Number.POSITIVE_INFINITY, over.signal)
@@ -223,7 +223,7 @@ export class Assembly {
   async #ask(
     peer: PeerName,
     missing: ReadonlySet<string>,
-    fetched: Fetched,
+    fetched: FetchedTransactions,
     signal: AbortSignal,
   ): Promise<void> {
     const wanted = [...missing].filter((id) => !fetched.find(id)).map((id) => fromHex(id, 32)!)

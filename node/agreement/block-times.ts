@@ -12,7 +12,7 @@
  */
 
 import { type BlockId, maxFaulty } from '../../consensus/index.ts'
-import { RecentMap } from '../../core/base/index.ts'
+import { LruMap } from '../../core/base/index.ts'
 import {
   electionCeremony,
   isDraft,
@@ -41,7 +41,7 @@ export class BlockTimes {
    * The age of each newly proposed block when it arrived: our clock minus the block's timestamp, in
    * milliseconds.
    */
-  readonly #ages = new RecentMap<number>(MAX_BLOCKS_PER_HEIGHT)
+  readonly #ages = new LruMap<number>(MAX_BLOCKS_PER_HEIGHT)
   /**
    * How old the last f + 1 final blocks were when they arrived, newest first. At most f validators are
    * faulty, so at least one of these blocks has an honest proposer.

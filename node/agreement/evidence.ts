@@ -15,29 +15,29 @@ import {
   genesisAt,
   STATEMENT_CONTENT_BYTES,
 } from '../../core/ledger/index.ts'
-import type { Committed, CommonParts } from '../chain/chain.ts'
-import type { Pool } from '../pool/pool.ts'
-import type { AgreementOptions } from './validator-sets.ts'
+import type { CommittedBlock, CommonDependencies } from '../chain/chain.ts'
+import type { Mempool } from '../pool/pool.ts'
+import type { ConsensusOptions } from './validator-sets.ts'
 
-export interface SubmitterDependencies extends Omit<CommonParts, 'clock' | 'transport'> {
-  readonly pool: Pool
+export interface EvidenceSubmitterDependencies extends Omit<CommonDependencies, 'clock' | 'transport'> {
+  readonly pool: Mempool
 }
 
 export class EvidenceSubmitter {
-  readonly #options: AgreementOptions
-  readonly #dependencies: SubmitterDependencies
+  readonly #options: ConsensusOptions
+  readonly #dependencies: EvidenceSubmitterDependencies
   /**
    * The first evidence against each validator that the chain has not convicted yet, by the validator's key in
    * hexadecimal.
    */
   readonly #waiting = new Map<string, { readonly height: number; readonly bytes: Uint8Array }>()
 
-  constructor(options: AgreementOptions, dependencies: SubmitterDependencies) {
+  constructor(options: ConsensusOptions, dependencies: EvidenceSubmitterDependencies) {
     this.#options = options
     this.#dependencies = dependencies
   }
 
-  afterCommit({ height, state }: Committed): void {
+  afterCommit({ height, state }: CommittedBlock): void {
     for (const conviction of convictions(state)) if (conviction.height === height) this.#log(conviction)
     for (const name of [...this.#waiting.keys()]) this.#offer(name)
   }

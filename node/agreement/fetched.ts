@@ -1,11 +1,11 @@
 /** Stores the transactions that peers have sent for incomplete blocks, within limits. */
-import { RecentMap } from '../../core/base/index.ts'
+import { LruMap } from '../../core/base/index.ts'
 import { type Decoded, MAX_BLOCK_BYTES } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
-import { MAX_PARTIAL_BLOCKS_PER_PEER, MAX_PARTIAL_KEPT_PEERS, MAX_PARTIAL_STRANGERS } from './limits.ts'
+import { MAX_PARTIAL_BLOCKS_PER_PEER, MAX_PARTIAL_PERSISTENT_PEERS, MAX_PARTIAL_STRANGERS } from './limits.ts'
 
 /** The transactions that all peers together have sent for one block. */
-export class Fetched {
+export class FetchedTransactions {
   readonly #byId = new Map<string, Decoded>()
   #bytes = 0
 
@@ -36,17 +36,17 @@ export class Fetched {
  * separately, so other peers (`#ofStrangers`) can never evict them.
  */
 export class PartialBlocks {
-  readonly #ofKept = new RecentMap<RecentMap<Fetched>>(MAX_PARTIAL_KEPT_PEERS)
-  readonly #ofStrangers = new RecentMap<RecentMap<Fetched>>(MAX_PARTIAL_STRANGERS)
+  readonly #ofKept = new LruMap<LruMap<FetchedTransactions>>(MAX_PARTIAL_PERSISTENT_PEERS)
+  readonly #ofStrangers = new LruMap<LruMap<FetchedTransactions>>(MAX_PARTIAL_STRANGERS)
 
-  keep(blockId: string, fetched: Fetched, senders: Iterable<PeerName>, areKept: boolean): void {
+  keep(blockId: string, fetched: FetchedTransactions, senders: Iterable<PeerName>, areKept: boolean): void {
     if (fetched.count === 0) return
-    const places = areKept ? this.#ofKept : this.#ofStrangers
+    const bySender = areKept ? this.#ofKept : this.#ofStrangers
     for (const sender of senders) {
-      const blocks = places.get(sender) ?? new RecentMap<Fetched>(MAX_PARTIAL_BLOCKS_PER_PEER)
+      const blocks = bySender.get(sender) ?? new LruMap<FetchedTransactions>(MAX_PARTIAL_BLOCKS_PER_PEER)
       if (fetched.isTooLarge) blocks.delete(blockId)
       else blocks.set(blockId, fetched)
-      places.set(sender, blocks)
+      bySender.set(sender, blocks)
     }
   }
 
@@ -54,8 +54,8 @@ export class PartialBlocks {
    * Returns those transactions in `missing` that earlier fetches of this block already received. It does not
    * matter which peer sent a transaction, because a transaction's id is the hash of its content.
    */
-  resume(blockId: string, missing: ReadonlySet<string>): Fetched {
-    const fetched = new Fetched()
+  resume(blockId: string, missing: ReadonlySet<string>): FetchedTransactions {
+    const fetched = new FetchedTransactions()
     for (const earlier of new Set(this.#all().flatMap((blocks) => blocks.get(blockId) ?? [])))
       for (const id of missing) {
         const found = earlier.find(id)
@@ -68,7 +68,7 @@ export class PartialBlocks {
     for (const blocks of this.#all()) blocks.delete(blockId)
   }
 
-  #all(): readonly RecentMap<Fetched>[] {
+  #all(): readonly LruMap<FetchedTransactions>[] {
     return [...this.#ofKept.entries(), ...this.#ofStrangers.entries()].map(([, blocks]) => blocks)
   }
 }

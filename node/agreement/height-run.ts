@@ -33,36 +33,36 @@ import {
   step,
   wasPrepared,
 } from '../../consensus/index.ts'
-import { assert, present, RecentMap, type Refusal, toHex } from '../../core/base/index.ts'
+import { assert, present, LruMap, type CodedError, toHex } from '../../core/base/index.ts'
 import { type Decoded, decodeWholeBlock, transactionIn, type WholeBlock } from '../../core/ledger/index.ts'
-import type { Journal } from '../../storage/index.ts'
+import type { WriteAheadLog } from '../../storage/index.ts'
 import type { Chain } from '../chain/chain.ts'
 import { divergence } from '../chain/divergence.ts'
 import type { Timer } from '../clock.ts'
 import { NodeError } from '../error.ts'
 import type { Meter, QueueFill } from '../meter.ts'
-import type { Sync } from '../sync/sync.ts'
+import type { BlockSync } from '../sync/sync.ts'
 import type { BlockTimes } from './block-times.ts'
 import { blockIdOf } from './consensus-message.ts'
 import { decodeRecord, encodeRecord, isSilent } from './journal-record.ts'
 import { MAX_BLOCKS_PER_HEIGHT } from './limits.ts'
-import { PendingRequests, type Request } from './pending-requests.ts'
+import { PendingEffects, type PendingEffect } from './pending-requests.ts'
 import type { Proposer } from './proposer.ts'
 import { completedInput, shortInput } from './short-form.ts'
-import type { Self } from './validator-sets.ts'
+import type { OwnSeat } from './validator-sets.ts'
 import { VoteSigner, type VoteSignerDependencies, type VoteSignerOptions } from './vote-signer.ts'
 
 export interface HeightRunOptions extends Omit<VoteSignerOptions, 'self'> {
   /** Undefined for an observer. */
-  readonly self: Self | undefined
+  readonly self: OwnSeat | undefined
 }
 
 export interface HeightRunDependencies extends VoteSignerDependencies {
   readonly chain: Chain
-  readonly journal: Journal
+  readonly journal: WriteAheadLog
   readonly meter: Meter
   /** Fetches a final block that this node does not have. */
-  readonly sync: Pick<Sync, 'wantBlock' | 'expectBlock'>
+  readonly sync: Pick<BlockSync, 'wantBlock' | 'expectBlock'>
   readonly times: BlockTimes
   readonly proposer: Proposer
   /** Queues work behind all earlier inputs of the consensus core. If the work fails, the node stops. */
@@ -76,8 +76,8 @@ export class HeightRun {
   /** When this height began on this node, by the monotonic clock. Undefined until it has begun. */
   begunAt: number | undefined
   readonly #dependencies: HeightRunDependencies
-  readonly #requests: PendingRequests
-  readonly #blocks = new RecentMap<WholeBlock>(MAX_BLOCKS_PER_HEIGHT)
+  readonly #requests: PendingEffects
+  readonly #blocks = new LruMap<WholeBlock>(MAX_BLOCKS_PER_HEIGHT)
   readonly #journalledBlocks = new Set<BlockId>()
   readonly #signer: VoteSigner | undefined
   readonly #ending = new AbortController()
@@ -93,7 +93,7 @@ export class HeightRun {
     this.#hasShortForms = options.hasShortForms
     this.#dependencies = dependencies
     const { height, validators, timing, self } = options
-    this.#requests = new PendingRequests(self?.index)
+    this.#requests = new PendingEffects(self?.index)
     this.#signer = self && new VoteSigner({ ...options, self }, dependencies, (id) => this.#blocks.get(id))
     this.#state = createState({ height, validators, timing, ...(self && { self: self.index }) })
   }
@@ -183,7 +183,7 @@ export class HeightRun {
    * Feeds an input to the consensus core, and then feeds it each message that this validator signs as a
    * result. If the input is a message and the core refuses it, resolves with the reason.
    */
-  async feed(input: Input, block?: WholeBlock): Promise<Refusal<MessageRefusalCode> | undefined> {
+  async feed(input: Input, block?: WholeBlock): Promise<CodedError<MessageRefusalCode> | undefined> {
     if (this.#isOver) return undefined
     const effects = await this.#stepAndJournal(
       this.#isLate(input, block) ? { ...input, isLate: true } : input,
@@ -228,7 +228,7 @@ export class HeightRun {
    * Whether a request from the consensus core can be carried out now. `checkBlock` must wait until this node
    * has the block's bytes. The bytes may be missing when a block from an earlier round is proposed again.
    */
-  #mayBegin(request: Request): boolean {
+  #mayBegin(request: PendingEffect): boolean {
     if (request.type === 'finalise') return true
     return this.#isActive && (request.type !== 'checkBlock' || this.#blocks.has(request.blockId))
   }
@@ -266,7 +266,7 @@ export class HeightRun {
     }
   }
 
-  async #carryOut(request: Request): Promise<AuthenticMessage | undefined> {
+  async #carryOut(request: PendingEffect): Promise<AuthenticMessage | undefined> {
     const { post } = this.#dependencies
     switch (request.type) {
       case 'sign': {

@@ -12,7 +12,7 @@ interface Kept {
   readonly block: WholeBlock | undefined
 }
 
-export class Inbox {
+export class FutureMessages {
   readonly #kept = new Map<number, Kept[]>()
 
   /** The largest number of messages that the inbox holds from any one validator. */

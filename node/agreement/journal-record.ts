@@ -10,17 +10,17 @@ import {
   equalBytes,
   fromHex,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   toHex,
   utf8,
 } from '../../core/base/index.ts'
 import { codec } from '../../core/base/ssz/index.ts'
-import { MAX_JOURNAL_RECORD_BYTES } from '../../storage/index.ts'
+import { MAX_WAL_RECORD_BYTES } from '../../storage/index.ts'
 
 /** An input of the consensus core, with the encoded block if no earlier record contains that block. */
-export interface JournalRecord {
+export interface WalRecord {
   readonly input: Input
   readonly block?: Uint8Array
 }
@@ -47,12 +47,12 @@ const RECORD = new ContainerType({
   round: new UintNumberType(8),
   blockId: new ByteListType(32),
   isValid: new BooleanType(),
-  message: new ByteListType(MAX_JOURNAL_RECORD_BYTES),
-  block: new OptionalType(new ByteListType(MAX_JOURNAL_RECORD_BYTES)),
+  message: new ByteListType(MAX_WAL_RECORD_BYTES),
+  block: new OptionalType(new ByteListType(MAX_WAL_RECORD_BYTES)),
 })
-const RECORDS = codec<typeof RECORD>(RECORD, MAX_JOURNAL_RECORD_BYTES)
+const RECORDS = codec<typeof RECORD>(RECORD, MAX_WAL_RECORD_BYTES)
 
-export function encodeRecord({ input, block }: JournalRecord): Uint8Array {
+export function encodeRecord({ input, block }: WalRecord): Uint8Array {
   const blockId = 'blockId' in input ? fromHex(input.blockId, 32) : undefined
   return RECORDS.encode({
     input: INPUTS.indexOf(input.type === 'message' && input.isLate ? 'lateMessage' : input.type),
@@ -68,7 +68,7 @@ export function encodeRecord({ input, block }: JournalRecord): Uint8Array {
  * Decodes a record. Does not verify a message's signatures again: the message was authenticated before it was
  * written, and the journal has checksums.
  */
-export function decodeRecord(bytes: Uint8Array): Result<JournalRecord, Refusal<'malformed'>> {
+export function decodeRecord(bytes: Uint8Array): Result<WalRecord, CodedError<'malformed'>> {
   const decoded = RECORDS.decode(bytes)
   if (!decoded.ok) return decoded
   const { block } = decoded.value

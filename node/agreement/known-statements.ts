@@ -6,12 +6,12 @@
  *   case if the author sent it to other validators only, because they pass it on after a delay.
  */
 import { type AuthenticMessage, isSameStatement, type Signed, signaturesOf } from '../../consensus/index.ts'
-import { equalBytes, RecentMap } from '../../core/base/index.ts'
+import { equalBytes, LruMap } from '../../core/base/index.ts'
 import { slotKey } from './consensus-message.ts'
 import { MAX_KNOWN_STATEMENTS } from './limits.ts'
 
 export class KnownStatements {
-  readonly #first = new RecentMap<Signed>(MAX_KNOWN_STATEMENTS)
+  readonly #first = new LruMap<Signed>(MAX_KNOWN_STATEMENTS)
 
   /** Records the statements of a message. The validator set of its height must be certain. */
   note(message: AuthenticMessage): void {

@@ -13,7 +13,7 @@
 import type { AuthenticMessage, Signed, StatementKind } from '../../consensus/index.ts'
 import { decodeCertificate, signaturesOf } from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
-import { type ChainStore, compareSlots, type Journal } from '../../storage/index.ts'
+import { type ChainStore, compareSlots, type WriteAheadLog } from '../../storage/index.ts'
 import type { Clock } from '../clock.ts'
 import { slotOf } from './consensus-message.ts'
 import { decodeRecord } from './journal-record.ts'
@@ -21,7 +21,7 @@ import { LATE_VOTE_INTERVAL_MS, MAX_HEIGHTS_AHEAD, RECALLED_CERTIFICATES } from 
 import type { ValidatorSets } from './validator-sets.ts'
 
 /** The last message received from a validator. `at` is its arrival time on the monotonic clock. */
-export interface Heard {
+export interface LastHeard {
   readonly height: number
   readonly round: number
   readonly kind: StatementKind
@@ -37,7 +37,7 @@ export class LatestVotes {
    * key in hexadecimal.
    */
   readonly #highest = new Map<string, Signed>()
-  readonly #heard = new Map<string, Heard>()
+  readonly #heard = new Map<string, LastHeard>()
 
   /** `onVote` is called for every statement that is recorded, even if the statement is already known. */
   constructor(sets: ValidatorSets, clock: Pick<Clock, 'monotonic'>, onVote: (signed: Signed) => void) {
@@ -54,7 +54,7 @@ export class LatestVotes {
    * Returns the last message received from each validator, keyed by the validator's public key in
    * hexadecimal.
    */
-  heard(): ReadonlyMap<string, Heard> {
+  heard(): ReadonlyMap<string, LastHeard> {
     return this.#heard
   }
 
@@ -85,7 +85,7 @@ export class LatestVotes {
    * Older statements are not needed, because a validator that restarts could only contradict its recent
    * votes.
    */
-  async recall(store: ChainStore, journal: Journal): Promise<void> {
+  async recall(store: ChainStore, journal: WriteAheadLog): Promise<void> {
     for (const record of journal.records()) {
       const decoded = decodeRecord(record)
       if (decoded.ok && decoded.value.input.type === 'message') this.noteMessage(decoded.value.input.message)

@@ -62,7 +62,7 @@ export const BUILD_ROUND_FRACTION = 8
  * Agreement on a block may take the round timeout divided by this number. If the last block took longer, the
  * next blocks are smaller, so that no round times out.
  */
-export const AGREEMENT_ROUND_FRACTION = 2
+export const CONSENSUS_ROUND_FRACTION = 2
 /**
  * The proposer never lowers its limit on transactions in a block below this number. Blocks with fewer
  * transactions are not used to measure the build time.
@@ -133,7 +133,7 @@ export const SIGNER_FORWARDS_BURST = 32
  * Maximum number of rate limits that the node tracks for signers, one for each validator and height. The
  * number suffices for the largest validator set at all heights whose messages are kept.
  */
-export const MAX_SIGNER_BUDGETS = 2048
+export const MAX_SIGNER_RATE_LIMITERS = 2048
 /**
  * Number of recent blocks whose certificates the node reads at its start, to learn each validator's latest
  * vote. An active validator has signed at least one of these certificates.
@@ -156,7 +156,7 @@ export const MAX_WHOLE_BLOCKS = 4
  * - Maximum number of other senders.
  */
 export const MAX_PARTIAL_BLOCKS_PER_PEER = 2
-export const MAX_PARTIAL_KEPT_PEERS = 128
+export const MAX_PARTIAL_PERSISTENT_PEERS = 128
 export const MAX_PARTIAL_STRANGERS = 4
 /** How long fetching the transactions of a block may take. It must fit into a round. */
 export const ASSEMBLY_TIMEOUT_MS = 2000

@@ -18,7 +18,7 @@
 
 import type { Evidence, Signed, Statement } from '../../consensus/index.ts'
 import { decodeSigned, MAX_ROUND, statementBytes } from '../../consensus/index.ts'
-import { RecentMap } from '../../core/base/index.ts'
+import { LruMap } from '../../core/base/index.ts'
 import { verifySignature } from '../../core/crypto/index.ts'
 import { encodeStatementRequest, NetworkError, type PeerName, type Transport } from '../../network/index.ts'
 import { compareSlots, type LastSigned, type SigningSlot } from '../../storage/index.ts'
@@ -27,9 +27,9 @@ import type { Logger } from '../log.ts'
 import { MAX_KNOWN_PEERS } from '../sync/limits.ts'
 import { slotOf } from './consensus-message.ts'
 import { PENALTY_BAD_STATEMENT } from './limits.ts'
-import type { AgreementOptions } from './validator-sets.ts'
+import type { ConsensusOptions } from './validator-sets.ts'
 
-export interface OwnKeyDependencies {
+export interface TwinDetectorDependencies {
   readonly lastSigned: LastSigned
   readonly transport: Transport
   readonly logger: Logger
@@ -40,13 +40,13 @@ export interface OwnKeyDependencies {
 }
 
 /** Stops the node if another process signs with its validator key. Does nothing on a node without a key. */
-export class OwnKeyWatch {
-  readonly #options: AgreementOptions
-  readonly #dependencies: OwnKeyDependencies
-  readonly #asked = new RecentMap<true>(MAX_KNOWN_PEERS)
+export class TwinDetector {
+  readonly #options: ConsensusOptions
+  readonly #dependencies: TwinDetectorDependencies
+  readonly #asked = new LruMap<true>(MAX_KNOWN_PEERS)
   #lastHeard: Statement | undefined
 
-  constructor(options: AgreementOptions, dependencies: OwnKeyDependencies) {
+  constructor(options: ConsensusOptions, dependencies: TwinDetectorDependencies) {
     this.#options = options
     this.#dependencies = dependencies
   }
@@ -143,10 +143,10 @@ export class OwnKeyWatch {
   #fail(slot: SigningSlot): void {
     const { logger, lastSigned, onFailure } = this.#dependencies
     const last = lastSigned.last()
-    const fields = { height: slot.height, heard: words(slot), recorded: words(last) }
+    const fields = { height: slot.height, heard: describeSlot(slot), recorded: describeSlot(last) }
     logger.error('another process signs with the key of this validator', fields)
-    const heard = `the key of this validator has signed ${words(slot)}`
-    onFailure(keyInUse(`${heard}, and the last that this home signed is ${words(last)}`))
+    const heard = `the key of this validator has signed ${describeSlot(slot)}`
+    onFailure(keyInUse(`${heard}, and the last that this home signed is ${describeSlot(last)}`))
   }
 }
 
@@ -156,6 +156,6 @@ export function keyInUse(finding: string): NodeError {
   return new NodeError('key-in-use', `${finding}. ${advice}`)
 }
 
-function words(slot: SigningSlot | undefined): string {
+function describeSlot(slot: SigningSlot | undefined): string {
   return slot === undefined ? 'nothing' : `height ${slot.height}, round ${slot.round}, step ${slot.step}`
 }

@@ -9,7 +9,7 @@
  * small one. Because the interval grows, a busy network makes fewer, larger blocks, and an idle network does
  * not delay a ballot. All validators have the same last blocks, so they begin a height at about the same time.
  */
-import { remembered } from '../../core/base/index.ts'
+import { memoize } from '../../core/base/index.ts'
 import {
   type ElectionRecord,
   hasOutdatedWait,
@@ -20,7 +20,7 @@ import {
   type State,
   statusOf,
 } from '../../core/ledger/index.ts'
-import type { Chain, Committed } from '../chain/chain.ts'
+import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { Clock, Timer } from '../clock.ts'
 import {
   BATCH_LEAD_MS,
@@ -36,7 +36,7 @@ import {
   RECENT_BALLOTS_MS,
 } from './limits.ts'
 
-export interface PaceDependencies {
+export interface BlockPacerDependencies {
   readonly clock: Clock
   readonly chain: Chain
   /** Returns the block time from which waiting transactions need a block. */
@@ -50,11 +50,11 @@ export interface PaceDependencies {
 }
 
 /** Returns the next time at which an election opens or closes, or 0 if an election needs a block at once. */
-const dueIn = remembered((state: State): number => (hasOutdatedWait(state) ? 0 : dueAt(liveElections(state))))
+const dueIn = memoize((state: State): number => (hasOutdatedWait(state) ? 0 : dueAt(liveElections(state))))
 
-export class Pace {
+export class BlockPacer {
   readonly #parameters: () => Pick<Parameters, 'blockIntervalMs' | 'heartbeatMs'>
-  readonly #dependencies: PaceDependencies
+  readonly #dependencies: BlockPacerDependencies
   #height = 0
   #workDueAt = 0
   #timer: Timer | undefined
@@ -72,7 +72,7 @@ export class Pace {
   /** `parameters` returns the parameters of the next block. */
   constructor(
     parameters: () => Pick<Parameters, 'blockIntervalMs' | 'heartbeatMs'>,
-    dependencies: PaceDependencies,
+    dependencies: BlockPacerDependencies,
   ) {
     this.#parameters = parameters
     this.#dependencies = dependencies
@@ -83,7 +83,7 @@ export class Pace {
    * Sets the interval before the next height. `begunAt` is when the committed block's height began on this
    * node. The interval counts from then, so it includes the time spent agreeing on that block.
    */
-  afterCommit({ block }: Pick<Committed, 'block'>, begunAt?: number): void {
+  afterCommit({ block }: Pick<CommittedBlock, 'block'>, begunAt?: number): void {
     this.#lastBegunAt = begunAt
     this.#workedAt = 0
     // After a full block, use the shortest interval, because waiting could not make the next block any

@@ -4,21 +4,21 @@
  */
 
 import { decodeMessage } from '../../consensus/index.ts'
-import { Budget, toHex } from '../../core/base/index.ts'
+import { RateLimiter, toHex } from '../../core/base/index.ts'
 import { decodeEnvelope, type PeerName } from '../../network/index.ts'
 import type { Clock } from '../clock.ts'
-import { MAX_PEER_BUDGETS } from '../limits.ts'
+import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
 import { isPeerOf } from '../peers/validator-peer.ts'
 import { PEER_MESSAGES_BURST, PEER_MESSAGES_PER_SECOND } from './limits.ts'
 import type { ValidatorSets } from './validator-sets.ts'
 
-const LIMITS = { perSecond: PEER_MESSAGES_PER_SECOND, burst: PEER_MESSAGES_BURST, keys: MAX_PEER_BUDGETS }
+const LIMITS = { perSecond: PEER_MESSAGES_PER_SECOND, burst: PEER_MESSAGES_BURST, keys: MAX_PEER_RATE_LIMITERS }
 
-export class PeerBudgets {
+export class PeerRateLimits {
   readonly #validatorSets: Pick<ValidatorSets, 'genesis' | 'nameOf'>
   readonly #clock: Pick<Clock, 'monotonic'>
-  readonly #any = new Budget(LIMITS)
-  readonly #own = new Budget(LIMITS)
+  readonly #any = new RateLimiter(LIMITS)
+  readonly #own = new RateLimiter(LIMITS)
 
   constructor(validatorSets: Pick<ValidatorSets, 'genesis' | 'nameOf'>, clock: Pick<Clock, 'monotonic'>) {
     this.#validatorSets = validatorSets
@@ -28,7 +28,7 @@ export class PeerBudgets {
   /** Charges a peer's budget for a message. Returns false if the peer has sent too many messages. */
   take(from: PeerName, payload: Uint8Array): boolean {
     const now = this.#clock.monotonic()
-    return this.#any.take(from, 1, now) || (this.#isOwn(from, payload) && this.#own.take(from, 1, now))
+    return this.#any.consume(from, 1, now) || (this.#isOwn(from, payload) && this.#own.consume(from, 1, now))
   }
 
   /** Whether a message claims to be the sending validator's own vote. The signature is checked later. */

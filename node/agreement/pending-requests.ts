@@ -8,14 +8,14 @@ import { type BlockId, type Effect, type Input, isSameStatement } from '../../co
  * The effects from the consensus core that stay pending until they are done. All other effects are handled at
  * once.
  */
-export type Request = Extract<
+export type PendingEffect = Extract<
   Effect,
   { readonly type: 'buildBlock' | 'checkBlock' | 'sign' | 'setTimer' | 'finalise' }
 >
 
-export class PendingRequests {
+export class PendingEffects {
   readonly #self: number | undefined
-  #requests: { readonly request: Request; isStarted: boolean }[] = []
+  #requests: { readonly request: PendingEffect; isStarted: boolean }[] = []
 
   /** `self` is our validator index. A `sign` request counts as answered only by a message with this index. */
   constructor(self: number | undefined) {
@@ -29,10 +29,10 @@ export class PendingRequests {
   }
 
   answered(input: Input): void {
-    this.#drop((request) => isAnswer(input, request, this.#self))
+    this.#drop((request) => isResponse(input, request, this.#self))
   }
 
-  drop(dropped: Request): void {
+  drop(dropped: PendingEffect): void {
     this.#drop((request) => request === dropped)
   }
 
@@ -40,7 +40,7 @@ export class PendingRequests {
    * Returns the requests that have not begun yet and that `mayBegin` allows, oldest first. Marks them as
    * begun.
    */
-  begin(mayBegin: (request: Request) => boolean): readonly Request[] {
+  begin(mayBegin: (request: PendingEffect) => boolean): readonly PendingEffect[] {
     const begun = this.#requests.filter(({ request, isStarted }) => !isStarted && mayBegin(request))
     for (const item of begun) item.isStarted = true
     return begun.map(({ request }) => request)
@@ -54,16 +54,16 @@ export class PendingRequests {
     })
   }
 
-  all(): readonly Request[] {
+  all(): readonly PendingEffect[] {
     return this.#requests.map(({ request }) => request)
   }
 
-  #drop(isDone: (request: Request) => boolean): void {
+  #drop(isDone: (request: PendingEffect) => boolean): void {
     this.#requests = this.#requests.filter(({ request }) => !isDone(request))
   }
 }
 
-function isAnswer(input: Input, request: Request, self: number | undefined): boolean {
+function isResponse(input: Input, request: PendingEffect, self: number | undefined): boolean {
   if (request.type === 'buildBlock') return input.type === 'blockBuilt' && input.round === request.round
   if (request.type === 'checkBlock') return input.type === 'blockChecked' && input.blockId === request.blockId
   if (request.type === 'setTimer') return input.type === 'timeout' && input.round === request.round

@@ -8,11 +8,11 @@
 import { setMaxListeners } from 'node:events'
 import { encodeSigned, type Signed } from '../../consensus/index.ts'
 import { NetworkError, type PeerName } from '../../network/index.ts'
-import type { CommonParts } from '../chain/chain.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
 import { sleep } from '../clock.ts'
 import { PREPARED_HEDGE_MS } from './limits.ts'
 
-export interface PreparedFetchesDependencies extends Pick<CommonParts, 'clock' | 'transport' | 'logger'> {
+export interface PreparedFetchesDependencies extends Pick<CommonDependencies, 'clock' | 'transport' | 'logger'> {
   /** Whether the node still lacks the prepares or the block that a round change names. */
   readonly isMissing: (signed: Signed) => boolean
   /** Checks and handles a consensus message, like one from gossip. */

@@ -7,13 +7,13 @@
  */
 import { timeoutMs } from '../../consensus/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, type Parameters } from '../../core/ledger/index.ts'
-import type { Committed, CommonParts, ExecutedBlock } from '../chain/chain.ts'
+import type { CommittedBlock, CommonDependencies, ExecutedBlock } from '../chain/chain.ts'
 import type { OwnTransactions } from '../peers/own-transactions.ts'
-import type { Pool } from '../pool/pool.ts'
-import { AGREEMENT_ROUND_FRACTION, BUILD_ROUND_FRACTION, MIN_PROPOSED_TRANSACTIONS } from './limits.ts'
+import type { Mempool } from '../pool/pool.ts'
+import { CONSENSUS_ROUND_FRACTION, BUILD_ROUND_FRACTION, MIN_PROPOSED_TRANSACTIONS } from './limits.ts'
 
-export interface ProposerDependencies extends Pick<CommonParts, 'clock' | 'chain'> {
-  readonly pool: Pool
+export interface ProposerDependencies extends Pick<CommonDependencies, 'clock' | 'chain'> {
+  readonly pool: Mempool
   readonly ownTransactions: Pick<OwnTransactions, 'flush'>
 }
 
@@ -60,7 +60,7 @@ export class Proposer {
    * Uses a committed block to estimate how many transactions the validators can agree on in time. `begunAt`
    * is when the block's height began on this node, or undefined if the node did not take part.
    */
-  afterCommit({ block, round }: Pick<Committed, 'block' | 'round'>, begunAt: number | undefined): void {
+  afterCommit({ block, round }: Pick<CommittedBlock, 'block' | 'round'>, begunAt: number | undefined): void {
     const { length } = block.transactions
     const isSmall = length < MIN_PROPOSED_TRANSACTIONS
     if (begunAt === undefined || (isSmall && round > 0)) return
@@ -69,7 +69,7 @@ export class Proposer {
     // Subtract the time of the rounds that timed out. That time says nothing about this block's size, because
     // the proposers of those rounds may have been offline.
     for (let lost = 0; lost < round; lost++) tookMs -= timeoutMs(times, lost)
-    const agreeable = (length * times.roundTimeoutMs) / AGREEMENT_ROUND_FRACTION / Math.max(1, tookMs)
+    const agreeable = (length * times.roundTimeoutMs) / CONSENSUS_ROUND_FRACTION / Math.max(1, tookMs)
     // A small block must not lower the limit, because most of its time is fixed overhead. But it may raise
     // the limit. Otherwise the limit could stay at its minimum forever, because at the minimum a single
     // rejected transaction is enough to make a block count as small.

@@ -6,26 +6,26 @@
 
 import type { AuthenticMessage, HeightReport } from '../../consensus/index.ts'
 import { MAX_HEIGHT, preparesFor, type Signed } from '../../consensus/index.ts'
-import { assert, Turns } from '../../core/base/index.ts'
+import { assert, Mutex } from '../../core/base/index.ts'
 import type { Decoded, WholeBlock } from '../../core/ledger/index.ts'
-import type { Committed } from '../chain/chain.ts'
+import type { CommittedBlock } from '../chain/chain.ts'
 import { demandKnownVersion } from '../chain/protocol-upgrade.ts'
 import type { QueueFill } from '../meter.ts'
-import type { Pool } from '../pool/pool.ts'
-import type { Rest } from '../rest/rest.ts'
+import type { Mempool } from '../pool/pool.ts'
+import type { RestScheduler } from '../rest/rest.ts'
 import { BlockTimes } from './block-times.ts'
 import { isHeld } from './consensus-message.ts'
 import { HeightRun, type HeightRunDependencies } from './height-run.ts'
-import { Inbox } from './inbox.ts'
+import { FutureMessages } from './inbox.ts'
 import { isSilent } from './journal-record.ts'
 import { MAX_INBOX_PER_VALIDATOR, MAX_MAILBOX } from './limits.ts'
-import { Pace } from './pace.ts'
+import { BlockPacer } from './pace.ts'
 import { hasShortForms } from './short-form.ts'
-import type { AgreementOptions } from './validator-sets.ts'
+import type { ConsensusOptions } from './validator-sets.ts'
 
-export interface RunnerDependencies extends Omit<HeightRunDependencies, 'times' | 'post'> {
-  readonly pool: Pick<Pool, 'dueAt' | 'onAdded'>
-  readonly rest: Pick<Rest, 'isResting' | 'heartbeatMs' | 'onWake'>
+export interface ConsensusRunnerDependencies extends Omit<HeightRunDependencies, 'times' | 'post'> {
+  readonly pool: Pick<Mempool, 'dueAt' | 'onAdded'>
+  readonly rest: Pick<RestScheduler, 'isResting' | 'heartbeatMs' | 'onWake'>
   /** Called with a fatal error. The function must stop the node. */
   readonly onFailure: (error: unknown) => void
 }
@@ -34,15 +34,15 @@ export interface RunnerDependencies extends Omit<HeightRunDependencies, 'times' 
  * The result of giving a message to the consensus core. `new`: the message changed the consensus state.
  * `known`: the state already had the message's statement. `ignore`: the message was dropped or postponed.
  */
-export type Outcome = 'new' | 'known' | 'ignore'
+export type MessageOutcome = 'new' | 'known' | 'ignore'
 
-export class Runner {
-  readonly #options: AgreementOptions
-  readonly #dependencies: RunnerDependencies
-  readonly #pace: Pace
+export class ConsensusRunner {
+  readonly #options: ConsensusOptions
+  readonly #dependencies: ConsensusRunnerDependencies
+  readonly #pace: BlockPacer
   readonly #times: BlockTimes
-  readonly #inbox = new Inbox()
-  readonly #turns = new Turns()
+  readonly #inbox = new FutureMessages()
+  readonly #turns = new Mutex()
   #run: HeightRun | undefined
   /** Number of queued consensus messages. */
   #messages = 0
@@ -51,12 +51,12 @@ export class Runner {
   /** Whether the node has warned that the journal is ahead of the chain. It warns once per catch-up. */
   #isBehindJournal = false
 
-  constructor(options: AgreementOptions, dependencies: RunnerDependencies) {
+  constructor(options: ConsensusOptions, dependencies: ConsensusRunnerDependencies) {
     this.#options = options
     this.#dependencies = dependencies
     this.#times = new BlockTimes(dependencies)
     const { clock, chain, pool, rest } = dependencies
-    this.#pace = new Pace(() => options.validatorSets.genesis().parameters, {
+    this.#pace = new BlockPacer(() => options.validatorSets.genesis().parameters, {
       clock,
       chain,
       workDueAt: () => pool.dueAt(),
@@ -82,7 +82,7 @@ export class Runner {
     })
   }
 
-  afterCommit(committed: Committed): void {
+  afterCommit(committed: CommittedBlock): void {
     const run = this.#run?.height === committed.height ? this.#run : undefined
     this.#pace.afterCommit(committed, run?.begunAt)
     this.#dependencies.proposer.afterCommit(committed, run?.begunAt)
@@ -152,7 +152,7 @@ export class Runner {
    * `isFlawed`, and authenticated it against a validator set that can no longer change. Returns `ignore` if
    * the message is dropped or this node cannot judge it yet.
    */
-  async receive(message: AuthenticMessage, block: WholeBlock | undefined): Promise<Outcome> {
+  async receive(message: AuthenticMessage, block: WholeBlock | undefined): Promise<MessageOutcome> {
     const { height } = message.signed.statement
     const next = this.#dependencies.chain.height() + 1
     if (height < next || this.#isStopped) return 'ignore'
@@ -161,7 +161,7 @@ export class Runner {
       return 'ignore'
     }
     if (this.#messages >= MAX_MAILBOX) return 'ignore'
-    let outcome: Outcome = 'ignore'
+    let outcome: MessageOutcome = 'ignore'
     this.#messages++
     await this.#post(async () => {
       const run = this.#run
@@ -198,7 +198,7 @@ export class Runner {
    * journal write may have been lost.
    */
   #post(work: () => Promise<void>): Promise<void> {
-    return this.#turns.take(async () => {
+    return this.#turns.runExclusive(async () => {
       if (!this.#isStopped) await work().catch((error: unknown) => this.halt(error))
     })
   }

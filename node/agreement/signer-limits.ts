@@ -7,14 +7,14 @@
  */
 
 import { MAX_ROUNDS_AHEAD, type Signed } from '../../consensus/index.ts'
-import { Budget, RecentMap } from '../../core/base/index.ts'
+import { RateLimiter, LruMap } from '../../core/base/index.ts'
 import type { Clock } from '../clock.ts'
 import { slotKey, statementKey } from './consensus-message.ts'
 import {
   FAR_ROUND_INTERVAL_MS,
   FAR_ROUNDS_BURST,
   MAX_SEEN_MESSAGES,
-  MAX_SIGNER_BUDGETS,
+  MAX_SIGNER_RATE_LIMITERS,
   REPEAT_INTERVAL_MS,
   SIGNER_FORWARDS_BURST,
   SIGNER_FORWARDS_PER_SECOND,
@@ -29,17 +29,17 @@ import {
  */
 const FREE_PER_SLOT = 2
 
-export class SignerLimits {
+export class SignerRateLimits {
   readonly #clock: Pick<Clock, 'monotonic'>
   /** The admitted statements, and when each was last forwarded. */
-  readonly #forwardedAt = new RecentMap<number>(MAX_SEEN_MESSAGES)
+  readonly #forwardedAt = new LruMap<number>(MAX_SEEN_MESSAGES)
   /** The number of admitted statements for each validator, height, round and kind. */
-  readonly #inSlot = new RecentMap<number>(MAX_SEEN_MESSAGES)
+  readonly #inSlot = new LruMap<number>(MAX_SEEN_MESSAGES)
   /** The highest round of each validator at each height. */
-  readonly #highest = new RecentMap<number>(MAX_SIGNER_BUDGETS)
-  readonly #unusual = budgetOf(SIGNER_STATEMENTS_PER_SECOND, SIGNER_STATEMENTS_BURST)
-  readonly #far = budgetOf(1000 / FAR_ROUND_INTERVAL_MS, FAR_ROUNDS_BURST)
-  readonly #forwards = budgetOf(SIGNER_FORWARDS_PER_SECOND, SIGNER_FORWARDS_BURST)
+  readonly #highest = new LruMap<number>(MAX_SIGNER_RATE_LIMITERS)
+  readonly #unusual = rateLimiterOf(SIGNER_STATEMENTS_PER_SECOND, SIGNER_STATEMENTS_BURST)
+  readonly #far = rateLimiterOf(1000 / FAR_ROUND_INTERVAL_MS, FAR_ROUNDS_BURST)
+  readonly #forwards = rateLimiterOf(SIGNER_FORWARDS_PER_SECOND, SIGNER_FORWARDS_BURST)
 
   constructor(clock: Pick<Clock, 'monotonic'>) {
     this.#clock = clock
@@ -61,9 +61,9 @@ export class SignerLimits {
     if (kind === 'roundChange' && round > ours + MAX_ROUNDS_AHEAD) {
       // Drop a round change below the validator's highest round. Otherwise replayed old round changes could
       // use up the budget that the validator's latest round change needs.
-      if (round < highest || !this.#far.take(signer, 1, now)) return false
+      if (round < highest || !this.#far.consume(signer, 1, now)) return false
     } else if (earlier >= FREE_PER_SLOT || !isNear(signed, ours)) {
-      if (!this.#unusual.take(signer, 1, now)) return false
+      if (!this.#unusual.consume(signer, 1, now)) return false
     }
     this.#inSlot.set(slotKey(signed), earlier + 1)
     this.#forwardedAt.set(key, Number.NEGATIVE_INFINITY)
@@ -86,7 +86,7 @@ export class SignerLimits {
     const isOutdated = signed.statement.round < (this.#highest.get(signerKey(signed)) ?? 0) - 1
     if (outcome === 'known' && isOutdated) return false
     const isFree = outcome === 'new' && isNear(signed, ours)
-    if (!isFree && !this.#forwards.take(String(signed.validator), 1, now)) return false
+    if (!isFree && !this.#forwards.consume(String(signed.validator), 1, now)) return false
     this.#forwardedAt.set(key, now)
     return true
   }
@@ -101,6 +101,6 @@ function signerKey({ statement, validator }: Signed): string {
   return `${statement.height}/${validator}`
 }
 
-function budgetOf(perSecond: number, burst: number): Budget {
-  return new Budget({ perSecond, burst, keys: MAX_SIGNER_BUDGETS })
+function rateLimiterOf(perSecond: number, burst: number): RateLimiter {
+  return new RateLimiter({ perSecond, burst, keys: MAX_SIGNER_RATE_LIMITERS })
 }

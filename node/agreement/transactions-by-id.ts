@@ -3,7 +3,7 @@
  * *accelerator*: extra data that makes verification several times faster. Nodes that run release 0.4.0 do not
  * support that protocol, so they are asked for the transactions without accelerators.
  */
-import { RecentMap } from '../../core/base/index.ts'
+import { LruMap } from '../../core/base/index.ts'
 import {
   decodeTransactionBatch,
   encodeIds,
@@ -23,7 +23,7 @@ export class TransactionsById {
    * For each peer that is assumed to run an older release, the time on the monotonic clock at which that
    * assumption expires.
    */
-  readonly #olderUntil = new RecentMap<number>(MAX_KNOWN_PEERS)
+  readonly #olderUntil = new LruMap<number>(MAX_KNOWN_PEERS)
 
   constructor({ transport, clock }: { readonly transport: Transport; readonly clock: Clock }) {
     this.#transport = transport

@@ -8,9 +8,9 @@ import type { Signed, ValidatorSet } from '../../consensus/index.ts'
 import { equalBytes, toHex } from '../../core/base/index.ts'
 import type { Signer } from '../../core/crypto/index.ts'
 import { type Genesis, genesisAt, SETTLED_AHEAD, type State, validatorsAt } from '../../core/ledger/index.ts'
-import type { Pin } from '../chain/chain.ts'
+import type { CheckpointPin } from '../chain/chain.ts'
 
-export interface Self {
+export interface OwnSeat {
   readonly index: number
   readonly signer: Signer
 }
@@ -43,7 +43,7 @@ export class ValidatorSets {
     return height <= this.#chain.state().head.height + SETTLED_AHEAD
   }
 
-  selfAt(height: number): Self | undefined {
+  selfAt(height: number): OwnSeat | undefined {
     const { signer } = this
     if (signer === undefined) return undefined
     const index = this.at(height).keys.findIndex((key) => equalBytes(key, signer.publicKey))
@@ -63,8 +63,8 @@ export class ValidatorSets {
   }
 }
 
-export interface AgreementOptions {
+export interface ConsensusOptions {
   readonly networkId: Uint8Array
   readonly validatorSets: ValidatorSets
-  readonly pin?: Pin | undefined
+  readonly pin?: CheckpointPin | undefined
 }

@@ -21,14 +21,14 @@ import type { Logger } from '../log.ts'
 import type { Publish } from '../peers/publish.ts'
 import { attachedBlockId, envelopeOf, slotOf } from './consensus-message.ts'
 import { isShort, shortened } from './short-form.ts'
-import type { Self } from './validator-sets.ts'
+import type { OwnSeat } from './validator-sets.ts'
 
 export interface VoteSignerOptions {
   readonly height: number
   readonly networkId: Uint8Array
   readonly validators: ValidatorSet
   readonly timing: Timing
-  readonly self: Self
+  readonly self: OwnSeat
   readonly hasShortForms: boolean
 }
 

@@ -17,7 +17,7 @@ import { startCacheFile } from '../chain/start-cache-file.ts'
 import { NodeError, type NodeErrorCode } from '../error.ts'
 import { createDirectory } from '../file-system.ts'
 import { BACKUP_MANIFEST, dataPaths, exists, readAnyHome, refuseBackup } from '../home/home.ts'
-import { loadNote, type NotedBackup, type Notes, saveNote } from '../home/notes.ts'
+import { loadNote, type NotedBackup, type HomeNotes, saveNote } from '../home/notes.ts'
 import type { AskPassphrase } from '../keys/keys.ts'
 import { nodeError } from '../lifetime.ts'
 import { damageOf, type OnHeight } from '../repair/check-chain.ts'
@@ -94,10 +94,10 @@ export async function backupHome(options: BackupOptions): Promise<Backup> {
 }
 
 async function noteAfter(
-  { good, keyless }: Notes['backup'],
+  { good, keyless }: HomeNotes['backup'],
   { manifest, missingKeys }: Omit<Backup, 'deleted'>,
   made: NotedBackup,
-): Promise<Notes['backup']> {
+): Promise<HomeNotes['backup']> {
   // If the home has lost its chain, only the older note shows `repair` that the home is not new.
   const inPlaceOf = (old?: NotedBackup): NotedBackup => (made.height === 0 && old?.height ? old : made)
   const older = good && (await loadManifest(good.place).catch(() => undefined))
@@ -111,7 +111,7 @@ async function noteAfter(
 /** Updates the note of a home. A home that cannot be written can still be backed up. */
 async function note(
   home: string,
-  update: (before: Notes['backup']) => Promise<Notes['backup']>,
+  update: (before: HomeNotes['backup']) => Promise<HomeNotes['backup']>,
 ): Promise<void> {
   if (!(await exists(join(home, 'keys')))) return
   await saveNote(home, 'backup', await update((await loadNote(home, 'backup')) ?? {})).catch(() => undefined)

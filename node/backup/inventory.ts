@@ -4,7 +4,7 @@
  */
 import { constants, open, readdir, stat } from 'node:fs/promises'
 import { join, relative, resolve } from 'node:path'
-import { DRAFT_NAME } from '../file-system.ts'
+import { TEMPORARY_NAME } from '../file-system.ts'
 import { BACKUP_MANIFEST, exists, type HomeOfNoNetwork } from '../home/home.ts'
 import { NOTE_FILES } from '../home/notes.ts'
 import type { NodeSettings } from '../home/settings.ts'
@@ -18,7 +18,7 @@ const LEFT_OUT = /\.passphrase$|\.new(?:-\w{6})?$|\.set-aside-/
 /** Matches what a node cannot do without. It is copied even through a link, and must be readable. */
 const ESSENTIAL = /^(?:keys|trustee)(?:\/|$)|^(?:node\.yaml|peer-id|(?:genesis|checkpoint|card)\.json)$/
 
-export interface Inventory {
+export interface BackupInventory {
   /** Paths relative to the home. */
   readonly paths: readonly string[]
   /** Full paths of what the backup lacks: links, special or unreadable files, and named files elsewhere. */
@@ -36,7 +36,7 @@ export function namedFiles({ httpTokenFile, pages }: NodeSettings): readonly str
 export async function inventoryOf(
   { directory, settings }: HomeOfNoNetwork,
   excluded: readonly string[],
-): Promise<Inventory> {
+): Promise<BackupInventory> {
   const inHome = (path: string): string => relative(directory, resolve(path))
   const named = namedFiles(settings).map((file) => inHome(resolve(directory, file)))
   const omitted = new Set([...PASSING, ...excluded.map(inHome)])
@@ -56,7 +56,7 @@ export async function inventoryOf(
   const visitFolder = async (folder: string, isLinked: boolean): Promise<void> => {
     for (const entry of await readdir(join(directory, folder), { withFileTypes: true })) {
       const path = folder === '' ? entry.name : `${folder}/${entry.name}`
-      const isLeftOut = omitted.has(path) || LEFT_OUT.test(entry.name) || DRAFT_NAME.test(entry.name)
+      const isLeftOut = omitted.has(path) || LEFT_OUT.test(entry.name) || TEMPORARY_NAME.test(entry.name)
       if (!isLeftOut) await visit(path, isLinked || entry.isSymbolicLink())
     }
   }

@@ -14,7 +14,7 @@ import {
   fromJson,
   megabytes,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   utf8,
@@ -86,7 +86,7 @@ export function encodeManifest({ files, ...about }: BackupManifest): Uint8Array 
  * Decodes a manifest. Refuses it if one of its paths leads outside the backup, or points to the validator's
  * journal or last-signed record.
  */
-export function decodeManifest(bytes: Uint8Array): Result<BackupManifest, Refusal<'backup-invalid'>> {
+export function decodeManifest(bytes: Uint8Array): Result<BackupManifest, CodedError<'backup-invalid'>> {
   if (bytes.length > MAX_BACKUP_MANIFEST_BYTES)
     return refuse('backup-invalid', `${BACKUP_MANIFEST} has more than ${MAX_BACKUP_MANIFEST_BYTES} bytes`)
   const manifest = MANIFEST.safeParse(fromJson(bytes))

@@ -14,13 +14,13 @@ import { BACKUP_MANIFEST, dataPaths, exists, homeKeyFiles } from '../home/home.t
 import type { NodeSettings } from '../home/settings.ts'
 import { openDecryptions } from '../home/trustee-decryptions.ts'
 import { throwNodeError } from '../lifetime.ts'
-import { type Advice, adviceFor } from '../repair/advice.ts'
+import { type RepairAdvice, adviceFor } from '../repair/advice.ts'
 import type { OnHeight } from '../repair/check-chain.ts'
 import { type CheckedHome, checkHome, damageOfCopy } from '../repair/check-home.ts'
 import { aheadOf, planRepair } from '../repair/plan.ts'
-import { canAskOthers } from '../repair/recovery.ts'
+import { canQueryOthers } from '../repair/recovery.ts'
 import { markRestored } from '../repair/restored-home.ts'
-import { type StoryOptions, storyOf } from '../repair/story.ts'
+import { type RepairContextOptions, gatherRepairContext } from '../repair/story.ts'
 import {
   type BackupManifest,
   copyInto,
@@ -40,9 +40,9 @@ interface UnpackOptions {
 }
 
 type RestoreOptions = UnpackOptions &
-  Pick<StoryOptions, 'home' | 'peers' | 'now' | 'onAsk' | 'lacksPassphrase'>
+  Pick<RepairContextOptions, 'home' | 'peers' | 'now' | 'onAsk' | 'lacksPassphrase'>
 
-export interface Restored {
+export interface RestoredHome {
   /** The backup's manifest. Its height and block id are those of the new home. */
   readonly manifest: BackupManifest
   readonly settings: NodeSettings
@@ -55,7 +55,7 @@ export interface Restored {
    */
   readonly vote: 'waits' | 'alone' | 'joins' | 'observes'
   /** Undefined if the home has no network yet. */
-  readonly advice: Advice | undefined
+  readonly advice: RepairAdvice | undefined
   /** Sentences about keys that the card names and the backup never had. */
   readonly missingKeys: readonly string[]
 }
@@ -64,7 +64,7 @@ export interface Restored {
  * Makes a home from a backup. On failure it leaves no partial home, and rejects with a `NodeError` that says
  * what is wrong.
  */
-export async function restoreHome(options: RestoreOptions): Promise<Restored> {
+export async function restoreHome(options: RestoreOptions): Promise<RestoredHome> {
   const listed = await loadManifest(options.backup).catch(async (error: unknown) => {
     const [newest] = await datedIn(options.backup)
     if (newest === undefined) throw error
@@ -113,17 +113,17 @@ export async function unpackBackup(
   const first = wrong.find((path) => !isOfChain(path)) ?? wrong[0]
   if (first !== undefined) {
     const what = hashes.has(first) ? 'was changed after the backup' : 'is missing or cannot be read'
-    throw refusal(`${join(backup, first)} ${what}`, isOfChain(first))
+    throw restoreError(`${join(backup, first)} ${what}`, isOfChain(first))
   }
   const checked = await checkHome(draft, { onHeight })
   const [damage, ...more] = damageOfCopy(checked)
   const what = damage?.replaceAll(draft, backup) ?? contradiction(manifest, checked)
   if (what === undefined) return checked
   await checked.chain.close()
-  throw refusal(what, checked.chain.count > 0 && more.length === 0)
+  throw restoreError(what, checked.chain.count > 0 && more.length === 0)
 }
 
-function refusal(what: string, isOnlyChain: boolean): NodeError {
+function restoreError(what: string, isOnlyChain: boolean): NodeError {
   const { code, message } = invalidBackup(what)
   const keys = '. If there is none, psephos restore --without-chain saves the keys and settings'
   return new NodeError(code, isOnlyChain ? `${message}${keys}` : message)
@@ -142,7 +142,7 @@ async function settleHome(
   manifest: BackupManifest,
   checked: CheckedHome,
   options: RestoreOptions,
-): Promise<Restored> {
+): Promise<RestoredHome> {
   const { directory: draft, files, members } = checked
   if (await exists(homeKeyFiles(draft).trusteeSeed.path))
     await openDecryptions(draft).markRestored(options.now)
@@ -163,8 +163,8 @@ async function settleHome(
   )
   const findings = { ...checked.findings, faults: [], isRestored: files.hasValidatorKey }
   // The old node may still run, because a restore is also the way to look at a running node's database.
-  const story = await storyOf({ ...checked, findings }, { ...options, backup, asksOwnAddress: false })
-  const canAsk = canAskOthers(aheadOf(story)?.validators.length ?? members.count)
+  const story = await gatherRepairContext({ ...checked, findings }, { ...options, backup, asksOwnAddress: false })
+  const canAsk = canQueryOthers(aheadOf(story)?.validators.length ?? members.count)
   const vote = files.hasValidatorKey ? (canAsk ? 'waits' : 'alone') : 'observes'
   return { ...restored, vote, advice: adviceFor(planRepair(story), story) }
 }

@@ -15,7 +15,7 @@ import {
   openLevelDatabase,
   sizeOfHeights,
   sizesByKind,
-  type Upkeep,
+  type DatabaseMaintenance,
 } from '../../storage/index.ts'
 import { openStoredChain } from '../chain/migration.ts'
 import { NodeError } from '../error.ts'
@@ -74,7 +74,7 @@ export async function compactDatabase(
 
 async function withDatabase<T>(
   home: PublicHome,
-  use: (database: Database & Upkeep) => Promise<T>,
+  use: (database: Database & DatabaseMaintenance) => Promise<T>,
 ): Promise<T> {
   const path = dataPaths(home.directory).database
   try {
@@ -115,7 +115,7 @@ async function sizeOnDisk({ directory }: PublicHome): Promise<number> {
  * blocks.
  */
 async function growthOf(
-  database: Upkeep,
+  database: DatabaseMaintenance,
   store: ChainStore,
   bytes: number,
   blocks: number,

@@ -2,7 +2,7 @@
  * Reads finalised transactions from the chain store by id. Caches a few decoded blocks, because callers often
  * read neighbouring transactions.
  */
-import { assert, equalBytes, RecentMap, toHex } from '../../core/base/index.ts'
+import { assert, equalBytes, LruMap, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { type AnyBallot, anyBallotJson, ballotId } from '../../core/election/index.ts'
 import type { Block, Transaction } from '../../core/ledger/index.ts'
@@ -43,7 +43,7 @@ interface Found {
 }
 
 export function createBallotArchive(store: ChainStore): BoardArchive {
-  const blocks = new RecentMap<Block>(MAX_CACHED_BLOCKS)
+  const blocks = new LruMap<Block>(MAX_CACHED_BLOCKS)
 
   const block = async (height: number): Promise<Block> => {
     const known = blocks.get(String(height))
@@ -57,7 +57,7 @@ export function createBallotArchive(store: ChainStore): BoardArchive {
     return decoded.value
   }
   const find = async (id: Uint8Array): Promise<Found | undefined> => {
-    for (const { height, index } of await store.places(id)) {
+    for (const { height, index } of await store.locations(id)) {
       const found = await block(height)
       const encoded = found.transactions[index]
       if (encoded === undefined) {

@@ -1,7 +1,7 @@
 /** Checks and imports certified blocks from peers. */
 
 import { type Certificate, decodeCertificate, verifyCertificate } from '../../consensus/index.ts'
-import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../core/base/index.ts'
 import type {
   BlockHeader,
   BlockRejection,
@@ -23,7 +23,7 @@ import {
 import type { CertifiedBlock } from '../../network/index.ts'
 import type { ValidatorSets } from '../agreement/validator-sets.ts'
 import type { Logger } from '../log.ts'
-import { type Chain, type FinalBlock, isWhole, type Pin, type ProofsBy } from './chain.ts'
+import { type Chain, type FinalBlock, isWhole, type CheckpointPin, type ProofsBy } from './chain.ts'
 import { divergence, fork, offCheckpoint } from './divergence.ts'
 import { knowsNextVersion } from './protocol-upgrade.ts'
 
@@ -31,14 +31,14 @@ import { knowsNextVersion } from './protocol-upgrade.ts'
  * Why a block's certificate could not be verified. `unknown-set` means that this node does not know the
  * validators for that height, because it lacks earlier blocks. The other codes are the sender's fault.
  */
-export type ProofRefusal = Refusal<'malformed' | 'bad-certificate' | 'unknown-set'>
+export type BlockProofRejection = CodedError<'malformed' | 'bad-certificate' | 'unknown-set'>
 /** Why a block is not imported. `not-next`: this node has the block already, or lacks blocks before it. */
-export type ImportRefusal = ProofRefusal | Refusal<'not-next'>
+export type ImportRejection = BlockProofRejection | CodedError<'not-next'>
 
-export interface ImportOptions {
+export interface BlockImportOptions {
   readonly validatorSets: Pick<ValidatorSets, 'at' | 'isCertain'>
   readonly networkId: Uint8Array
-  readonly pin?: Pin | undefined
+  readonly pin?: CheckpointPin | undefined
 }
 
 /** A block that a quorum of this network's validators has signed. This node has not executed it yet. */
@@ -58,8 +58,8 @@ export interface ProvenBlock {
  */
 export function proveBlock(
   certified: CertifiedBlock,
-  options: ImportOptions,
-): Result<ProvenBlock, ProofRefusal> {
+  options: BlockImportOptions,
+): Result<ProvenBlock, BlockProofRejection> {
   const header = decodeHeaderOf(certified.block)
   if (!header.ok) return header
   const certificate = proveHeader(header.value, certified.certificate, options)
@@ -75,8 +75,8 @@ export function proveBlock(
 function proveHeader(
   header: BlockHeader,
   encoded: Uint8Array,
-  { validatorSets, networkId, pin }: ImportOptions,
-): Result<Certificate, ProofRefusal> {
+  { validatorSets, networkId, pin }: BlockImportOptions,
+): Result<Certificate, BlockProofRejection> {
   const certificate = decodeCertificate(encoded)
   if (!certificate.ok) return certificate
   const { height } = header
@@ -180,9 +180,9 @@ export async function importAnnounced(
   header: BlockHeader,
   certified: CertifiedBlock,
   complete: (block: ReferringBlock) => Promise<WholeBlock | false | undefined>,
-  options: ImportOptions,
+  options: BlockImportOptions,
   dependencies: { readonly chain: Chain; readonly logger: Logger },
-): Promise<Result<void, ImportRefusal>> {
+): Promise<Result<void, ImportRejection>> {
   const { chain } = dependencies
   const { height } = header
   if (height > chain.height() + 1 || height < chain.height()) {

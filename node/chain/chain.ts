@@ -10,11 +10,11 @@ import {
   assert,
   equalBytes,
   ok,
-  RecentMap,
+  LruMap,
   type Result,
   refuse,
-  remembered,
-  Turns,
+  memoize,
+  Mutex,
   toHex,
 } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
@@ -96,7 +96,7 @@ export interface ChainSnapshot {
   head(): CertifiedHeader | undefined
 }
 
-export interface Committed {
+export interface CommittedBlock {
   readonly height: number
   readonly block: ExecutedBlock
   readonly certificate: Uint8Array
@@ -105,14 +105,14 @@ export interface Committed {
 }
 
 /** What a checkpoint demands of the chain (`../checkpoint-keeper.ts`). */
-export interface Pin {
+export interface CheckpointPin {
   /** The height of the checkpoint's last block. */
   readonly height: number
   fits(block: Pick<WholeBlock, 'header' | 'id'>): boolean
 }
 
 export interface ChainDependencies extends ListLoaderDependencies {
-  readonly pin?: Pin | undefined
+  readonly pin?: CheckpointPin | undefined
   readonly startCache?: StartCacheFile | undefined
   readonly store: ChainStore
   readonly verifier: BallotVerifier
@@ -121,7 +121,7 @@ export interface ChainDependencies extends ListLoaderDependencies {
 }
 
 /** The dependencies that most components of a node need. */
-export interface CommonParts {
+export interface CommonDependencies {
   readonly clock: Clock
   readonly chain: Chain
   readonly transport: Transport
@@ -131,20 +131,20 @@ export interface CommonParts {
 }
 
 /** Returns the same object until the next block, because answers cache their proofs by state. */
-const joined = remembered((state: State) => remembered((lists: ElectionState) => withLists(state, lists)))
+const joined = memoize((state: State) => memoize((lists: ElectionState) => withLists(state, lists)))
 
 /** The chain of one node. Commits run one after the other. Executions may overlap. */
 export class Chain {
   readonly #dependencies: ChainDependencies
-  readonly #verified = new RecentMap<true>(MAX_VERIFIED_IDS)
-  readonly #executed = new RecentMap<ExecutedBlock>(MAX_EXECUTED_BLOCKS)
-  readonly #listeners: ((committed: Committed) => void)[] = []
+  readonly #verified = new LruMap<true>(MAX_VERIFIED_IDS)
+  readonly #executed = new LruMap<ExecutedBlock>(MAX_EXECUTED_BLOCKS)
+  readonly #listeners: ((committed: CommittedBlock) => void)[] = []
   #isVerifiedElsewhere: (id: string) => boolean = () => false
   readonly #lists: ListLoader
   #state: State
   #head: CertifiedHeader | undefined
   #committedAt: number
-  readonly #commits = new Turns()
+  readonly #commits = new Mutex()
   #isStopped = false
 
   private constructor(state: State, head: CertifiedHeader | undefined, dependencies: ChainDependencies) {
@@ -234,7 +234,7 @@ export class Chain {
     return this.#committedAt
   }
 
-  onCommit(listener: (committed: Committed) => void): void {
+  onCommit(listener: (committed: CommittedBlock) => void): void {
     this.#listeners.push(listener)
   }
 
@@ -263,7 +263,7 @@ export class Chain {
    * match is possible. Only the transaction pool may rely on the answer.
    */
   async isFinal(id: Uint8Array): Promise<boolean> {
-    return (await this.#dependencies.store.places(id)).length > 0
+    return (await this.#dependencies.store.locations(id)).length > 0
   }
 
   /**
@@ -343,20 +343,20 @@ export class Chain {
 
   /** Like `commit`, for consecutive blocks. Stores all in one write, then makes each the head in turn. */
   commitAll(blocks: readonly FinalBlock[]): Promise<boolean> {
-    return this.#commits.take(() => this.#commit(blocks))
+    return this.#commits.runExclusive(() => this.#commit(blocks))
   }
 
   /** Waits for the running commit to end, and refuses further commits. */
   async stop(): Promise<void> {
     this.#isStopped = true
     this.#lists.stop()
-    await this.#commits.take(async () => {})
+    await this.#commits.runExclusive(async () => {})
     await this.#dependencies.startCache?.update(this.#state)
   }
 
   async #commit(blocks: readonly FinalBlock[]): Promise<boolean> {
     if (this.#isStopped) return false
-    const added: Committed[] = []
+    const added: CommittedBlock[] = []
     let { head } = this.#state
     for (const { block, certificate } of blocks) {
       assert(certificate.blockId === block.id, 'a block is committed under its own certificate')
@@ -383,7 +383,7 @@ export class Chain {
   }
 
   /** Makes a stored block the head, and tells the listeners. */
-  #advance(stored: Committed): void {
+  #advance(stored: CommittedBlock): void {
     const { height, block, certificate } = stored
     const { state, evicted } = evictEnded(this.#state, stored.state)
     const committed = { ...stored, state }
@@ -445,7 +445,7 @@ export class Chain {
   }
 }
 
-function finalisedHeight({ height, block, certificate }: Committed): FinalisedHeight {
+function finalisedHeight({ height, block, certificate }: CommittedBlock): FinalisedHeight {
   return {
     height,
     block: block.bytes,

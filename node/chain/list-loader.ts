@@ -19,7 +19,7 @@ import {
 import { BUSY_LOADING, NetworkError } from '../../network/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
 import type { Clock } from '../clock.ts'
-import { Lanes } from '../trustee/lanes.ts'
+import { JobLanes } from '../trustee/lanes.ts'
 import { LIST_WAIT_MS, MAX_LIST_WAITERS, SMALL_LIST_BYTES } from './limits.ts'
 import { ListCache } from './list-cache.ts'
 
@@ -46,7 +46,7 @@ interface Waiter {
 export class ListLoader {
   readonly cache: ListCache
   readonly #dependencies: ListLoaderDependencies
-  readonly #lanes = { small: new Lanes(1), large: new Lanes(1) }
+  readonly #lanes = { small: new JobLanes(1), large: new JobLanes(1) }
   readonly #waiters = new Set<Waiter>()
   readonly #damaged = new Set<string>()
   #isStopped = false

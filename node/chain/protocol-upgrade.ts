@@ -12,7 +12,7 @@ import { NodeError } from '../error.ts'
 import type { Logger } from '../log.ts'
 import { PACE_BLOCKS } from './limits.ts'
 
-export interface ProtocolStanding {
+export interface ProtocolStatus {
   /** Protocol version of the next block. */
   readonly version: number
   readonly knownTo: number
@@ -53,7 +53,7 @@ export class UpgradeWatch {
     this.#logUpgrade()
   }
 
-  standing(): ProtocolStanding {
+  standing(): ProtocolStatus {
     const state = this.#chain.state()
     const next = state.head.height + 1
     const common = { version: protocolVersionAt(state, next), knownTo: newestOf(state.release) }

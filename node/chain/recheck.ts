@@ -21,26 +21,26 @@ import type { ChainStore } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
 import { SYNC_PROGRESS_MS } from '../sync/limits.ts'
 import { type BallotJob, type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
-import type { CommonParts } from './chain.ts'
+import type { CommonDependencies } from './chain.ts'
 import { unproven } from './divergence.ts'
 import { RECHECK_BALLOTS, RECHECK_BLOCKS } from './limits.ts'
 
-export interface RecheckDependencies extends Omit<CommonParts, 'transport'> {
+export interface BallotRecheckDependencies extends Omit<CommonDependencies, 'transport'> {
   readonly store: ChainStore
   readonly verifier: BallotVerifier
   /** Called each time the recheck reaches the last block. At that point all proofs are verified. */
   readonly onDone: () => void
 }
 
-export class Recheck {
-  readonly #dependencies: RecheckDependencies
+export class BallotRecheck {
+  readonly #dependencies: BallotRecheckDependencies
   readonly #stopped: Promise<'stopped'>
   #stop: () => void = () => {}
   #isStopped = false
   #isAllowed = false
   #work: Promise<void> | undefined
 
-  constructor(dependencies: RecheckDependencies) {
+  constructor(dependencies: BallotRecheckDependencies) {
     this.#dependencies = dependencies
     this.#stopped = new Promise((resolve) => {
       this.#stop = () => resolve('stopped')

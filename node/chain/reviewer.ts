@@ -35,19 +35,19 @@ import {
 } from '../../core/ledger/index.ts'
 import type { Timer } from '../clock.ts'
 import { NodeError } from '../error.ts'
-import type { Pool } from '../pool/pool.ts'
-import type { Scratch } from '../scratch.ts'
+import type { Mempool } from '../pool/pool.ts'
+import type { ScratchSpace } from '../scratch.ts'
 import type { Mixer } from '../trustee/mixer.ts'
 import type { BoardArchive } from './ballot-archive.ts'
-import type { CommonParts } from './chain.ts'
+import type { CommonDependencies } from './chain.ts'
 import { misjudged } from './divergence.ts'
 import { PIECES_AT_ONCE, REVIEW_RETRY_MS } from './limits.ts'
 
-interface Dependencies extends Omit<CommonParts, 'transport'> {
-  readonly pool: { add(...offer: Parameters<Pool['add']>): Promise<unknown> }
+interface Dependencies extends Omit<CommonDependencies, 'transport'> {
+  readonly pool: { add(...offer: Parameters<Mempool['add']>): Promise<unknown> }
   readonly ballots: Pick<BoardArchive, 'piece'>
   readonly mixer: Mixer
-  readonly scratch: Scratch
+  readonly scratch: ScratchSpace
   /** Called when {@link Reviewer.rows} may have a new answer. */
   readonly onChange: () => void
 }
@@ -61,7 +61,7 @@ interface Progress {
   latest: (Reviewed & { readonly work: ReviewedWork }) | undefined
 }
 
-export class Reviewer {
+export class CountReviewer {
   readonly #key: Uint8Array | undefined
   readonly #dependencies: Dependencies
   /** By the election's uuid, in the order of the next turns. */

@@ -10,7 +10,7 @@ import {
   type State,
   startCacheOf,
 } from '../../core/ledger/index.ts'
-import type { Files } from '../../storage/index.ts'
+import type { DurableFiles } from '../../storage/index.ts'
 import { MIN_UNCACHED_ELECTIONS } from './limits.ts'
 
 export interface StartCacheFile {
@@ -19,7 +19,7 @@ export interface StartCacheFile {
   update(state: State): Promise<void>
 }
 
-export function startCacheFile(path: string, files: Pick<Files, 'read' | 'replace'>): StartCacheFile {
+export function startCacheFile(path: string, files: Pick<DurableFiles, 'read' | 'replace'>): StartCacheFile {
   let saved = new Set<StartCacheItem>()
   return {
     load: async () => {

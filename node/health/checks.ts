@@ -17,9 +17,9 @@ import {
   MIN_DISK_BYTES,
   RESTING_HEALTH_INTERVAL_MS,
 } from './limits.ts'
-import type { Presence, Vitals } from './vitals.ts'
+import type { ValidatorPresence, Vitals } from './vitals.ts'
 
-export type CheckName =
+export type HealthCheckName =
   | 'sync'
   | 'progress'
   | 'validators'
@@ -31,8 +31,8 @@ export type CheckName =
   | 'event-loop'
   | 'certificate'
 
-export interface Check {
-  readonly name: CheckName
+export interface HealthCheck {
+  readonly name: HealthCheckName
   readonly ok: boolean
   readonly state: 'ok' | 'warn' | 'fail'
   /** The measured value. Absent if it could not be measured, which is not a failure. @fraction */
@@ -43,7 +43,7 @@ export interface Check {
   readonly advice?: string
 }
 
-interface Rule extends Pick<Check, 'name' | 'unit'> {
+interface Rule extends Pick<HealthCheck, 'name' | 'unit'> {
   readonly value: (vitals: Vitals) => number | undefined
   /** Returns the thresholds beyond which the check warns or fails. At least one threshold is present. */
   readonly limits: (
@@ -157,7 +157,7 @@ const RULES: readonly Rule[] = [
   },
 ]
 
-export function checksOf(vitals: Vitals): readonly Check[] {
+export function checksOf(vitals: Vitals): readonly HealthCheck[] {
   return RULES.map(({ name, unit, isLeast, advice, ...rule }) => {
     const value = rule.value(vitals)
     const { warn, fail } = rule.limits(vitals)
@@ -177,13 +177,13 @@ export function checksOf(vitals: Vitals): readonly Check[] {
   })
 }
 
-export function isReady(checks: readonly Check[]): boolean {
+export function isReady(checks: readonly HealthCheck[]): boolean {
   return checks.every(({ ok }) => ok)
 }
 
-export function machineProblems(
+export function machineWarnings(
   vitals: Vitals,
-): readonly { readonly name: CheckName; readonly text: string }[] {
+): readonly { readonly name: HealthCheckName; readonly text: string }[] {
   return checksOf(vitals).flatMap(({ name, value = 0, advice }, i) => {
     const problem = RULES[i]?.problem
     return advice === undefined || problem === undefined
@@ -199,7 +199,7 @@ export function timeText(ms: number): string {
 /** Maximum number of validators that a piece of advice names. */
 const MAX_NAMES = 3
 
-function namesText(validators: readonly Presence[]): string {
+function namesText(validators: readonly ValidatorPresence[]): string {
   const names = validators
     .slice(0, MAX_NAMES)
     .map(({ name }) => name)
@@ -208,7 +208,7 @@ function namesText(validators: readonly Presence[]): string {
 }
 
 /** The checks that fail while too few validators run. */
-const NEED_OTHERS: readonly CheckName[] = ['sync', 'progress', 'validators', 'peers']
+const NEED_OTHERS: readonly HealthCheckName[] = ['sync', 'progress', 'validators', 'peers']
 
 /** Says which validators this validator waits for. Returns undefined if it has heard from a quorum. */
 function waitingAdvice({ isValidator, validators, quorum }: Vitals): string | undefined {

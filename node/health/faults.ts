@@ -6,7 +6,7 @@ import type { Clock } from '../clock.ts'
 import type { GuardedClock } from '../guarded-clock.ts'
 import type { Logger } from '../log.ts'
 import type { ClosedPort } from '../web/closed-port.ts'
-import { FAULT_MEMORY_MS, MIN_JUMP_DURATION_MS } from './limits.ts'
+import { INCIDENT_MEMORY_MS, MIN_JUMP_DURATION_MS } from './limits.ts'
 
 /** A loss that has happened lately. */
 interface Loss {
@@ -16,7 +16,7 @@ interface Loss {
   readonly agoMs: number
 }
 
-export interface Faults {
+export interface Incidents {
   /** The ports that the node keeps trying to open. */
   readonly closedPorts: readonly ClosedPort[]
   /** Log lines that could not be written. */
@@ -29,7 +29,7 @@ export interface Faults {
   readonly clockJump?: { readonly byMs: number; readonly isHeld: boolean }
 }
 
-export interface FaultSources {
+export interface IncidentSources {
   readonly clock: Pick<GuardedClock, 'monotonic' | 'jumpMs'>
   readonly logger: Pick<Logger, 'error'>
   readonly isShortOfFiles: boolean
@@ -39,7 +39,7 @@ export interface FaultSources {
 }
 
 /** Returns a function that reads the faults. The health checks call it every few seconds. */
-export function watchFaults(sources: FaultSources): () => Faults {
+export function watchIncidents(sources: IncidentSources): () => Incidents {
   const readLog = watchLoss(sources.droppedLogLines, sources.clock)
   const readVisitors = watchLoss(sources.refusedVisitors, sources.clock)
   const readJump = watchJumps(sources)
@@ -60,11 +60,11 @@ function watchLoss(read: () => number, clock: Pick<Clock, 'monotonic'>): () => L
   return () => {
     if (read() > count) [count, at] = [read(), clock.monotonic()]
     const agoMs = clock.monotonic() - at
-    return agoMs > FAULT_MEMORY_MS ? undefined : { count, agoMs }
+    return agoMs > INCIDENT_MEMORY_MS ? undefined : { count, agoMs }
   }
 }
 
-function watchJumps({ clock, logger }: FaultSources): () => Faults['clockJump'] {
+function watchJumps({ clock, logger }: IncidentSources): () => Incidents['clockJump'] {
   let since: number | undefined
   let last = { byMs: 0, at: Number.NEGATIVE_INFINITY }
   return () => {
@@ -74,7 +74,7 @@ function watchJumps({ clock, logger }: FaultSources): () => Faults['clockJump'] 
       if (last.at < since) logger.error('the clock of this machine has jumped: check it', { byMs })
       last = { byMs, at }
     }
-    return at - last.at > FAULT_MEMORY_MS
+    return at - last.at > INCIDENT_MEMORY_MS
       ? undefined
       : { byMs: last.byMs, isHeld: last.at === at && byMs > 0 }
   }

@@ -5,16 +5,16 @@
 
 import { type HeightReport, maxFaulty, proposerOf, quorum } from '../../consensus/index.ts'
 import { durationText, listText } from '../../core/base/index.ts'
-import type { Agreement } from '../agreement/agreement.ts'
+import type { ConsensusReactor } from '../agreement/agreement.ts'
 import type { ValidatorSets } from '../agreement/validator-sets.ts'
-import type { Committed } from '../chain/chain.ts'
+import type { CommittedBlock } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
 import type { Logger } from '../log.ts'
 import { SLOW_HEIGHT_ROUNDS, SLOW_HEIGHTS_OVER_MS, SLOW_HEIGHTS_REMINDER_MS } from './limits.ts'
 import { progressLimitMs } from './vitals.ts'
 
 export interface PastHeights {
-  afterCommit(committed: Committed): void
+  afterCommit(committed: CommittedBlock): void
   last(): PastHeight | undefined
   /** Returns the last slow height. `at` is the time on the monotonic clock when its block became final. */
   slow(): (PastHeight & { readonly at: number }) | undefined
@@ -30,7 +30,7 @@ export function watchHeights(
     clock,
     agreement,
     logger,
-  }: { readonly clock: Clock; readonly agreement: Agreement; readonly logger: Logger },
+  }: { readonly clock: Clock; readonly agreement: ConsensusReactor; readonly logger: Logger },
 ): PastHeights {
   const telling = new SlowHeights(logger)
   let last: PastHeight | undefined
@@ -38,7 +38,7 @@ export function watchHeights(
   // Remember the validators and parameters of the current height. When `afterCommit` runs, `validatorSets`
   // already returns the values of the following height.
   let present = validatorSets.genesis()
-  const afterCommit = ({ height, round }: Committed): void => {
+  const afterCommit = ({ height, round }: CommittedBlock): void => {
     const { parameters, validators } = present
     const n = validators.length
     present = validatorSets.genesis()

@@ -2,7 +2,7 @@
 import { assert } from '../../core/base/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../agreement/limits.ts'
 import { GIB } from '../limits.ts'
-import { MAX_POOL_BYTES } from '../pool/limits.ts'
+import { MAX_MEMPOOL_BYTES } from '../pool/limits.ts'
 
 /**
  * Number of heartbeat intervals without a block after which the diagnostics explain what the network is
@@ -72,7 +72,7 @@ const HOUR_MS = 3_600_000
 const DAY_MS = 24 * HOUR_MS
 
 /** How long a passing fault stays a task. It must outlast the wait of the alert `PsephosTask`. */
-export const FAULT_MEMORY_MS: number = HOUR_MS
+export const INCIDENT_MEMORY_MS: number = HOUR_MS
 /** How long a live copy may be silent, or lack the last block. It is asked every two seconds. */
 export const COPY_DELAY_MS = 20_000
 /** How long a jump of the clock must show. One reading is wrong if the process pauses in the middle of it. */
@@ -97,5 +97,5 @@ export const CERTIFICATE_LEFT: Readonly<Record<'now' | 'soon', { share: number; 
 /** How long a node waits before it asks a peer again that did not tell its release. */
 export const RELEASE_RETRY_MS = 60_000
 
-assert(MIN_DISK_BYTES < LOW_DISK_BYTES && MIN_DISK_BYTES > MAX_POOL_BYTES, 'a full disk is announced')
+assert(MIN_DISK_BYTES < LOW_DISK_BYTES && MIN_DISK_BYTES > MAX_MEMPOOL_BYTES, 'a full disk is announced')
 assert(HIGH_CLOCK_OFFSET_MS < MAX_CLOCK_LEAD_MS && HIGH_LAG_MS < MAX_LAG_MS, 'a warning comes first')

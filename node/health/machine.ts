@@ -4,7 +4,7 @@
  */
 import { statfs } from 'node:fs/promises'
 import type { Clock, Timer } from '../clock.ts'
-import type { Faults } from './faults.ts'
+import type { Incidents } from './faults.ts'
 import { LAG_SAMPLE_MS, MACHINE_INTERVAL_MS, RESTING_LAG_SAMPLE_MS } from './limits.ts'
 
 /** The last measurements. A value that cannot be measured is absent. */
@@ -15,12 +15,12 @@ export interface MachineReadings {
   readonly eventLoopLagMs?: number
   /** Number of failed attempts to get a certificate for the pages since the last success. */
   readonly certificateFailures?: number | undefined
-  readonly faults?: Faults
+  readonly faults?: Incidents
   /** Number of log lines that could not be written since the start. */
   readonly droppedLogLines?: number
 }
 
-export interface Machine {
+export interface MachineMonitor {
   readings(): MachineReadings
   stop(): void
 }
@@ -30,7 +30,7 @@ export async function watchMachine(
   directory: string,
   clock: Clock,
   isResting: () => boolean,
-): Promise<Machine> {
+): Promise<MachineMonitor> {
   let disk = await diskOf(directory)
   // The longest delays in the current interval and in the one before it.
   let [lagMs, lastLagMs] = [0, 0]
@@ -67,7 +67,7 @@ export async function watchMachine(
 }
 
 /** Adds what only the daemon knows to a machine's readings. */
-export function withReadings(machine: Machine, more: () => MachineReadings): Machine {
+export function withReadings(machine: MachineMonitor, more: () => MachineReadings): MachineMonitor {
   return { ...machine, readings: () => ({ ...machine.readings(), ...more() }) }
 }
 

@@ -4,7 +4,7 @@
  * answer is the peer's own word, and only people act on it.
  */
 import * as z from 'zod'
-import { fromJson, present, Turns } from '../../core/base/index.ts'
+import { fromJson, present, Mutex } from '../../core/base/index.ts'
 import type { PeerName, Transport } from '../../network/index.ts'
 import type { Clock } from '../clock.ts'
 import { RELEASE_RETRY_MS } from './limits.ts'
@@ -36,9 +36,9 @@ interface Dependencies {
   readonly clock: Clock
 }
 
-export class Releases {
+export class PeerReleases {
   readonly #dependencies: Dependencies
-  readonly #turns = new Turns()
+  readonly #turns = new Mutex()
   #asked = new Map<PeerName, Asked>()
 
   constructor(dependencies: Dependencies) {
@@ -64,7 +64,7 @@ export class Releases {
       // The last answer holds until the request ends, because a peer can open a second connection.
       const asked = isSettled ? known : { connectedAt, answer: known?.answer }
       this.#asked.set(id, asked)
-      if (asked !== known) void this.#turns.take(() => this.#ask(id, asked))
+      if (asked !== known) void this.#turns.runExclusive(() => this.#ask(id, asked))
     }
   }
 

@@ -8,12 +8,12 @@ import type { HeightReport } from '../../consensus/index.ts'
 import { durationText, listText } from '../../core/base/index.ts'
 import type { Parameters } from '../../core/ledger/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../agreement/limits.ts'
-import { machineProblems, timeText } from './checks.ts'
+import { machineWarnings, timeText } from './checks.ts'
 import { type PastHeight, slowHeightText } from './heights.ts'
 import { SLOW_HEIGHT_MEMORY_MS, WAITING_AFTER_HEARTBEATS } from './limits.ts'
-import { type Presence, silenceLimitMs, type Vitals } from './vitals.ts'
+import { type ValidatorPresence, silenceLimitMs, type Vitals } from './vitals.ts'
 
-export interface Scene {
+export interface ConditionInputs {
   readonly timing: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>
   readonly vitals: Vitals
   /** The state of consensus on the next block. Undefined while this node does not take part. */
@@ -28,7 +28,7 @@ export interface Scene {
   readonly slow?: (PastHeight & { readonly agoMs: number }) | undefined
 }
 
-export type SituationCode =
+export type NodeConditionCode =
   | 'cut-off'
   | 'catching-up'
   | 'restored'
@@ -40,15 +40,15 @@ export type SituationCode =
   | 'late-validators'
   | 'machine'
 
-export interface Situation {
-  readonly code: SituationCode
+export interface NodeCondition {
+  readonly code: NodeConditionCode
   /** Whether this situation keeps blocks from becoming final on this node. */
   readonly isWaiting: boolean
   readonly text: string
 }
 
-interface Row extends Omit<Situation, 'text'> {
-  readonly say: (scene: Scene) => string | undefined
+interface Row extends Omit<NodeCondition, 'text'> {
+  readonly say: (scene: ConditionInputs) => string | undefined
 }
 
 const ROWS: readonly Row[] = [
@@ -68,28 +68,28 @@ const ROWS: readonly Row[] = [
   { code: 'late-validators', isWaiting: false, say: lateValidators },
 ]
 
-export const SITUATION_CODES: readonly SituationCode[] = [...ROWS.map(({ code }) => code), 'machine']
+export const CONDITION_CODES: readonly NodeConditionCode[] = [...ROWS.map(({ code }) => code), 'machine']
 
 /**
  * Lists the current problems. First comes the problem that keeps this node from finalising blocks (at most
  * one is listed), then silent or late validators, then problems with the machine.
  */
-export function situationsOf(scene: Scene): readonly Situation[] {
-  const found: Situation[] = []
+export function conditionsOf(scene: ConditionInputs): readonly NodeCondition[] {
+  const found: NodeCondition[] = []
   for (const { code, isWaiting, say } of ROWS) {
     if (isWaiting && found.length > 0) continue
     const text = say(scene)
     if (text !== undefined) found.push({ code, isWaiting, text })
   }
   const isTold = found.some(({ code }) => code === 'clocks-behind')
-  for (const { name, text } of machineProblems(scene.vitals))
+  for (const { name, text } of machineWarnings(scene.vitals))
     if (name !== 'chain-time' || !isTold) found.push({ code: 'machine', isWaiting: false, text })
   return found
 }
 
-function cutOff({ restored, vitals: { peers, validators, isCatchingUp } }: Scene): string | undefined {
+function cutOff({ restored, vitals: { peers, validators, isCatchingUp } }: ConditionInputs): string | undefined {
   const others = validators.filter(({ isSelf }) => !isSelf)
-  const isUnheard = ({ isSilent, answersForMs }: Presence): boolean => isSilent && answersForMs === undefined
+  const isUnheard = ({ isSilent, answersForMs }: ValidatorPresence): boolean => isSilent && answersForMs === undefined
   if (others.length === 0 || !others.every(isUnheard)) return undefined
   // A connection proves little: a sentry stays connected, and a cut line takes long to time out.
   if (peers > 0 && (isCatchingUp || restored !== undefined)) return undefined
@@ -101,20 +101,20 @@ function cutOff({ restored, vitals: { peers, validators, isCatchingUp } }: Scene
   )
 }
 
-function catchingUp({ vitals: { isCatchingUp, height, othersHeight = 0 } }: Scene): string | undefined {
+function catchingUp({ vitals: { isCatchingUp, height, othersHeight = 0 } }: ConditionInputs): string | undefined {
   if (!isCatchingUp) return undefined
   return othersHeight > height
     ? `catching up: at height ${height}, the others are at ${othersHeight}`
     : 'catching up: asking the peers where they stand and for what is missing'
 }
 
-function noQuorum({ timing, vitals: { validators, quorum, progressAgeMs } }: Scene): string | undefined {
+function noQuorum({ timing, vitals: { validators, quorum, progressAgeMs } }: ConditionInputs): string | undefined {
   const silent = validators.filter(({ isSilent }) => isSilent)
   if (validators.length - silent.length >= quorum) return undefined
   const whom = silent.length === 1 ? 'it' : 'them'
   return (
     `nothing was finalised for ${durationText(progressAgeMs)}: ${silentText(silent, timing)}; ` +
-    `${standing(validators, silent, quorum)}. Call those who run ${whom}; where they do run, the ` +
+    `${presenceText(validators, silent, quorum)}. Call those who run ${whom}; where they do run, the ` +
     'connection to them is cut. If they are lost for good, see docs/guides/recovery.md'
   )
 }
@@ -123,7 +123,7 @@ function noQuorum({ timing, vitals: { validators, quorum, progressAgeMs } }: Sce
  * Explains a stall that occurs if the chain's time is ahead of the clocks. Validators of older releases then
  * refuse to vote until their clocks have caught up.
  */
-function clocksBehind({ timing, vitals }: Scene): string | undefined {
+function clocksBehind({ timing, vitals }: ConditionInputs): string | undefined {
   const { progressAgeMs, chainLeadMs } = vitals
   if (chainLeadMs <= MAX_CLOCK_LEAD_MS || !isOverdue(vitals, timing)) return undefined
   return (
@@ -134,11 +134,11 @@ function clocksBehind({ timing, vitals }: Scene): string | undefined {
   )
 }
 
-function isOverdue({ progressAgeMs, restedMs }: Vitals, { heartbeatMs }: Scene['timing']): boolean {
+function isOverdue({ progressAgeMs, restedMs }: Vitals, { heartbeatMs }: ConditionInputs['timing']): boolean {
   return progressAgeMs - restedMs >= WAITING_AFTER_HEARTBEATS * heartbeatMs
 }
 
-function stalled({ timing, report, vitals }: Scene): string | undefined {
+function stalled({ timing, report, vitals }: ConditionInputs): string | undefined {
   const { progressAgeMs, validators, quorum } = vitals
   if (report === undefined || !isOverdue(vitals, timing)) return undefined
   const { height, round, proposer, phase } = report
@@ -162,7 +162,7 @@ function stalled({ timing, report, vitals }: Scene): string | undefined {
   return `nothing was finalised for ${durationText(progressAgeMs)}; height ${height}, round ${round}: ${what[phase]()}`
 }
 
-function silentValidators({ timing, restored, vitals: { validators, quorum } }: Scene): string | undefined {
+function silentValidators({ timing, restored, vitals: { validators, quorum } }: ConditionInputs): string | undefined {
   // A restored node that does not vote yet cannot know whether the network is still making blocks. The
   // `restored` situation already names the validators that the node is waiting for.
   if (restored !== undefined) return undefined
@@ -175,18 +175,18 @@ function silentValidators({ timing, restored, vitals: { validators, quorum } }: 
   const left = spare === 0 ? 'not one more may be missing' : `${spare} more may be missing`
   return (
     `${silentText(silent, timing)}. The network goes on, and loses ${turn}; ` +
-    `${standing(validators, silent, quorum)}: ${left}`
+    `${presenceText(validators, silent, quorum)}: ${left}`
   )
 }
 
-function lateValidators({ slow, vitals: { validators } }: Scene): string | undefined {
+function lateValidators({ slow, vitals: { validators } }: ConditionInputs): string | undefined {
   if (slow === undefined || slow.agoMs > SLOW_HEIGHT_MEMORY_MS) return undefined
   const isSilent = (name: string): boolean => validators.some((one) => one.name === name && one.isSilent)
   if (slow.late.length > 0 && slow.late.every(isSilent)) return undefined
   return `${slowHeightText(slow)}, ${durationText(slow.agoMs)} ago`
 }
 
-function silentText(silent: readonly Presence[], timing: Scene['timing']): string {
+function silentText(silent: readonly ValidatorPresence[], timing: ConditionInputs['timing']): string {
   const have = silent.length === 1 ? 'has' : 'have'
   const text = `${listText(silent.map(({ name }) => name))} ${have} not been heard for ${silence(silent)}`
   const answering = silent.filter(({ answersForMs }) => answersForMs !== undefined)
@@ -199,11 +199,11 @@ function silentText(silent: readonly Presence[], timing: Scene['timing']): strin
   return `${text} (${notes.join('; ')})`
 }
 
-function standing(all: readonly Presence[], silent: readonly Presence[], quorum: number): string {
+function presenceText(all: readonly ValidatorPresence[], silent: readonly ValidatorPresence[], quorum: number): string {
   const there = all.length - silent.length
   return `${there} of ${all.length} validators ${there === 1 ? 'is' : 'are'} there, ${quorum} are needed`
 }
 
-function silence(silent: readonly Presence[]): string {
+function silence(silent: readonly ValidatorPresence[]): string {
   return durationText(Math.min(...silent.map(({ silentMs }) => silentMs)))
 }

@@ -7,10 +7,10 @@
  * and a peer cannot choose a command that the operator is told to run.
  */
 import { dirname } from 'node:path'
-import { durationText, listText, optionWords, shell } from '../../core/base/index.ts'
+import { durationText, listText, optionArgs, shell } from '../../core/base/index.ts'
 import { applies } from '../../core/ledger/index.ts'
 import type { Diagnostics } from '../diagnostics.ts'
-import type { Notes } from '../home/notes.ts'
+import type { HomeNotes } from '../home/notes.ts'
 import type { WaitingDecryption } from '../home/trustee-decryptions.ts'
 import { CLOCK_HOLD_MS } from '../limits.ts'
 import { closedPortText } from '../web/closed-port.ts'
@@ -39,15 +39,15 @@ export const TASK_CODES = [
   'log',
   'visitors',
 ] as const
-export type TaskCode = (typeof TASK_CODES)[number]
+export type OperatorTaskCode = (typeof TASK_CODES)[number]
 
 /** `now` is worth waking the operator. */
 export const URGENCIES = ['now', 'soon'] as const
-export type Urgency = (typeof URGENCIES)[number]
+export type TaskUrgency = (typeof URGENCIES)[number]
 
-export interface Task {
-  readonly code: TaskCode
-  readonly urgency: Urgency
+export interface OperatorTask {
+  readonly code: OperatorTaskCode
+  readonly urgency: TaskUrgency
   /** May quote names from the chain, so a terminal needs `oneLine`. */
   readonly text: string
   readonly command: string
@@ -61,13 +61,13 @@ export interface HomeFacts {
   /** The command that stops the node, if psephos knows how it is run. */
   readonly stop?: string | undefined
   readonly waiting: readonly Pick<WaitingDecryption, 'election' | 'name' | 'kind' | 'reason'>[]
-  readonly damage?: Notes['damage'] | undefined
-  readonly backup?: Notes['backup'] | undefined
+  readonly damage?: HomeNotes['damage'] | undefined
+  readonly backup?: HomeNotes['backup'] | undefined
   /** The folder for backups that `psephos setup` was given. */
   readonly backupFolder?: string | undefined
   /** When a key or the checkpoint last changed. Absent if the home has nothing that needs a backup. */
   readonly changedAt?: number | undefined
-  readonly certificate?: Notes['certificate'] | undefined
+  readonly certificate?: HomeNotes['certificate'] | undefined
 }
 
 export type NodeFacts = Pick<
@@ -98,9 +98,9 @@ interface Facts {
   readonly atHome: readonly string[]
 }
 
-type Rule = (facts: Facts) => readonly Omit<Task, 'code'>[]
+type Rule = (facts: Facts) => readonly Omit<OperatorTask, 'code'>[]
 
-const RULES: Readonly<Record<TaskCode, Rule>> = {
+const RULES: Readonly<Record<OperatorTaskCode, Rule>> = {
   decryption: decryptionTasks,
   damage: damageTasks,
   clock: clockTasks,
@@ -122,9 +122,9 @@ export function tasksOf(
   report: NodeFacts | undefined,
   home: HomeFacts | undefined,
   now: number,
-): readonly Task[] {
+): readonly OperatorTask[] {
   const node = report !== undefined && (home === undefined || isNodeOf(home, report)) ? report : undefined
-  const facts = { home, node, network: report, now, atHome: optionWords('--home', home?.directory ?? 'DIR') }
+  const facts = { home, node, network: report, now, atHome: optionArgs('--home', home?.directory ?? 'DIR') }
   return TASK_CODES.flatMap((code) => RULES[code](facts).map((task) => ({ code, ...task })))
 }
 
@@ -222,9 +222,9 @@ function visitorTasks({ node, atHome }: Facts): ReturnType<Rule> {
 
 /** Says how urgent the renewal of a certificate is. Returns undefined if it has enough time left. */
 export function certificateUrgency(
-  { beginsAt, expiresAt }: NonNullable<Notes['certificate']['served']>,
+  { beginsAt, expiresAt }: NonNullable<HomeNotes['certificate']['served']>,
   now: number,
-): Urgency | undefined {
+): TaskUrgency | undefined {
   return URGENCIES.find((urgency) => {
     const { share, ms } = CERTIFICATE_LEFT[urgency]
     return expiresAt - now < Math.min(share * (expiresAt - beginsAt), ms)
@@ -347,7 +347,7 @@ function limitTasks({ node, network, atHome }: Facts): ReturnType<Rule> {
   if (network === undefined || network.isCatchingUp) return []
   const { version, upgrade } = network.protocol
   const isUpgrading = upgrade !== undefined || network.motions?.some(({ kind }) => kind === 'upgrade')
-  const task = (text: string, motion: readonly string[] | undefined): Omit<Task, 'code'> => {
+  const task = (text: string, motion: readonly string[] | undefined): Omit<OperatorTask, 'code'> => {
     const command = motion && node?.role === 'validator' ? ['propose', ...motion] : ['list']
     return { urgency: 'soon', text, command: shell`psephos governance ${command} ${atHome}` }
   }
@@ -360,7 +360,7 @@ function limitTasks({ node, network, atHome }: Facts): ReturnType<Rule> {
     return task(
       `The administrator ${name} has used ${Math.floor((100 * used) / max)}% of the room that one key has ` +
         'for elections. The validators must admit the card of a new key, between two elections.',
-      ['join', 'CARD', ...optionWords('--in-place-of', name)],
+      ['join', 'CARD', ...optionArgs('--in-place-of', name)],
     )
   })
 }

@@ -11,16 +11,16 @@ import { maxFaulty, quorum, type StatementKind, timeoutMs } from '../../consensu
 import { present, toHex } from '../../core/base/index.ts'
 import type { Genesis, Parameters } from '../../core/ledger/index.ts'
 import type { PeerName, Transport } from '../../network/index.ts'
-import type { Agreement } from '../agreement/agreement.ts'
+import type { ConsensusReactor } from '../agreement/agreement.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
 import { isPeerOf } from '../peers/validator-peer.ts'
-import type { Pool } from '../pool/pool.ts'
+import type { Mempool } from '../pool/pool.ts'
 import { EXCUSED_SILENCE_MS } from '../rest/limits.ts'
-import type { Rest } from '../rest/rest.ts'
-import type { Sync } from '../sync/sync.ts'
+import type { RestScheduler } from '../rest/rest.ts'
+import type { BlockSync } from '../sync/sync.ts'
 import { MAX_LOST_ROUNDS, SILENT_ROUNDS } from './limits.ts'
-import type { Machine, MachineReadings } from './machine.ts'
+import type { MachineMonitor, MachineReadings } from './machine.ts'
 
 export interface Vitals extends MachineReadings {
   readonly isValidator: boolean
@@ -40,7 +40,7 @@ export interface Vitals extends MachineReadings {
   /** The part of `progressAgeMs` during which the node rested. `progressLimitMs` includes it. */
   readonly restedMs: number
   readonly peers: number
-  readonly validators: readonly Presence[]
+  readonly validators: readonly ValidatorPresence[]
   readonly quorum: number
   /** Number of transactions whose proofs are being verified or wait to be verified. */
   readonly verifying: number
@@ -53,7 +53,7 @@ export interface Vitals extends MachineReadings {
   readonly chainLeadMs: number
 }
 
-export interface Presence {
+export interface ValidatorPresence {
   readonly index: number
   readonly name: string
   readonly isSelf: boolean
@@ -89,15 +89,15 @@ export interface VitalsSources {
   /** When this node started, by the monotonic clock. */
   readonly startedAt: number
   readonly clock: Clock
-  readonly agreement: Pick<Agreement, 'heard'>
-  readonly rest: Pick<Rest, 'isResting' | 'restedSince' | 'heardAt'>
-  readonly sync: Pick<Sync, 'isNode' | 'heightOf' | 'clockLeadMs' | 'answersSince'> & {
+  readonly agreement: Pick<ConsensusReactor, 'heard'>
+  readonly rest: Pick<RestScheduler, 'isResting' | 'restedSince' | 'heardAt'>
+  readonly sync: Pick<BlockSync, 'isNode' | 'heightOf' | 'clockLeadMs' | 'answersSince'> & {
     readonly isCaughtUp: boolean
   }
   readonly transport: Pick<Transport, 'peers'>
   readonly chain: Pick<Chain, 'height' | 'committedAt' | 'state'>
-  readonly pool: Pick<Pool, 'verifying'>
-  readonly machine?: Machine | undefined
+  readonly pool: Pick<Mempool, 'verifying'>
+  readonly machine?: MachineMonitor | undefined
 }
 
 export function vitalsOf(sources: VitalsSources): Vitals {
@@ -130,7 +130,7 @@ export function vitalsOf(sources: VitalsSources): Vitals {
   })
 }
 
-function presencesOf(sources: VitalsSources, nodes: readonly PeerName[]): readonly Presence[] {
+function presencesOf(sources: VitalsSources, nodes: readonly PeerName[]): readonly ValidatorPresence[] {
   const { genesis, self, startedAt, clock, agreement, sync, rest } = sources
   const now = clock.monotonic()
   const limitMs = silenceLimitMs(genesis.parameters)

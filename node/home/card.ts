@@ -21,7 +21,7 @@ import {
   assert,
   fromHex,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   toHex,
@@ -131,7 +131,7 @@ export function signCard<F extends ValidatorFields | OfficeFields>(
   return { ...fields, signatures: privateKeys.map((key) => toHex(sign(message, key))) }
 }
 
-export function verifyCard(value: unknown): Result<Card, Refusal<'card-invalid' | 'card-forged'>> {
+export function verifyCard(value: unknown): Result<Card, CodedError<'card-invalid' | 'card-forged'>> {
   const parsed = CARD.safeParse(value)
   if (!parsed.success) {
     const { path, message } = parsed.error.issues[0]!

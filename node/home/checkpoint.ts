@@ -6,7 +6,7 @@ import {
   type Checkpoint,
   checkpointFile,
   parseCheckpoint,
-  type Trust,
+  type TrustRoot,
 } from '../../client/index.ts'
 import { CHECKPOINT_FILE } from '../../client/site.ts'
 import { NodeError } from '../error.ts'
@@ -16,7 +16,7 @@ import { exists } from './home.ts'
 export const checkpointPath = (directory: string): string => join(directory, CHECKPOINT_FILE)
 
 /** Loads a checkpoint's file, and verifies it from the genesis. Fails with `checkpoint-invalid`. */
-export async function loadCheckpoint(path: string, trust: Trust): Promise<Checkpoint> {
+export async function loadCheckpoint(path: string, trust: TrustRoot): Promise<Checkpoint> {
   const invalid = (detail: string, cause?: unknown): NodeError =>
     new NodeError(
       'checkpoint-invalid',
@@ -34,7 +34,7 @@ export async function loadCheckpoint(path: string, trust: Trust): Promise<Checkp
 }
 
 /** Returns a network's genesis with the checkpoint in a directory, if there is one. */
-export async function trustIn(directory: string, { genesis, networkId }: Trust): Promise<Trust> {
+export async function trustIn(directory: string, { genesis, networkId }: TrustRoot): Promise<TrustRoot> {
   const [path, trust] = [checkpointPath(directory), { genesis, networkId }]
   return (await exists(path)) ? { ...trust, checkpoint: await loadCheckpoint(path, trust) } : trust
 }

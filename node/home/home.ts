@@ -28,7 +28,7 @@ import { peerAt } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
 import { createDirectory, createFile } from '../file-system.ts'
 import { type AskPassphrase, type HomeKeys, loadKey, type NodeKeys, saveKey } from '../keys/keys.ts'
-import type { KeyPurpose, Protection } from '../keys/keystore.ts'
+import type { KeyPurpose, KeyProtection } from '../keys/keystore.ts'
 import { joinTrusteeKeys, splitTrusteeKeys } from '../keys/trustee-months.ts'
 import { encodeCard, trusteeCard } from './card.ts'
 import { type NodeSettings, parseSettings, settingsFile } from './settings.ts'
@@ -125,7 +125,7 @@ export interface HomeContent {
 export async function createHome(
   directory: string,
   content: HomeContent & { readonly genesisFile: Uint8Array },
-  protection?: Protection,
+  protection?: KeyProtection,
 ): Promise<Home> {
   const { genesisFile, keys } = content
   const network = requireGenesis(genesisFile)
@@ -159,7 +159,7 @@ export function requireGenesis(
 export async function createHomeOfNoNetwork(
   directory: string,
   { settings: wanted, keys, card }: HomeContent,
-  protection?: Protection,
+  protection?: KeyProtection,
 ): Promise<{ readonly settings: NodeSettings; readonly peerId: string }> {
   const text = settingsFile(wanted)
   const settings = parseSettings(text, SETTINGS_NAME)
@@ -205,8 +205,8 @@ export async function savePeerId(directory: string, networkKey: Uint8Array): Pro
 }
 
 export async function readSettings(directory: string): Promise<NodeSettings> {
-  const place = settingsPath(directory)
-  return parseSettings(await read(place), place)
+  const path = settingsPath(directory)
+  return parseSettings(await read(path), path)
 }
 
 export async function readHome(directory: string): Promise<PublicHome> {
@@ -273,12 +273,12 @@ export async function openHome(
   return { ...home, peerId, keys: present({ network, validator, trusteeSeed, trusteeMonths }) }
 }
 
-function parsePeerId(file: Uint8Array, place: string): string {
+function parsePeerId(file: Uint8Array, path: string): string {
   const text = unicodeText(file)?.text.trim() ?? ''
   if (!/^12D3KooW[1-9A-HJ-NP-Za-km-z]{44}$/.test(text))
     throw new NodeError(
       'settings-invalid',
-      `${place} is not the peer id of an Ed25519 key: correct it, or delete the file`,
+      `${path} is not the peer id of an Ed25519 key: correct it, or delete the file`,
     )
   return text
 }

@@ -6,7 +6,7 @@
 import { lchown, rm, stat } from 'node:fs/promises'
 import { isAbsolute, join } from 'node:path'
 import * as z from 'zod'
-import { fromJson, Turns, utf8 } from '../../core/base/index.ts'
+import { fromJson, Mutex, utf8 } from '../../core/base/index.ts'
 import { systemFiles } from '../../storage/index.ts'
 import { replaceFile } from '../file-system.ts'
 import { KIB } from '../limits.ts'
@@ -32,7 +32,7 @@ export interface VerifiedHistory {
 }
 
 /** All times are in milliseconds since 1970. */
-export interface Notes {
+export interface HomeNotes {
   readonly backup: {
     readonly good?: NotedBackup | undefined
     /** A later backup that lacks a key which the good one has. */
@@ -51,7 +51,7 @@ export interface Notes {
   }
 }
 
-export const NOTE_FILES: Readonly<Record<keyof Notes, string>> = {
+export const NOTE_FILES: Readonly<Record<keyof HomeNotes, string>> = {
   backup: 'last-backup.json',
   damage: 'found-damage.json',
   certificate: 'pages-certificate.json',
@@ -60,7 +60,7 @@ export const NOTE_FILES: Readonly<Record<keyof Notes, string>> = {
 const COUNT = z.int().nonnegative()
 const NOTED = z.object({ at: z.number(), height: z.number(), place: z.string() }).optional()
 
-const SCHEMAS: { readonly [K in keyof Notes]: z.ZodType<Notes[K]> } = {
+const SCHEMAS: { readonly [K in keyof HomeNotes]: z.ZodType<HomeNotes[K]> } = {
   backup: z.object({
     good: NOTED,
     keyless: NOTED,
@@ -78,7 +78,7 @@ const SCHEMAS: { readonly [K in keyof Notes]: z.ZodType<Notes[K]> } = {
 }
 
 /** Loads a note. Returns undefined if it is missing or unreadable, and never rejects. */
-export async function loadNote<K extends keyof Notes>(home: string, kind: K): Promise<Notes[K] | undefined> {
+export async function loadNote<K extends keyof HomeNotes>(home: string, kind: K): Promise<HomeNotes[K] | undefined> {
   const path = join(home, NOTE_FILES[kind])
   const bytes = await systemFiles.read(path, MAX_NOTE_BYTES).catch(() => undefined)
   return bytes && SCHEMAS[kind].safeParse(fromJson(bytes)).data
@@ -91,7 +91,7 @@ export async function chosenBackupFolder(home: string): Promise<string | undefin
 }
 
 /** Replaces a note atomically. If root writes it, the home's owner gets the file. */
-export async function saveNote<K extends keyof Notes>(home: string, kind: K, note: Notes[K]): Promise<void> {
+export async function saveNote<K extends keyof HomeNotes>(home: string, kind: K, note: HomeNotes[K]): Promise<void> {
   const path = join(home, NOTE_FILES[kind])
   await replaceFile(path, utf8(`${JSON.stringify(note)}\n`), 0o644)
   if (process.geteuid?.() !== 0) return
@@ -99,7 +99,7 @@ export async function saveNote<K extends keyof Notes>(home: string, kind: K, not
   await lchown(path, uid, gid)
 }
 
-export function removeNote(home: string, kind: keyof Notes): Promise<void> {
+export function removeNote(home: string, kind: keyof HomeNotes): Promise<void> {
   return rm(join(home, NOTE_FILES[kind]), { force: true })
 }
 
@@ -107,8 +107,8 @@ export function removeNote(home: string, kind: keyof Notes): Promise<void> {
 export function damageNoter(
   home: string,
   clock: { now(): number },
-): (election: Omit<Notes['damage'], 'at'>) => void {
-  const writes = new Turns()
+): (election: Omit<HomeNotes['damage'], 'at'>) => void {
+  const writes = new Mutex()
   return ({ uuid, name }) =>
-    void writes.take(() => saveNote(home, 'damage', { at: clock.now(), uuid, name })).catch(() => undefined)
+    void writes.runExclusive(() => saveNote(home, 'damage', { at: clock.now(), uuid, name })).catch(() => undefined)
 }

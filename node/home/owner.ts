@@ -6,13 +6,13 @@
  */
 import { join, resolve, sep } from 'node:path'
 
-export interface Owner {
+export interface HomeOwner {
   readonly uid: number
   readonly gid: number
 }
 
 /** Set while root works as an owner. `named` are the paths that keep root's rights. */
-let acting: (Owner & { readonly named: readonly string[] }) | undefined
+let acting: (HomeOwner & { readonly named: readonly string[] }) | undefined
 
 /** Whether a path is this folder, or lies in it. Does not follow links. */
 export function isWithin(path: string, folder: string): boolean {
@@ -20,7 +20,7 @@ export function isWithin(path: string, folder: string): boolean {
 }
 
 /** Runs `act` with the owner's user and groups. Only root may call it. */
-export async function asOwner<T>(owner: Owner, named: readonly string[], act: () => Promise<T>): Promise<T> {
+export async function asOwner<T>(owner: HomeOwner, named: readonly string[], act: () => Promise<T>): Promise<T> {
   const [groups, gid] = [process.getgroups!(), process.getegid!()]
   try {
     ;(process as unknown as { initgroups(uid: number, gid: number): void }).initgroups(owner.uid, owner.gid)

@@ -7,7 +7,7 @@
  * the file.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { reasonOf, Turns } from '../../core/base/index.ts'
+import { reasonOf, Mutex } from '../../core/base/index.ts'
 import type { RootLogger } from '../log.ts'
 import { type Home, readSettings } from './home.ts'
 import { type NodeSettings, SETTING_NAMES } from './settings.ts'
@@ -46,6 +46,6 @@ export function createReload(
     else logger.warn('some new settings are in use, the others need a restart', { taken, needRestart })
     current = { ...current, logLevel: next.logLevel, ...(taken.includes('peers') && { peers: next.peers }) }
   }
-  const reloads = new Turns()
-  return () => reloads.take(reload)
+  const reloads = new Mutex()
+  return () => reloads.runExclusive(reload)
 }

@@ -17,11 +17,11 @@ import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../log-l
 import { MAX_TRUSTEE_MIN_VOTERS } from '../trustee/limits.ts'
 import { MAX_VERIFIER_THREADS } from '../verifier/limits.ts'
 import {
-  challengePlace,
+  challengeAddress,
   httpSockets,
   PAGES_SETTINGS,
   type PagesSettings,
-  pagesFaults,
+  pagesSettingErrors,
   parseHttpListen,
 } from '../web/index.ts'
 import {
@@ -30,7 +30,7 @@ import {
   MAX_PEER_ADDRESSES,
   MAX_SETTINGS_CHARACTERS,
 } from './limits.ts'
-import { type Fault, parseYaml } from './yaml-file.ts'
+import { type YamlError, parseYaml } from './yaml-file.ts'
 
 /** A node's settings. The schema `NODE_SETTINGS` describes each setting and its default. */
 export interface NodeSettings {
@@ -132,21 +132,21 @@ export function describeSetting(name: keyof NodeSettings): string {
 }
 
 /** An error in the settings file. If `setting` is absent, the error concerns the whole file. */
-export interface SettingFault extends Fault {
+export interface SettingError extends YamlError {
   /** Name of the setting. For a list item, the name includes the index, as in `peers.0`. */
   readonly setting?: string
 }
 
 export interface CheckedSettings {
   readonly settings?: NodeSettings
-  readonly faults: readonly SettingFault[]
+  readonly faults: readonly SettingError[]
   /** Returns the line number of a setting, or undefined if the file does not contain the setting. */
   readonly lineOf: YamlFile['lineOf']
 }
 
 /** Checks the text or the bytes of `node.yaml`. Returns all errors, or the settings if there are none. */
 export function checkSettings(file: string | Uint8Array): CheckedSettings {
-  const unread = (fault: Fault): CheckedSettings => ({ faults: [fault], lineOf: () => undefined })
+  const unread = (fault: YamlError): CheckedSettings => ({ faults: [fault], lineOf: () => undefined })
   const text = typeof file === 'string' ? file : unicodeText(file)?.text
   if (text === undefined) return unread({ reason: 'the file is not in UTF-8; save it in that encoding' })
   if (text.trim() === '') return unread({ reason: 'the file is empty' })
@@ -154,7 +154,7 @@ export function checkSettings(file: string | Uint8Array): CheckedSettings {
     return unread({ reason: `${text.length} characters, at most ${MAX_SETTINGS_CHARACTERS}` })
   const { value, fault, lineOf } = readYaml(withoutReplacedPages(text))
   if (fault !== undefined) return unread(fault)
-  const at = (path: readonly PropertyKey[], reason: string): SettingFault =>
+  const at = (path: readonly PropertyKey[], reason: string): SettingError =>
     present({ setting: path.join('.') || undefined, line: lineOf(path), reason })
   const parsed = NODE_SETTINGS.safeParse(value)
   if (!parsed.success) {
@@ -201,10 +201,10 @@ export function parseSettings(file: string | Uint8Array, place: string): NodeSet
   const [first = { reason: 'malformed' }, ...others] = faults
   const more =
     others.length === 0 ? '' : shell`. To see this and ${others.length} more: psephos config check ${place}`
-  throw new NodeError('settings-invalid', `${faultText(first, place)}${more}`)
+  throw new NodeError('settings-invalid', `${settingErrorText(first, place)}${more}`)
 }
 
-export function faultText({ line, setting, reason }: SettingFault, place: string): string {
+export function settingErrorText({ line, setting, reason }: SettingError, place: string): string {
   const where = line === undefined ? place : `${place}:${line}`
   return setting === undefined ? `${where}: ${reason}` : `${where}: ${setting}: ${reason}`
 }
@@ -221,13 +221,13 @@ function* contradictionsIn({
       ['httpListen'],
       `${httpListen} can be reached from other machines, which needs a token: set httpTokenFile, or listen on 127.0.0.1`,
     ]
-  for (const [path, reason] of pages === undefined ? [] : pagesFaults(pages))
+  for (const [path, reason] of pages === undefined ? [] : pagesSettingErrors(pages))
     yield [['pages', ...path], reason]
   const places = [
     ...listen.map((address, i) => ({ path: ['listen', i], sockets: [listenSocket(address)] })),
     { path: ['httpListen'], sockets: httpSockets(httpListen) },
     { path: ['pages', 'listen'], sockets: httpSockets(pages?.listen) },
-    { path: ['pages', 'acme', 'listen'], sockets: httpSockets(pages && challengePlace(pages)) },
+    { path: ['pages', 'acme', 'listen'], sockets: httpSockets(pages && challengeAddress(pages)) },
   ]
   for (const [i, { path, sockets }] of places.entries()) {
     const isTaken = (earlier: (typeof places)[number]): boolean =>
@@ -266,7 +266,7 @@ export function settingsFile(settings: NodeSettings): string {
 
 interface YamlFile {
   readonly value: unknown
-  readonly fault?: Fault
+  readonly fault?: YamlError
   /**
    * Returns the line number of the value at `path`, or of its key in a mapping. Undefined if the path does
    * not exist.

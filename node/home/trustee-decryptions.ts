@@ -23,9 +23,9 @@
  */
 import { join } from 'node:path'
 import * as z from 'zod'
-import { fromJson, Turns, toHex, utf8 } from '../../core/base/index.ts'
+import { fromJson, Mutex, toHex, utf8 } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
-import { type Files, memoryFiles, systemFiles } from '../../storage/index.ts'
+import { type DurableFiles, memoryFiles, systemFiles } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
 import { MAX_DECRYPTIONS_BYTES, MAX_SHARED_RECORD_BYTES } from '../trustee/limits.ts'
 
@@ -55,7 +55,7 @@ export interface DecryptionOf {
  *   SHA-256 of the exchange's uuid and the keys of any `successors`, because the operator allows all batches
  *   of an exchange at once.
  */
-export interface Decryption extends DecryptionOf {
+export interface RecordedDecryption extends DecryptionOf {
   readonly hash: string
   readonly voters: number
   /** When the decryption was recorded, in ISO 8601. */
@@ -66,13 +66,13 @@ export interface Decryption extends DecryptionOf {
  * The decryption of a batch of voters' tickets (docs/reference/glossary.md). A trustee may decrypt many
  * batches for an election, but no ticket may appear in more than one batch.
  */
-export interface TicketDecryption extends Decryption {
+export interface TicketDecryption extends RecordedDecryption {
   readonly kind: 'tickets'
   /** The tickets in hexadecimal. */
   readonly tickets: readonly string[]
 }
 
-export interface WaitingDecryption extends Omit<Decryption, 'at'> {
+export interface WaitingDecryption extends Omit<RecordedDecryption, 'at'> {
   readonly name: string
   /**
    * When the election closed, in ISO 8601. For tickets, it is when the exchange closed. Empty for a ceremony.
@@ -92,7 +92,7 @@ export interface WaitingDecryption extends Omit<Decryption, 'at'> {
 type ElectionOf = Omit<DecryptionOf, 'kind'>
 
 /** The record of a trustee's answers in the key ceremony of an election. Hashes are in hexadecimal. */
-export interface CeremonyAnswers extends ElectionOf {
+export interface CeremonyRecord extends ElectionOf {
   /** A hash that covers the election's draft and the administrator's key. */
   readonly draft: string
   /**
@@ -120,11 +120,11 @@ export function isLastingRecord(name: string): boolean {
   return /^trustee\/(?:decrypted|decrypted\/\w+|ceremonies\/\d+)\.json$/.test(name)
 }
 
-export function openDecryptions(directory: string, files: Files = systemFiles): Decryptions {
-  return new Decryptions(directory, files)
+export function openDecryptions(directory: string, files: DurableFiles = systemFiles): DecryptionRecords {
+  return new DecryptionRecords(directory, files)
 }
 
-export function memoryDecryptions(): Decryptions {
+export function memoryDecryptions(): DecryptionRecords {
   return openDecryptions('memory', memoryFiles())
 }
 
@@ -152,23 +152,23 @@ const WAITING = z.looseObject({
 const ALLOWED = z.looseObject({ version: z.literal(1), allowed: z.array(TALLY) })
 
 /** Reads and writes the trustee's records. Each method reads the files again, and rejects if that fails. */
-export class Decryptions {
+export class DecryptionRecords {
   readonly home: string
-  readonly #files: Files
+  readonly #files: DurableFiles
   /** Serialises the changes of `decrypted.json`, which a node can mark while its trustee adds to it. */
-  readonly #changes = new Turns()
+  readonly #changes = new Mutex()
 
-  constructor(home: string, files: Files) {
+  constructor(home: string, files: DurableFiles) {
     this.home = home
     this.#files = files
   }
 
-  async recorded(of: DecryptionOf): Promise<Decryption | undefined> {
+  async recorded(of: DecryptionOf): Promise<RecordedDecryption | undefined> {
     return (await this.#allOf(of))[0]
   }
 
   /** Records a decryption durably. Rejects if another tally of the election is already recorded. */
-  async record(decryption: Decryption): Promise<void> {
+  async record(decryption: RecordedDecryption): Promise<void> {
     const known = await this.recorded(decryption)
     if (known?.hash === decryption.hash) return
     if (known !== undefined)
@@ -176,7 +176,7 @@ export class Decryptions {
         'failed',
         `election ${decryption.election}: tally ${known.hash} was decrypted, so ${decryption.hash} is refused`,
       )
-    await this.#changes.take(() => this.#add(decryption))
+    await this.#changes.runExclusive(() => this.#add(decryption))
   }
 
   /** Records a batch of tickets durably. Rejects if one of its tickets is recorded in another batch. */
@@ -190,11 +190,11 @@ export class Decryptions {
         'failed',
         `election ${batch.election}: ticket ${again} was decrypted in another batch, so this one is refused`,
       )
-    await this.#changes.take(() => this.#add(batch))
+    await this.#changes.runExclusive(() => this.#add(batch))
   }
 
   /** Reads the record of an election's key ceremony from the file `CEREMONY_PATHS[file]`. */
-  async answers(file: number, of: ElectionOf): Promise<CeremonyAnswers | undefined> {
+  async answers(file: number, of: ElectionOf): Promise<CeremonyRecord | undefined> {
     const content = await this.#read(CEREMONY_PATHS[file]!, CEREMONIES)
     return content?.elections.find((one) => isSameElection(one, of))
   }
@@ -209,7 +209,7 @@ export class Decryptions {
   }
 
   /** Replaces the record of an election's key ceremony. Resolves when the new record is durable. */
-  async recordAnswers(file: number, answers: CeremonyAnswers): Promise<void> {
+  async recordAnswers(file: number, answers: CeremonyRecord): Promise<void> {
     const path = CEREMONY_PATHS[file]!
     const content = (await this.#read(path, CEREMONIES)) ?? { version: 1, elections: [] }
     const others = content.elections.filter((one) => !isSameElection(one, answers))
@@ -227,7 +227,7 @@ export class Decryptions {
 
   /** Records the time of a restore, unless a later one is recorded. */
   markRestored(now: number): Promise<void> {
-    return this.#changes.take(async () => {
+    return this.#changes.runExclusive(async () => {
       const restoredAt = new Date(Math.max(now, (await this.restoredAt()) ?? 0)).toISOString()
       await this.#write(DECRYPTED_PATH, { ...(await this.#decrypted()), restoredAt })
     })
@@ -270,13 +270,13 @@ export class Decryptions {
     await this.#write(ALLOWED_PATH, { version: 1, allowed: [...(await this.#allowed()), one] })
   }
 
-  async #allOf(of: DecryptionOf): Promise<readonly Decryption[]> {
+  async #allOf(of: DecryptionOf): Promise<readonly RecordedDecryption[]> {
     const [shared, own] = [await this.#decrypted(), await this.#decrypted(ownPath(of))]
-    return [...shared.decryptions, ...own.decryptions].filter((one) => isSame(one, of)) as Decryption[]
+    return [...shared.decryptions, ...own.decryptions].filter((one) => isSame(one, of)) as RecordedDecryption[]
   }
 
   /** Adds a decryption to `decrypted.json` or, once that file is full, to the election's own file. */
-  async #add(decryption: Decryption): Promise<void> {
+  async #add(decryption: RecordedDecryption): Promise<void> {
     const shared = await this.#decrypted()
     if (shared.version === 1) {
       const longer = { ...shared, decryptions: [...shared.decryptions, decryption] }

@@ -4,14 +4,14 @@
  */
 import { type Document, LineCounter, parseDocument } from 'yaml'
 
-export interface Fault {
+export interface YamlError {
   readonly line?: number
   readonly reason: string
 }
 
 export interface YamlDocument {
   readonly document: Document
-  readonly fault?: Fault
+  readonly fault?: YamlError
   lineAt(offset: number): number
 }
 

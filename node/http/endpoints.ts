@@ -3,7 +3,7 @@ import type { Diagnostics } from '../diagnostics.ts'
 import { checksOf, isReady } from '../health/checks.ts'
 import { type HomeFacts, tasksOf } from '../health/tasks.ts'
 import type { Vitals } from '../health/vitals.ts'
-import { type Endpoint, type HttpAnswer, jsonAnswer } from './server.ts'
+import { type OperatorEndpoint, type EndpointResponse, jsonResponse } from './server.ts'
 import type { ConsensusStatus } from './types.ts'
 
 /** Creates the operator's routes. Without `loadHome`, `/status` has only the tasks of the node. */
@@ -16,11 +16,11 @@ export function endpointsOf(
     readonly vitals: () => Vitals
   },
   loadHome?: () => Promise<HomeFacts>,
-): readonly Endpoint[] {
-  const status = async (): Promise<HttpAnswer> => {
+): readonly OperatorEndpoint[] {
+  const status = async (): Promise<EndpointResponse> => {
     const home = await loadHome?.()
     const report = diagnostics()
-    return jsonAnswer({ ...report, tasks: tasksOf(report, home, report.now) })
+    return jsonResponse({ ...report, tasks: tasksOf(report, home, report.now) })
   }
   return [
     // `/livez` checks nothing, because any answer shows that the event loop runs.
@@ -30,7 +30,7 @@ export function endpointsOf(
     },
     { path: '/readyz', answer: (query) => readiness(vitals(), 'verbose' in query) },
     { path: '/status', answer: status },
-    { path: '/consensus', answer: () => jsonAnswer(consensusView(diagnostics())) },
+    { path: '/consensus', answer: () => jsonResponse(consensusView(diagnostics())) },
   ]
 }
 
@@ -38,16 +38,16 @@ export function endpointsOf(
  * Answers 200 if the node is ready, and otherwise 503. Lists the names of the failing checks and, if
  * `isVerbose`, all checks in full.
  */
-function readiness(vitals: Vitals, isVerbose: boolean): HttpAnswer {
+function readiness(vitals: Vitals, isVerbose: boolean): EndpointResponse {
   const checks = checksOf(vitals)
   const ready = isReady(checks)
   const failing = checks.filter(({ ok }) => !ok).map(({ name }) => name)
   const status = ready ? 200 : 503
-  if (!isVerbose) return jsonAnswer({ ready, failing }, status)
+  if (!isVerbose) return jsonResponse({ ready, failing }, status)
   // Put each check on its own line, so that the output of curl is readable.
   const lines = checks.map((check) => `  ${JSON.stringify(check)}`).join(',\n')
   const head = `"ready":${ready},"failing":${JSON.stringify(failing)}`
-  return { ...jsonAnswer({}, status), body: `{${head},"checks":[\n${lines}\n]}\n` }
+  return { ...jsonResponse({}, status), body: `{${head},"checks":[\n${lines}\n]}\n` }
 }
 
 /**

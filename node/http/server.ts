@@ -15,18 +15,18 @@ import { sha256 } from '../../core/crypto/index.ts'
 import { NodeError } from '../error.ts'
 import { guardHttp, type HttpAddress, parseHttpListen } from '../web/index.ts'
 import { HTTP_REQUEST_TIMEOUT_MS, MAX_HTTP_CONNECTIONS } from './limits.ts'
-import type { OperatorAnswers } from './types.ts'
+import type { OperatorResponses } from './types.ts'
 
-export interface HttpAnswer {
+export interface EndpointResponse {
   readonly status: number
   readonly contentType: string
   readonly body: string
 }
 
-export interface Endpoint {
-  readonly path: keyof OperatorAnswers
+export interface OperatorEndpoint {
+  readonly path: keyof OperatorResponses
   /** `query` holds the URL's query parameters. A parameter without a value maps to an empty string. */
-  readonly answer: (query: Readonly<Record<string, unknown>>) => HttpAnswer | Promise<HttpAnswer>
+  readonly answer: (query: Readonly<Record<string, unknown>>) => EndpointResponse | Promise<EndpointResponse>
 }
 
 export interface HttpServer {
@@ -35,7 +35,7 @@ export interface HttpServer {
   stop(): Promise<void>
 }
 
-export function jsonAnswer(value: object, status = 200): HttpAnswer {
+export function jsonResponse(value: object, status = 200): EndpointResponse {
   return { status, contentType: 'application/json; charset=utf-8', body: `${JSON.stringify(value)}\n` }
 }
 
@@ -45,7 +45,7 @@ export function jsonAnswer(value: object, status = 200): HttpAnswer {
  */
 export async function startHttpServer(
   { address, token }: { readonly address: HttpAddress; readonly token?: string | undefined },
-  endpoints: readonly Endpoint[],
+  endpoints: readonly OperatorEndpoint[],
 ): Promise<HttpServer> {
   // Start one server for each IP address that `localhost` resolves to. Fastify would add a server for the
   // second address by itself, but that server would not have our connection limits.
@@ -63,7 +63,7 @@ export async function startHttpServer(
 async function serve(
   address: HttpAddress,
   token: string | undefined,
-  endpoints: readonly Endpoint[],
+  endpoints: readonly OperatorEndpoint[],
 ): Promise<HttpServer> {
   const server = fastify({
     requestTimeout: HTTP_REQUEST_TIMEOUT_MS,

@@ -3,11 +3,11 @@
  */
 import type { HeightReport } from '../../consensus/index.ts'
 import type { Diagnostics } from '../diagnostics.ts'
-import type { Check } from '../health/checks.ts'
-import type { Task } from '../health/tasks.ts'
+import type { HealthCheck } from '../health/checks.ts'
+import type { OperatorTask } from '../health/tasks.ts'
 
 /** The answer at each path. */
-export interface OperatorAnswers {
+export interface OperatorResponses {
   /** Answers `ok` while the process works. If it does not answer, restart the node. */
   readonly '/livez': string
   /** Says whether the node is ready, for monitors. */
@@ -24,14 +24,14 @@ interface Readiness {
   /** Whether no check fails. */
   readonly ready: boolean
   /** The names of the checks that fail. */
-  readonly failing: readonly Check['name'][]
+  readonly failing: readonly HealthCheck['name'][]
   /** With `?verbose`, each check with its value, its limit and what to do. */
-  readonly checks?: readonly Check[]
+  readonly checks?: readonly HealthCheck[]
 }
 
 interface NodeStatus extends Diagnostics {
   /** What the operator has to do. */
-  readonly tasks: readonly Task[]
+  readonly tasks: readonly OperatorTask[]
 }
 
 /**

@@ -3,7 +3,7 @@ import { mkdir, readdir, unlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { openLevelDatabase, StorageError } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
-import { DRAFT_NAME, syncDirectory } from '../file-system.ts'
+import { TEMPORARY_NAME, syncDirectory } from '../file-system.ts'
 import { dataPaths } from '../home/home.ts'
 
 /**
@@ -31,6 +31,6 @@ export async function withKeyLock<T>(directory: string, change: () => Promise<T>
 /** Deletes the temporary files that a killed process has left. They may hold an unencrypted or older key. */
 export async function sweepKeyDrafts(directory: string): Promise<void> {
   const folder = join(directory, 'keys')
-  for (const name of await readdir(folder)) if (DRAFT_NAME.test(name)) await unlink(join(folder, name))
+  for (const name of await readdir(folder)) if (TEMPORARY_NAME.test(name)) await unlink(join(folder, name))
   await syncDirectory(folder)
 }

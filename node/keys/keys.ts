@@ -19,7 +19,7 @@ import {
   isKeyFor,
   isKeystore,
   type KeyPurpose,
-  type Protection,
+  type KeyProtection,
 } from './keystore.ts'
 import { MAX_KEY_FILE_BYTES, MIN_PASSPHRASE_LENGTH } from './limits.ts'
 import type { MonthKey } from './trustee-months.ts'
@@ -53,7 +53,7 @@ export function createKeys(random: Random): Required<NodeKeys> {
 export async function keyFile(
   key: Uint8Array,
   purpose: KeyPurpose,
-  protection?: Protection,
+  protection?: KeyProtection,
 ): Promise<Uint8Array> {
   return protection === undefined
     ? utf8(`${toHex(key)}\n`)
@@ -65,7 +65,7 @@ export async function saveKey(
   path: string,
   key: Uint8Array,
   purpose: KeyPurpose,
-  protection?: Protection,
+  protection?: KeyProtection,
 ): Promise<void> {
   await createFile(path, await keyFile(key, purpose, protection), 0o600)
 }

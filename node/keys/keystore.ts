@@ -24,7 +24,7 @@ import {
   concat,
   fromHex,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   toHex,
@@ -56,13 +56,13 @@ const derive = promisify<Uint8Array, Uint8Array, number, ScryptOptions, Uint8Arr
  * The passphrase to encrypt with, and scrypt's parameter n. n is a power of two that sets the cost of each
  * guess at the passphrase. Only tests change it.
  */
-export interface Protection {
+export interface KeyProtection {
   readonly passphrase: string
   readonly scryptN?: number
 }
 
 /** An encrypted secret. Binary fields are in hexadecimal. */
-export interface Sealed {
+export interface SealedSecret {
   readonly kdf: {
     readonly name: 'scrypt'
     readonly n: number
@@ -77,7 +77,7 @@ export interface Sealed {
 const hex = (bytes: number): z.ZodType<string> => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
 
 /** The schemas of an encrypted secret's fields, in file order. Keystores and backups add their own fields. */
-export const SEALED_FIELDS: { readonly [K in keyof Sealed]: z.ZodType<Sealed[K]> } = {
+export const SEALED_FIELDS: { readonly [K in keyof SealedSecret]: z.ZodType<SealedSecret[K]> } = {
   kdf: z.strictObject({
     name: z.literal('scrypt'),
     n: z.int().refine(isScryptN),
@@ -96,9 +96,9 @@ export const SEALED_FIELDS: { readonly [K in keyof Sealed]: z.ZodType<Sealed[K]>
 export async function seal(
   secret: Uint8Array,
   about: string,
-  { passphrase, scryptN = SCRYPT_N }: Protection,
+  { passphrase, scryptN = SCRYPT_N }: KeyProtection,
   random: Random,
-): Promise<Sealed> {
+): Promise<SealedSecret> {
   assert(isKeyFor('trustee', secret), 'a secret has 32 bytes, unless it has a month key')
   assert(isScryptN(scryptN), "scrypt's n is a power of two that can be read again")
   const salt = toHex(random(SALT_BYTES))
@@ -117,7 +117,7 @@ export async function seal(
  * encrypted data was changed.
  */
 export async function unseal(
-  sealed: Sealed,
+  sealed: SealedSecret,
   about: string,
   passphrase: string,
 ): Promise<Uint8Array | undefined> {
@@ -156,7 +156,7 @@ export function isKeyFor(purpose: KeyPurpose, { length }: Uint8Array): boolean {
   return length === SECRET_BYTES || (purpose === 'trustee' && length === SEED_WITH_MONTHS_BYTES)
 }
 
-export interface Keystore extends Sealed {
+export interface Keystore extends SealedSecret {
   readonly version: 1
 }
 
@@ -165,7 +165,7 @@ const KEYSTORE: z.ZodType<Keystore> = z.strictObject({ version: z.literal(1), ..
 export async function encryptKey(
   key: Uint8Array,
   purpose: KeyPurpose,
-  protection: Protection,
+  protection: KeyProtection,
   random: Random,
 ): Promise<Uint8Array> {
   return encodeFile({ version: 1, ...(await seal(key, aboutOf(purpose), protection, random)) })
@@ -176,7 +176,7 @@ export function isKeystore(file: Uint8Array): boolean {
   return unicodeText(file)?.text.startsWith('{') === true
 }
 
-export function decodeKeystore(file: Uint8Array): Result<Keystore, Refusal<'key-invalid'>> {
+export function decodeKeystore(file: Uint8Array): Result<Keystore, CodedError<'key-invalid'>> {
   const keystore = decodeFile(file, KEYSTORE)
   return keystore === undefined
     ? refuse('key-invalid', 'it is not a keystore of this version as psephos writes it; it may be damaged')
@@ -188,7 +188,7 @@ export async function decryptKey(
   keystore: Keystore,
   purpose: KeyPurpose,
   passphrase: string,
-): Promise<Result<Uint8Array, Refusal<'passphrase-wrong'>>> {
+): Promise<Result<Uint8Array, CodedError<'passphrase-wrong'>>> {
   const key = await unseal(keystore, aboutOf(purpose), passphrase)
   return key === undefined || !isKeyFor(purpose, key)
     ? refuse(
@@ -205,7 +205,7 @@ export function normalisePassphrase(text: string): string {
   return text.replace(/\r?\n$/, '').normalize('NFKC')
 }
 
-export function faultOfPassphrase(passphrase: string): string | undefined {
+export function passphraseError(passphrase: string): string | undefined {
   const { length } = [...passphrase]
   if (length < MIN_PASSPHRASE_LENGTH || length > MAX_PASSPHRASE_LENGTH)
     return `a passphrase has ${MIN_PASSPHRASE_LENGTH} to ${MAX_PASSPHRASE_LENGTH} characters, this one has ${length}`
@@ -217,7 +217,7 @@ function isScryptN(n: number): boolean {
   return n >= MIN_SCRYPT_N && n <= MAX_SCRYPT_N && Number.isInteger(Math.log2(n))
 }
 
-function keyOf(passphrase: string, { n, r, p, salt }: Sealed['kdf']): Promise<Uint8Array> {
+function keyOf(passphrase: string, { n, r, p, salt }: SealedSecret['kdf']): Promise<Uint8Array> {
   // Set Node.js's memory limit just above the 128 · r · (n + p) bytes that scrypt needs.
   const maxmem = 128 * r * (n + p + 2)
   return derive(utf8(passphrase), bytes(salt), KEY_BYTES, { N: n, r, p, maxmem })
@@ -227,7 +227,7 @@ function keyOf(passphrase: string, { n, r, p, salt }: Sealed['kdf']): Promise<Ui
  * Joins the fields that AES-GCM authenticates into one text. The text is unambiguous, because only the last
  * field, `about`, can contain the separator.
  */
-function authenticated({ name, n, r, p, salt }: Sealed['kdf'], iv: string, about: string): Uint8Array {
+function authenticated({ name, n, r, p, salt }: SealedSecret['kdf'], iv: string, about: string): Uint8Array {
   return utf8([name, n, r, p, salt, 'aes-256-gcm', iv, about].join('|'))
 }
 

@@ -8,7 +8,7 @@ import { replaceFile } from '../file-system.ts'
 import { exists, homeKeyFiles, type KeyFile, once, readAnyHome, savePeerId } from '../home/home.ts'
 import { sweepKeyDrafts, withKeyLock } from './key-lock.ts'
 import { type AskPassphrase, keyFile, openKey, readKeyFile } from './keys.ts'
-import { isKeystore, type KeyPurpose, type Protection } from './keystore.ts'
+import { isKeystore, type KeyPurpose, type KeyProtection } from './keystore.ts'
 
 export interface ProtectedKeys {
   readonly changed: readonly string[]
@@ -21,7 +21,7 @@ export interface ProtectedKeys {
  */
 export async function protectHome(
   directory: string,
-  protection: Protection | undefined,
+  protection: KeyProtection | undefined,
   ask?: AskPassphrase,
 ): Promise<ProtectedKeys> {
   const { peerId } = await readAnyHome(directory)
@@ -43,7 +43,7 @@ export async function protectHome(
 export async function protectKey(
   path: string,
   purpose: KeyPurpose,
-  protection: Protection | undefined,
+  protection: KeyProtection | undefined,
   ask?: AskPassphrase,
 ): Promise<ProtectedKeys> {
   return writeAll(await openAll([{ path, purpose }], protection, ask), protection)
@@ -56,7 +56,7 @@ interface OpenedFile extends KeyFile {
 
 async function openAll(
   files: readonly KeyFile[],
-  protection: Protection | undefined,
+  protection: KeyProtection | undefined,
   ask: AskPassphrase | undefined,
 ): Promise<readonly OpenedFile[]> {
   const askOnce = ask && once(ask)
@@ -76,7 +76,7 @@ async function openAll(
 
 async function writeAll(
   files: readonly OpenedFile[],
-  protection: Protection | undefined,
+  protection: KeyProtection | undefined,
 ): Promise<ProtectedKeys> {
   const [changed, unchanged]: [string[], string[]] = [[], []]
   for (const { path, purpose, key, isDone } of files) {

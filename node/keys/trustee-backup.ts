@@ -12,15 +12,15 @@
  */
 
 import * as z from 'zod'
-import { fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { fromHex, ok, type CodedError, type Result, refuse, toHex } from '../../core/base/index.ts'
 import { PUBLIC_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { isPartyName, trusteeCard } from '../home/card.ts'
 import {
   decodeFile,
   encodeFile,
-  type Protection,
+  type KeyProtection,
   SEALED_FIELDS,
-  type Sealed,
+  type SealedSecret,
   seal,
   unseal,
 } from './keystore.ts'
@@ -29,7 +29,7 @@ import { joinTrusteeKeys, monthIn, monthText, splitTrusteeKeys, type TrusteeKeys
 const NETWORK_ID_BYTES = 32
 
 /** The content of a trustee's backup, still encrypted. `network` and `publicKey` are hexadecimal. */
-export interface TrusteeBackup extends Sealed {
+export interface TrusteeBackup extends SealedSecret {
   readonly version: 1 | 2
   readonly backup: 'trustee'
   readonly name: string
@@ -60,7 +60,7 @@ const BACKUP: z.ZodType<TrusteeBackup> = z
  */
 export async function encodeBackup(
   trustee: TrusteeKeys & { readonly name: string; readonly networkId: Uint8Array },
-  protection: Protection,
+  protection: KeyProtection,
   random: Random,
 ): Promise<Uint8Array> {
   const { seed, months } = trustee
@@ -72,7 +72,7 @@ export async function encodeBackup(
   return encodeFile({ version: versionOf(firstMonth), backup: 'trustee', ...about, ...sealed })
 }
 
-export function decodeBackup(file: Uint8Array): Result<TrusteeBackup, Refusal<'backup-invalid'>> {
+export function decodeBackup(file: Uint8Array): Result<TrusteeBackup, CodedError<'backup-invalid'>> {
   const backup = decodeFile(file, BACKUP)
   return backup === undefined
     ? refuse(
@@ -89,7 +89,7 @@ export function decodeBackup(file: Uint8Array): Result<TrusteeBackup, Refusal<'b
 export async function openBackup(
   backup: TrusteeBackup,
   passphrase: string,
-): Promise<Result<Uint8Array, Refusal<'passphrase-wrong' | 'backup-invalid'>>> {
+): Promise<Result<Uint8Array, CodedError<'passphrase-wrong' | 'backup-invalid'>>> {
   const secret = await unseal(backup, aboutOf(backup), passphrase)
   if (secret === undefined)
     return refuse(

@@ -16,7 +16,7 @@
  *
  * The month key shares the seed's file, so that no backup, restore or change of passphrase separates them.
  */
-import { assert, bigEndian, concat, remembered, toBigEndian } from '../../core/base/index.ts'
+import { assert, bigEndian, concat, memoize, toBigEndian } from '../../core/base/index.ts'
 import { deriveBytes, PRIVATE_KEY_BYTES } from '../../core/crypto/index.ts'
 import { MAX_MONTHS_AHEAD } from './limits.ts'
 
@@ -55,7 +55,7 @@ export function monthIn(text: string): number | undefined {
 }
 
 /** Caches the keys that follow from a stored key, because each step of a ceremony needs one several times. */
-const keysFrom = remembered(({ key }: MonthKey) => [key])
+const keysFrom = memoize(({ key }: MonthKey) => [key])
 
 /** Derives the key of a month. Returns undefined if the month is forgotten, or too far ahead. */
 export function keyOfMonth(first: MonthKey, month: number): Uint8Array | undefined {

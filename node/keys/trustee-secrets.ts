@@ -26,13 +26,13 @@ export function trusteePublicKey(seed: Uint8Array): Uint8Array {
 }
 
 /** The inputs from which older releases derived a trustee's secrets (derivation version 1). */
-export interface ElectionPlace {
+export interface ElectionKeyContext {
   readonly networkId: Uint8Array
   readonly uuid: string
 }
 
 /** The inputs from which the secrets of one attempt at a key ceremony are derived. */
-export interface CeremonyPlace {
+export interface CeremonyKeyContext {
   /** The hash of the network id, the draft and the administrator's key (`node/trustee/views.ts`). */
   readonly draftHash: Uint8Array
   /** For each member of the ceremony, its index in the draft's list of trustees. */
@@ -40,24 +40,24 @@ export interface CeremonyPlace {
 }
 
 /** The inputs from which a trustee's secret polynomial for a key ceremony is derived. */
-export interface DealingPlace extends CeremonyPlace {
+export interface DealingKeyContext extends CeremonyKeyContext {
   /** For each member, the two public keys from its certificate (64 bytes in total). */
   readonly memberKeys: readonly Uint8Array[]
 }
 
-function placeText(place: ElectionPlace | CeremonyPlace | DealingPlace): string {
-  if (!('draftHash' in place)) return `1|${toHex(place.networkId)}|${place.uuid}`
-  const text = `2|${toHex(place.draftHash)}|${place.members.join(',')}`
-  return 'memberKeys' in place ? `${text}|${toHex(sha256(concat(...place.memberKeys)))}` : text
+function contextText(context: ElectionKeyContext | CeremonyKeyContext | DealingKeyContext): string {
+  if (!('draftHash' in context)) return `1|${toHex(context.networkId)}|${context.uuid}`
+  const text = `2|${toHex(context.draftHash)}|${context.members.join(',')}`
+  return 'memberKeys' in context ? `${text}|${toHex(sha256(concat(...context.memberKeys)))}` : text
 }
 
 /** Derives the private key of a mandatory trustee (Belenios' `Single`) for one attempt at a key ceremony. */
 export function mandatoryPrivateKey(
   seed: Uint8Array,
-  place: CeremonyPlace | ElectionPlace,
+  context: CeremonyKeyContext | ElectionKeyContext,
   attempt: number,
 ): bigint {
-  return deriveScalar(seed, `psephos/trustee/single/${placeText(place)}|${attempt}`)
+  return deriveScalar(seed, `psephos/trustee/single/${contextText(context)}|${attempt}`)
 }
 
 /**
@@ -66,10 +66,10 @@ export function mandatoryPrivateKey(
  */
 export function ceremonySeed(
   seed: Uint8Array,
-  place: CeremonyPlace | ElectionPlace,
+  context: CeremonyKeyContext | ElectionKeyContext,
   attempt: number,
 ): string {
-  return trusteeSeedOf(deriveBytes(seed, `psephos/trustee/ceremony/${placeText(place)}|${attempt}`, 64))
+  return trusteeSeedOf(deriveBytes(seed, `psephos/trustee/ceremony/${contextText(context)}|${attempt}`, 64))
 }
 
 /**
@@ -78,11 +78,11 @@ export function ceremonySeed(
  */
 export function ceremonyPolynomial(
   seed: Uint8Array,
-  place: DealingPlace | ElectionPlace,
+  context: DealingKeyContext | ElectionKeyContext,
   attempt: number,
   threshold: number,
 ): readonly bigint[] {
-  const domain = `psephos/trustee/polynomial/${placeText(place)}|${attempt}`
+  const domain = `psephos/trustee/polynomial/${contextText(context)}|${attempt}`
   return Array.from({ length: threshold }, (_, k) => deriveScalar(seed, `${domain}|${k}`))
 }
 

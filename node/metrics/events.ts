@@ -2,7 +2,7 @@
 import { NetworkError, type Transport } from '../../network/index.ts'
 import type { Database } from '../../storage/index.ts'
 import type { Chain } from '../chain/chain.ts'
-import type { AgreementStep, Meter } from '../meter.ts'
+import type { ConsensusStep, Meter } from '../meter.ts'
 import { type Instruments, LONG_TIMES, SHORT_TIMES } from './instruments.ts'
 
 const MS = 1000
@@ -45,7 +45,7 @@ export function createMeter(instruments: Instruments, now: () => number): Meter 
       'that number is near verifierThreads.',
     SHORT_TIMES,
   )
-  let current: { readonly step: AgreementStep; readonly since: number } | undefined
+  let current: { readonly step: ConsensusStep; readonly since: number } | undefined
   return {
     agreement: (step) => {
       if (step === current?.step) return

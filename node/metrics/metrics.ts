@@ -10,7 +10,7 @@ import { electionBriefs } from '../../core/ledger/index.ts'
 import type { Libp2pOptions } from '../../network/index.ts'
 import { LAG_SAMPLE_MS } from '../health/limits.ts'
 import type { HomeFacts } from '../health/tasks.ts'
-import type { Endpoint } from '../http/server.ts'
+import type { OperatorEndpoint } from '../http/server.ts'
 import type { Meter } from '../meter.ts'
 import type { NodePorts, RunningNode } from '../node.ts'
 import { createMeter, meteredDatabase, meteredTransport, watchBlocks } from './events.ts'
@@ -27,7 +27,7 @@ export interface Metrics {
     node: RunningNode,
     ports: Pick<NodePorts, 'lastSigned'>,
     loadHome?: () => Promise<HomeFacts>,
-  ): Endpoint
+  ): OperatorEndpoint
 }
 
 export function createMetrics(): Metrics {

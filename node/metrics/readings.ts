@@ -6,13 +6,13 @@
  */
 import type { ElectionBrief } from '../../core/ledger/index.ts'
 import type { Diagnostics } from '../diagnostics.ts'
-import { SITUATION_CODES } from '../health/situations.ts'
+import { CONDITION_CODES } from '../health/situations.ts'
 import { type HomeFacts, TASK_CODES, tasksOf, URGENCIES } from '../health/tasks.ts'
-import type { Presence, Vitals } from '../health/vitals.ts'
+import type { ValidatorPresence, Vitals } from '../health/vitals.ts'
 import type { QueueFill } from '../meter.ts'
 import type { Instruments } from './instruments.ts'
 
-export interface Moment {
+export interface MetricsSnapshot {
   readonly report: Diagnostics
   readonly home?: HomeFacts | undefined
   readonly vitals: Vitals
@@ -29,10 +29,10 @@ interface Reading {
    * Returns pairs of the form `[label value, metric value]`. If the metric has no label, the label value is
    * empty.
    */
-  readonly read: (moment: Moment) => Iterable<readonly [string, number | undefined]>
+  readonly read: (moment: MetricsSnapshot) => Iterable<readonly [string, number | undefined]>
 }
 
-const one = (help: string, read: (moment: Moment) => number | undefined): Reading => ({
+const one = (help: string, read: (moment: MetricsSnapshot) => number | undefined): Reading => ({
   help,
   read: (moment) => [['', read(moment)]],
 })
@@ -41,7 +41,7 @@ const one = (help: string, read: (moment: Moment) => number | undefined): Readin
  * Defines a metric with a value for each validator. The metric is omitted while the node catches up, because
  * a node that is behind does not track the consensus in progress.
  */
-const each = (help: string, read: (validator: Presence, moment: Moment) => number | undefined): Reading => ({
+const each = (help: string, read: (validator: ValidatorPresence, moment: MetricsSnapshot) => number | undefined): Reading => ({
   help,
   label: 'validator',
   read: (moment) =>
@@ -54,7 +54,7 @@ const queue = (help: string, read: (fill: QueueFill) => number): Reading => ({
   read: ({ queues }) => queues.map((fill) => [fill.queue, read(fill)]),
 })
 
-const peerHeight = ({ report }: Moment, pick: (...heights: number[]) => number): number | undefined => {
+const peerHeight = ({ report }: MetricsSnapshot, pick: (...heights: number[]) => number): number | undefined => {
   const heights = report.peers.flatMap(({ height }) => height ?? [])
   return heights.length === 0 ? undefined : pick(...heights)
 }
@@ -178,7 +178,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
     help: '1 for each situation that the node has diagnosed, such as cut-off. Bad: 1; see psephos status.',
     label: 'code',
     read: ({ report }) =>
-      SITUATION_CODES.map((code) => [code, Number(report.situations.some((one) => one.code === code))]),
+      CONDITION_CODES.map((code) => [code, Number(report.situations.some((one) => one.code === code))]),
   },
   process_disk_free_bytes: one(
     'Bytes that the node can still write. Bad: below 2 GiB.',
@@ -223,7 +223,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   ),
 }
 
-export function createReadings(instruments: Instruments): (moment: Moment) => void {
+export function createReadings(instruments: Instruments): (moment: MetricsSnapshot) => void {
   const gauges = Object.entries(READINGS).map(([name, { help, label, read }]) => ({
     gauge: instruments.gauge(name, help, ...(label === undefined ? [] : [label])),
     label,
@@ -251,7 +251,7 @@ export function createReadings(instruments: Instruments): (moment: Moment) => vo
 }
 
 /** Counts the operator's tasks. Each code and urgency has a series, so that an alert ends with its task. */
-function createTaskCounts(instruments: Instruments): (moment: Moment) => void {
+function createTaskCounts(instruments: Instruments): (moment: MetricsSnapshot) => void {
   const gauge = instruments.gauge(
     'operator_tasks',
     'Tasks that psephos status lists. Bad: above 0.',
@@ -269,7 +269,7 @@ function createTaskCounts(instruments: Instruments): (moment: Moment) => void {
  * vote from it for that height or a later one. The block's certificate does not show who missed the block,
  * because it holds only enough commit votes for a quorum.
  */
-export function createMissedBlocks(instruments: Instruments): (moment: Moment) => void {
+export function createMissedBlocks(instruments: Instruments): (moment: MetricsSnapshot) => void {
   const missed = instruments.counter(
     'consensus_validator_missed_blocks_total',
     'Blocks that became final without a vote of a validator. Bad: grows.',

@@ -3,7 +3,7 @@
  * that header, so clients need not trust this node. The cost of an answer does not grow with the amount of
  * unrelated data in the state.
  */
-import { RecentMap, type Refusal, type Result, remembered } from '../../core/base/index.ts'
+import { LruMap, type CodedError, type Result, memoize } from '../../core/base/index.ts'
 import {
   encodeBallotProof,
   encodeBoardGrowthProof,
@@ -28,20 +28,20 @@ import {
   decodeGrowthRequest,
   decodeUuid,
   decodeVoterRequest,
-  encodeCertifiedAnswer,
+  encodeCertifiedResponse,
   NetworkError,
 } from '../../network/index.ts'
 import type { Chain, ChainSnapshot } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
-import { ELECTION_PROOFS_KEPT, LISTED_AT_ONCE, MAX_ENCLOSED_OFFICES_BYTES } from './limits.ts'
+import { MAX_CACHED_ELECTION_PROOFS, LISTED_AT_ONCE, MAX_ENCLOSED_OFFICES_BYTES } from './limits.ts'
 
-export interface AnswerSource {
+export interface QuerySource {
   readonly chain: Pick<Chain, 'state' | 'head' | 'snapshot' | 'pinLists'>
   readonly clock: Pick<Clock, 'pause'>
 }
 
 /** Serves all requests about elections except archives. */
-export function serveAnswers(transport: Pick<Transport, 'handle'>, source: AnswerSource): void {
+export function serveElectionQueries(transport: Pick<Transport, 'handle'>, source: QuerySource): void {
   const serve = (protocol: Protocol, prove: (request: Uint8Array) => Uint8Array): void =>
     transport.handle(protocol, async function* (_from, request) {
       yield certified(source.chain, prove(request))
@@ -61,15 +61,15 @@ export function serveAnswers(transport: Pick<Transport, 'handle'>, source: Answe
   })
   serve('validators', () => encodeValidatorsProof(proveValidators(state())))
   serve('governance', () => governanceProof(state()))
-  transport.handle('elections', (_from, request) => electionsAnswer(source, request))
+  transport.handle('elections', (_from, request) => electionsResponse(source, request))
   transport.handle('voter', async function* (from, request, _signal, host = from) {
     const voter = accepted(decodeVoterRequest(request))
-    yield* voterAnswer(await source.chain.snapshot(voter.uuid, host), voter)
+    yield* voterResponse(await source.chain.snapshot(voter.uuid, host), voter)
   })
 }
 
 /** Returns the chunks of the answer to `voter`. They all come from one state. */
-export function voterAnswer(
+export function voterResponse(
   chain: ChainSnapshot,
   { uuid, credential, wantsOffices }: VoterRequest,
 ): readonly Uint8Array[] {
@@ -84,9 +84,9 @@ export function voterAnswer(
 }
 
 // All voters get the following alike, so each is computed once a block.
-const encodedHeader = remembered(encodeHeader)
-const governanceProof = remembered((state: State) => encodeGovernanceProof(proveGovernance(state)))
-const electionProofs = remembered((_: State) => new RecentMap<Uint8Array>(ELECTION_PROOFS_KEPT))
+const encodedHeader = memoize(encodeHeader)
+const governanceProof = memoize((state: State) => encodeGovernanceProof(proveGovernance(state)))
+const electionProofs = memoize((_: State) => new LruMap<Uint8Array>(MAX_CACHED_ELECTION_PROOFS))
 
 function electionProof(state: State, uuid: string): Uint8Array {
   const known = electionProofs(state)
@@ -99,8 +99,8 @@ function electionProof(state: State, uuid: string): Uint8Array {
  * Lists the elections, starting at the requested index. The first chunk also has the certified block header
  * against which all elections are proved.
  */
-async function* electionsAnswer(
-  { chain, clock }: AnswerSource,
+async function* electionsResponse(
+  { chain, clock }: QuerySource,
   request: Uint8Array,
 ): AsyncGenerator<Uint8Array> {
   const { from } = accepted(decodeElectionsRequest(request))
@@ -119,11 +119,11 @@ export function certified(chain: Pick<Chain, 'head'>, proof: Uint8Array): Uint8A
   const head = chain.head()
   if (head === undefined) throw new NetworkError('refused', 'there is no block yet: try again in a moment')
   const { header, certificate } = head
-  return encodeCertifiedAnswer({ head: { header: encodedHeader(header), certificate }, proof })
+  return encodeCertifiedResponse({ head: { header: encodedHeader(header), certificate }, proof })
 }
 
 /** Returns the decoded request. Throws `refused` if it is malformed. */
-export function accepted<T>(decoded: Result<T, Refusal<string>>): T {
+export function accepted<T>(decoded: Result<T, CodedError<string>>): T {
   if (!decoded.ok) throw new NetworkError('refused', `malformed request: ${decoded.error.detail}`)
   return decoded.value
 }

@@ -15,18 +15,18 @@ import {
   encodeElectionProof,
   proveElection,
 } from '../../core/ledger/index.ts'
-import { decodeUuid, displace, type Holder, NetworkError } from '../../network/index.ts'
+import { decodeUuid, displace, type SlotHolder, NetworkError } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Clock } from '../clock.ts'
-import { type AnswerSource, accepted, certified } from './answers.ts'
+import { type QuerySource, accepted, certified } from './answers.ts'
 import {
   ARCHIVE_PATIENCE_MS,
-  ARCHIVE_PIECE_BYTES,
+  ARCHIVE_CHUNK_BYTES,
   MAX_ARCHIVES_AT_ONCE,
   MIN_ARCHIVE_BYTES_PER_SECOND,
 } from './limits.ts'
 
-export interface ArchiveSource extends AnswerSource {
+export interface ArchiveSource extends QuerySource {
   readonly ballots: Pick<BoardArchive, 'texts' | 'piece'>
   readonly clock: Pick<Clock, 'pause' | 'monotonic'>
 }
@@ -35,7 +35,7 @@ export interface ArchiveSource extends AnswerSource {
  * Answers a request for an election's archive: first with a certified proof of the election's state, then
  * with the archive's bytes.
  */
-export type ArchiveAnswers = (
+export type ArchiveHandler = (
   request: Uint8Array,
   signal: AbortSignal,
   host?: string,
@@ -46,9 +46,9 @@ export type ArchiveAnswers = (
  * divides this capacity fairly among the clients' hosts. If there is no room for a client, its request is
  * refused as `busy`.
  */
-export function createArchiveAnswers(source: ArchiveSource): ArchiveAnswers {
+export function createArchiveHandler(source: ArchiveSource): ArchiveHandler {
   const { clock } = source
-  const readers = new Set<Holder>()
+  const readers = new Set<SlotHolder>()
   let refusedAt = Number.NEGATIVE_INFINITY
   const isWanted = (): boolean => clock.monotonic() - refusedAt < ARCHIVE_PATIENCE_MS
   return async function* (request, signal, host = '') {
@@ -62,18 +62,18 @@ export function createArchiveAnswers(source: ArchiveSource): ArchiveAnswers {
       readers.delete(freed)
     }
     const displaced = new AbortController()
-    const reader: Holder = { host, end: (reason) => displaced.abort(reason) }
+    const reader: SlotHolder = { host, end: (reason) => displaced.abort(reason) }
     readers.add(reader)
     try {
       let [taken, waitedMs] = [0, 0]
-      for await (const piece of openArchive(source, uuid, host)) {
+      for await (const chunk of openArchive(source, uuid, host)) {
         if (signal.aborted) return
         const offeredAt = clock.monotonic()
-        yield piece
+        yield chunk
         displaced.signal.throwIfAborted()
         await clock.pause()
         waitedMs += clock.monotonic() - offeredAt
-        taken += piece.length
+        taken += chunk.length
         const leastBytes = ((waitedMs - ARCHIVE_PATIENCE_MS) / 1000) * MIN_ARCHIVE_BYTES_PER_SECOND
         if (taken < leastBytes && isWanted())
           throw new NetworkError('refused', 'busy: others are waiting, and this archive is read too slowly')
@@ -106,7 +106,7 @@ async function* openArchive(
       return textOf(id)
     }
     const entries = boardStream(state, uuid, text, ballots.piece)
-    yield* archivePieces(archiveTimestamp(record), entries, ARCHIVE_PIECE_BYTES)
+    yield* archivePieces(archiveTimestamp(record), entries, ARCHIVE_CHUNK_BYTES)
   } finally {
     unpin()
   }

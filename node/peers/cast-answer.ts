@@ -10,21 +10,21 @@ import {
   MAX_CAST_WAIT_MS,
   type RequestHandler,
 } from '../../network/index.ts'
-import type { CommonParts } from '../chain/chain.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
 import type { Timer } from '../clock.ts'
-import type { Pool } from '../pool/pool.ts'
-import type { Submissions } from '../pool/submissions.ts'
+import type { Mempool } from '../pool/pool.ts'
+import type { SubmissionQueue } from '../pool/submissions.ts'
 import { accepted, certified } from './answers.ts'
 import { createCastBatches } from './cast-batches.ts'
 import { CAST_LOOK_MS, PROOFS_AT_ONCE } from './limits.ts'
 
-export interface CastDependencies extends Pick<CommonParts, 'chain' | 'clock'> {
-  readonly pool: Pick<Pool, 'get' | 'dueAt'>
-  readonly submissions: Pick<Submissions, 'take'>
+export interface CastDependencies extends Pick<CommonDependencies, 'chain' | 'clock'> {
+  readonly pool: Pick<Mempool, 'get' | 'dueAt'>
+  readonly submissions: Pick<SubmissionQueue, 'take'>
   readonly slackMs: () => number
 }
 
-export function castAnswer(dependencies: CastDependencies): RequestHandler {
+export function createCastHandler(dependencies: CastDependencies): RequestHandler {
   const { chain, clock, pool, submissions } = dependencies
   const waitUntil = createWaits(dependencies)
   const nextBatch = createCastBatches(dependencies)

@@ -2,13 +2,13 @@
  * Holds voters' ballots until shortly before the next block, so that a node verifies and gossips them
  * together. Most of the cost of a small batch is fixed.
  */
-import type { CommonParts } from '../chain/chain.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
 import type { Timer } from '../clock.ts'
 import { MAX_HELD_CASTS } from './limits.ts'
 
 export interface CastBatchDependencies {
-  readonly chain: Pick<CommonParts['chain'], 'onCommit'>
-  readonly clock: CommonParts['clock']
+  readonly chain: Pick<CommonDependencies['chain'], 'onCommit'>
+  readonly clock: CommonDependencies['clock']
   /** Returns how long a ballot can wait, and still reach the block that it would reach now. */
   readonly slackMs: () => number
 }

@@ -7,33 +7,33 @@
  */
 import { proposerOf } from '../../consensus/index.ts'
 import { decodeHeaderOf, encodeReferring, type ReferringBlock } from '../../core/ledger/index.ts'
-import type { GossipHandler, PeerName, Topic, Verdict } from '../../network/index.ts'
+import type { GossipHandler, PeerName, Topic, ValidationResult } from '../../network/index.ts'
 import { decodeCertifiedBlock, decodeTransactionBatch, encodeCertifiedBlock } from '../../network/index.ts'
-import type { Agreement } from '../agreement/agreement.ts'
-import type { AgreementOptions } from '../agreement/validator-sets.ts'
+import type { ConsensusReactor } from '../agreement/agreement.ts'
+import type { ConsensusOptions } from '../agreement/validator-sets.ts'
 import { importAnnounced } from '../chain/block-import.ts'
-import type { Committed, CommonParts } from '../chain/chain.ts'
+import type { CommittedBlock, CommonDependencies } from '../chain/chain.ts'
 import { isNeverValid } from '../pool/entry.ts'
-import type { Pool } from '../pool/pool.ts'
-import type { Rest } from '../rest/rest.ts'
-import type { Sync } from '../sync/sync.ts'
+import type { Mempool } from '../pool/pool.ts'
+import type { RestScheduler } from '../rest/rest.ts'
+import type { BlockSync } from '../sync/sync.ts'
 import { MAX_ACCELERATOR_RATIO } from './limits.ts'
 import type { Publish } from './publish.ts'
 import { isPeerOf } from './validator-peer.ts'
 
-export interface GossipDependencies extends Omit<CommonParts, 'clock'> {
-  readonly pool: Pool
-  readonly agreement: Agreement
-  readonly sync: Sync
-  readonly rest: Pick<Rest, 'receive'>
+export interface GossipDependencies extends Omit<CommonDependencies, 'clock'> {
+  readonly pool: Mempool
+  readonly agreement: ConsensusReactor
+  readonly sync: BlockSync
+  readonly rest: Pick<RestScheduler, 'receive'>
 }
 
-export function receiveGossip(options: AgreementOptions, dependencies: GossipDependencies): void {
+export function receiveGossip(options: ConsensusOptions, dependencies: GossipDependencies): void {
   const { transport, agreement } = dependencies
   const subscribe = (topic: Topic, judge: GossipHandler): void =>
     transport.subscribe(topic, async (from, payload) => {
-      const verdict = await judge(from, payload)
-      return verdict === 'reject' && isValidator(from, options) ? 'ignore' : verdict
+      const result = await judge(from, payload)
+      return result === 'reject' && isValidator(from, options) ? 'ignore' : result
     })
   subscribe('transactions', (from, payload) => receiveTransactions(dependencies, from, payload))
   subscribe('consensus', (from, payload) => agreement.receive(from, payload))
@@ -45,7 +45,7 @@ export function receiveGossip(options: AgreementOptions, dependencies: GossipDep
  * Whether this peer is a validator's node. A validator is never penalised for gossip, because it may merely
  * have forwarded another node's bad message. Also, disconnecting it could cost the network its quorum.
  */
-function isValidator(peer: PeerName, { validatorSets }: AgreementOptions): boolean {
+function isValidator(peer: PeerName, { validatorSets }: ConsensusOptions): boolean {
   const { validators } = validatorSets.genesis()
   return validators.some((validator) => isPeerOf(validator, peer))
 }
@@ -54,7 +54,7 @@ async function receiveTransactions(
   { pool, transport }: GossipDependencies,
   from: PeerName,
   payload: Uint8Array,
-): Promise<Verdict> {
+): Promise<ValidationResult> {
   const batch = decodeTransactionBatch(payload)
   if (!batch.ok) return 'reject'
   // Wait until the verifier has space. Meanwhile further messages stay in the gossip queue, which has a limit
@@ -78,11 +78,11 @@ async function receiveTransactions(
 }
 
 async function receiveBlock(
-  options: AgreementOptions,
+  options: ConsensusOptions,
   { chain, sync, agreement, logger, onFailure }: GossipDependencies,
   from: PeerName,
   payload: Uint8Array,
-): Promise<Verdict> {
+): Promise<ValidationResult> {
   const certified = decodeCertifiedBlock(payload)
   if (!certified.ok) return 'reject'
   const header = decodeHeaderOf(certified.value.block)
@@ -91,7 +91,7 @@ async function receiveBlock(
   // Tell `sync` about the height, so that it downloads the block if the import below fails.
   if (height > chain.height()) sync.noteHeight(from, height)
   try {
-    const complete = (block: ReferringBlock): ReturnType<Agreement['complete']> =>
+    const complete = (block: ReferringBlock): ReturnType<ConsensusReactor['complete']> =>
       agreement.complete(block, from)
     const imported = await importAnnounced(header.value, certified.value, complete, options, {
       chain,
@@ -110,8 +110,8 @@ async function receiveBlock(
  * block: the proposer of the round in which the block became final.
  */
 export function announceBlock(
-  { height, round, block, certificate }: Committed,
-  { validatorSets }: AgreementOptions,
+  { height, round, block, certificate }: CommittedBlock,
+  { validatorSets }: ConsensusOptions,
   publish: Publish,
 ): void {
   const { keys } = validatorSets.at(height)

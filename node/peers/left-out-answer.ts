@@ -3,7 +3,7 @@
  * voter was struck off the roll, or if it stayed sealed.
  */
 import { electionRecord, leftOutBallots, leftOutCount, sortedBallots } from '../../core/ledger/index.ts'
-import { decodeLeftOutRequest, encodePlacedBallot, NetworkError } from '../../network/index.ts'
+import { decodeLeftOutRequest, encodeIndexedBallot, NetworkError } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
@@ -22,7 +22,7 @@ const BALLOTS_AT_ONCE = 2048
  * Yields the left-out ballots, starting at the requested position. Each ballot comes with its
  * position among the election's ballots. A long search pauses now and then, so that other work can run.
  */
-export async function* leftOutAnswer(
+export async function* leftOutResponse(
   request: Uint8Array,
   { chain, ballots, clock }: LeftOutSource,
   signal: AbortSignal,
@@ -43,7 +43,7 @@ export async function* leftOutAnswer(
       const transaction = await ballots.transaction(id)
       if (transaction === undefined)
         throw new NetworkError('refused', 'this node does not have a ballot of the board')
-      yield encodePlacedBallot({ position, transaction })
+      yield encodeIndexedBallot({ position, transaction })
       await clock.pause()
     }
     await clock.pause()

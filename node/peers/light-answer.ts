@@ -20,7 +20,7 @@ interface Source {
  * Yields the certified headers in order of height. If the range has more changes of the validator set than
  * fit into one answer, the client must request the rest.
  */
-export async function* lightAnswer({ from, to }: LightRequest, source: Source): AsyncGenerator<Uint8Array> {
+export async function* lightResponse({ from, to }: LightRequest, source: Source): AsyncGenerator<Uint8Array> {
   const head = source.chain.head()
   if (head === undefined) throw new NetworkError('refused', 'there is no block yet: try again in a moment')
   const newest = head.header.height

@@ -1,7 +1,7 @@
 /** Limits and delays of gossip and of answers to peers. */
 import { assert } from '../../core/base/index.ts'
 import { KIB, MIB } from '../limits.ts'
-import { MAX_POOL_BYTES, PEER_TRANSACTIONS_BURST } from '../pool/limits.ts'
+import { MAX_MEMPOOL_BYTES, PEER_TRANSACTIONS_BURST } from '../pool/limits.ts'
 
 /**
  * How long the node pauses after it gossips a batch, per transaction in that batch. The whole pause is capped
@@ -58,7 +58,7 @@ export const MAX_ACCELERATOR_RATIO = 2
  */
 export const LISTED_AT_ONCE = 64
 /** Maximum number of elections whose encoded proofs the node keeps until the next block. */
-export const ELECTION_PROOFS_KEPT = 8
+export const MAX_CACHED_ELECTION_PROOFS = 8
 /** How often the node checks whether an answer to `cast` has waited long enough, if no block comes. */
 export const CAST_LOOK_MS = 250
 /** Maximum number of ballots that wait for one batch. More could not all reach the proposer in time. */
@@ -71,11 +71,11 @@ export const HALL_LEAD_MS = 700
  * Maximum number of elections whose last change the node remembers for `watch`, in each scope. A client that
  * asks about older changes is told to read everything again.
  */
-export const MAX_REMEMBERED_CHANGES = 1024
+export const MAX_RECENT_CHANGES = 1024
 /**
  * Bytes of each piece in which an election's archive is sent. Small pieces keep the stream's buffers small.
  */
-export const ARCHIVE_PIECE_BYTES: number = 64 * KIB
+export const ARCHIVE_CHUNK_BYTES: number = 64 * KIB
 /**
  * Maximum number of archives that are served at once. Each archive needs memory for a few pieces and part of
  * a processor core.
@@ -89,11 +89,11 @@ export const MIN_ARCHIVE_BYTES_PER_SECOND: number = 64 * KIB
  */
 export const ARCHIVE_PATIENCE_MS = 60_000
 /** Maximum bytes of blocks in one answer. A peer that needs more blocks sends another request. */
-export const MAX_BLOCKS_ANSWER_BYTES: number = 16 * MIB
+export const MAX_BLOCKS_RESPONSE_BYTES: number = 16 * MIB
 
-assert(MAX_GOSSIP_BATCH_BYTES <= MAX_POOL_BYTES, 'what is gossiped at once fits the pool')
+assert(MAX_GOSSIP_BATCH_BYTES <= MAX_MEMPOOL_BYTES, 'what is gossiped at once fits the pool')
 assert(PEER_TRANSACTIONS_BURST >= MAX_GOSSIP_BATCH_TRANSACTIONS, 'a peer may bring a whole batch')
-assert(ARCHIVE_PIECE_BYTES <= MAX_BLOCKS_ANSWER_BYTES, 'pieces are smaller than answers')
+assert(ARCHIVE_CHUNK_BYTES <= MAX_BLOCKS_RESPONSE_BYTES, 'pieces are smaller than answers')
 
 /** How long a relay waits for each hop. All hops fit into the time that the asker gives one peer. */
 export const RELAY_HOP_MS = 800

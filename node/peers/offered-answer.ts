@@ -6,7 +6,7 @@ import { encodeTransactionBatch, type OfferedTransaction } from '../../network/i
 import { MAX_GOSSIP_BATCH_BYTES } from './limits.ts'
 
 /** Yields batches of the requested transactions. Skips each id for which `find` returns undefined. */
-export async function* offeredAnswer(
+export async function* offeredResponse(
   ids: Iterable<Uint8Array>,
   find: (id: Uint8Array) => Promise<OfferedTransaction | undefined>,
 ): AsyncGenerator<Uint8Array> {

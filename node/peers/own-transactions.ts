@@ -5,8 +5,8 @@
 import { encodeTransactionBatch, type OfferedTransaction } from '../../network/index.ts'
 import type { Clock, Timer } from '../clock.ts'
 import type { QueueFill } from '../meter.ts'
-import type { PoolEntry } from '../pool/entry.ts'
-import type { Pool } from '../pool/pool.ts'
+import type { MempoolEntry } from '../pool/entry.ts'
+import type { Mempool } from '../pool/pool.ts'
 import {
   GOSSIP_BATCH_INTERVAL_MS,
   GOSSIP_BATCH_TRANSACTION_MS,
@@ -23,7 +23,7 @@ import type { Publish } from './publish.ts'
 export interface OwnTransactionsDependencies {
   readonly clock: Clock
   /** The pool of waiting transactions. A transaction that is no longer in the pool is not sent again. */
-  readonly pool: Pick<Pool, 'get' | 'onAdded' | 'onAdopted'>
+  readonly pool: Pick<Mempool, 'get' | 'onAdded' | 'onAdopted'>
   readonly publish: Publish
 }
 
@@ -88,7 +88,7 @@ export class OwnTransactions {
     return { queue: 'gossip batch', length: this.#batch.length, limit: MAX_GOSSIP_BATCH_TRANSACTIONS }
   }
 
-  #gather({ id, bytes, accelerator }: PoolEntry, isRepeated: boolean): void {
+  #gather({ id, bytes, accelerator }: MempoolEntry, isRepeated: boolean): void {
     const { clock } = this.#dependencies
     const now = clock.monotonic()
     const before = isRepeated ? this.#offered.get(id) : undefined
@@ -140,10 +140,10 @@ export class OwnTransactions {
       settled++
       newestSettledAt = Math.max(newestSettledAt, firstAt)
     }
-    const most = Math.max(MIN_REPUBLISHED_TRANSACTIONS, Math.floor(settled / SETTLED_PER_REPUBLISHED))
-    const due: PoolEntry[] = []
+    const max = Math.max(MIN_REPUBLISHED_TRANSACTIONS, Math.floor(settled / SETTLED_PER_REPUBLISHED))
+    const due: MempoolEntry[] = []
     for (const [id, { firstAt, at, pauseMs }] of this.#offered) {
-      if (due.length >= Math.min(most, MAX_REPUBLISHED_TRANSACTIONS)) break
+      if (due.length >= Math.min(max, MAX_REPUBLISHED_TRANSACTIONS)) break
       const mayBeLost = settled === 0 || firstAt <= newestSettledAt
       if (mayBeLost && at + pauseMs <= now) due.push(pool.get(id)!)
     }

@@ -23,8 +23,8 @@ import {
 import { peerAt } from '../../network/multiaddrs.ts'
 import type { ValidatorSets } from '../agreement/validator-sets.ts'
 import type { Clock } from '../clock.ts'
-import { linkedTo } from '../linked.ts'
-import type { Sync } from '../sync/sync.ts'
+import { linkAbort } from '../linked.ts'
+import type { BlockSync } from '../sync/sync.ts'
 import { MAX_LATEST_REQUESTS, MAX_OLDER_HOST_REQUESTS } from '../trustee/limits.ts'
 import { RequestQueue } from '../web/request-queue.ts'
 import { accepted } from './answers.ts'
@@ -35,7 +35,7 @@ export interface RelayDependencies {
   readonly clock: Clock
   readonly transport: Transport
   readonly validatorSets: ValidatorSets
-  readonly sync: Pick<Sync, 'nodes'>
+  readonly sync: Pick<BlockSync, 'nodes'>
   /** The public address of this node's pages. */
   readonly pageAddress: string | undefined
   /** Returns the peers of the settings. */
@@ -43,12 +43,12 @@ export interface RelayDependencies {
 }
 
 /** Answers `around`: asks this node's neighbours on behalf of a restored validator. */
-export function aroundAnswer({ clock, transport, sync }: RelayDependencies): RequestHandler {
+export function createAroundHandler({ clock, transport, sync }: RelayDependencies): RequestHandler {
   const isKept = (peer: PeerName): boolean => transport.isKept?.(peer) === true
   return async function* (from, request, signal) {
     const asked = accepted(decodeAroundRequest(request))
     const hops = Math.min(asked.hops, MAX_RELAY_HOPS)
-    const ends = linkedTo(signal)
+    const ends = linkAbort(signal)
     const timer = clock.setTimer(hops * RELAY_HOP_MS, ends.abort)
     const ask = async (peer: PeerName, protocol: Protocol, bytes: Uint8Array): Promise<Uint8Array[]> => {
       const chunks: Uint8Array[] = []
@@ -67,7 +67,7 @@ export function aroundAnswer({ clock, transport, sync }: RelayDependencies): Req
     const nodes = sync.nodes().filter((peer) => peer !== from)
     const strangers = nodes.filter((peer) => !isKept(peer)).slice(0, MAX_RELAY_STRANGERS)
     try {
-      const asking = [...nodes.filter(isKept), ...strangers].map((peer) => answersOf(peer).catch(noAnswer))
+      const asking = [...nodes.filter(isKept), ...strangers].map((peer) => answersOf(peer).catch(noResponse))
       // Short lists come first, so that one neighbour cannot crowd out the others.
       const answers = (await Promise.all(asking)).sort((a, b) => a.length - b.length)
       yield* answers.flat().slice(0, PROTOCOL_LIMITS.around.chunks)
@@ -78,13 +78,13 @@ export function aroundAnswer({ clock, transport, sync }: RelayDependencies): Req
   }
 }
 
-function noAnswer(error: unknown): readonly Uint8Array[] {
+function noResponse(error: unknown): readonly Uint8Array[] {
   if (error instanceof NetworkError) return []
   throw error
 }
 
 /** Lets a sentry pass `envelopes` on to its validator. Every other node answers with `own`. */
-export function envelopesAnswer(dependencies: RelayDependencies, own: RequestHandler): RequestHandler {
+export function createEnvelopesHandler(dependencies: RelayDependencies, own: RequestHandler): RequestHandler {
   // The validator sees all voters as one host. So they take turns here, within its limit for one host.
   const queue = new RequestQueue({
     atOnce: MAX_OLDER_HOST_REQUESTS,

@@ -24,75 +24,75 @@ import {
   MAX_ACT_HEIGHTS,
 } from '../../network/index.ts'
 import type { ChainStore, LastSigned } from '../../storage/index.ts'
-import type { Agreement } from '../agreement/agreement.ts'
+import type { ConsensusReactor } from '../agreement/agreement.ts'
 import type { ValidatorSets } from '../agreement/validator-sets.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
-import type { CommonParts } from '../chain/chain.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
 import { type Diagnostics, reportForPeers } from '../diagnostics.ts'
-import type { Pool } from '../pool/pool.ts'
-import { Submissions } from '../pool/submissions.ts'
+import type { Mempool } from '../pool/pool.ts'
+import { SubmissionQueue } from '../pool/submissions.ts'
 import type { LiveCopies } from '../repair/live-copies.ts'
-import { mayTellHeight } from '../repair/recovery.ts'
-import type { Sync } from '../sync/sync.ts'
-import type { EnvelopeAnswers } from '../trustee/envelopes.ts'
-import { accepted, serveAnswers, voterAnswer } from './answers.ts'
-import { createArchiveAnswers } from './archive-answer.ts'
-import { castAnswer } from './cast-answer.ts'
-import { leftOutAnswer } from './left-out-answer.ts'
-import { lightAnswer } from './light-answer.ts'
-import { MAX_BLOCKS_ANSWER_BYTES } from './limits.ts'
-import { offeredAnswer } from './offered-answer.ts'
-import { aroundAnswer, envelopesAnswer, type RelayDependencies } from './relay.ts'
-import { type WatchDependencies, watchAnswer } from './watch-answer.ts'
+import { mayReportHeight } from '../repair/recovery.ts'
+import type { BlockSync } from '../sync/sync.ts'
+import type { EnvelopeHandler } from '../trustee/envelopes.ts'
+import { accepted, serveElectionQueries, voterResponse } from './answers.ts'
+import { createArchiveHandler } from './archive-answer.ts'
+import { createCastHandler } from './cast-answer.ts'
+import { leftOutResponse } from './left-out-answer.ts'
+import { lightResponse } from './light-answer.ts'
+import { MAX_BLOCKS_RESPONSE_BYTES } from './limits.ts'
+import { offeredResponse } from './offered-answer.ts'
+import { createAroundHandler, createEnvelopesHandler, type RelayDependencies } from './relay.ts'
+import { type WatchDependencies, createWatchHandler } from './watch-answer.ts'
 
-export interface ResponderDependencies extends Omit<CommonParts, 'logger' | 'onFailure'>, RelayDependencies {
+export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'onFailure'>, RelayDependencies {
   readonly store: ChainStore
   readonly ballots: BoardArchive
-  readonly pool: Pool
-  readonly agreement: Agreement
+  readonly pool: Mempool
+  readonly agreement: ConsensusReactor
   readonly lastSigned: LastSigned
   readonly validatorSets: ValidatorSets
-  readonly sync: Pick<Sync, 'isCaughtUp' | 'nodes'>
+  readonly sync: Pick<BlockSync, 'isCaughtUp' | 'nodes'>
   readonly copies: Pick<LiveCopies, 'noteMissing'>
-  readonly envelopes: EnvelopeAnswers
+  readonly envelopes: EnvelopeHandler
   readonly diagnostics: () => Diagnostics
 }
 
 /** Registers the handlers of all protocols. */
-export function answerRequests(dependencies: ResponderDependencies): void {
+export function registerRpcHandlers(dependencies: RpcDependencies): void {
   const { transport, chain } = dependencies
-  serveAnswers(transport, dependencies)
+  serveElectionQueries(transport, dependencies)
   serveChain(dependencies)
   serveNode(dependencies)
   const lookUp: WatchDependencies['lookUp'] = (voter, host) =>
     chain.snapshot(voter.uuid, host).then(
-      (snapshot) => voterAnswer(snapshot, voter),
+      (snapshot) => voterResponse(snapshot, voter),
       () => [],
     )
-  transport.handle('watch', watchAnswer({ ...dependencies, lookUp }))
-  const archive = createArchiveAnswers(dependencies)
+  transport.handle('watch', createWatchHandler({ ...dependencies, lookUp }))
+  const archive = createArchiveHandler(dependencies)
   transport.handle('archive', (from, request, signal, host = from) => archive(request, signal, host))
   transport.handle('left-out', (from, request, signal, host = from) =>
-    leftOutAnswer(request, dependencies, signal, host),
+    leftOutResponse(request, dependencies, signal, host),
   )
   transport.handle(
     'envelopes',
-    envelopesAnswer(dependencies, async function* (from, request, signal, host = from) {
+    createEnvelopesHandler(dependencies, async function* (from, request, signal, host = from) {
       yield await dependencies.envelopes.answer(accepted(decodeEnvelopesRequest(request)), host, signal)
     }),
   )
   transport.handle('light', (_from, request) =>
-    lightAnswer(accepted(decodeLightRequest(request)), dependencies),
+    lightResponse(accepted(decodeLightRequest(request)), dependencies),
   )
 }
 
 /** Serves blocks and transactions, and accepts submitted transactions. */
-function serveChain(dependencies: ResponderDependencies): void {
+function serveChain(dependencies: RpcDependencies): void {
   const { transport, store, ballots, agreement } = dependencies
   transport.handle('blocks', async function* (peer, request) {
     const { from, count } = accepted(decodeBlocksRequest(request))
     dependencies.copies.noteMissing(peer, from)
-    let left = MAX_BLOCKS_ANSWER_BYTES
+    let left = MAX_BLOCKS_RESPONSE_BYTES
     for (let height = from; height < from + count; height++) {
       const stored = await store.block(height)
       if (stored === undefined) return
@@ -109,20 +109,20 @@ function serveChain(dependencies: ResponderDependencies): void {
     }
   })
   transport.handle('offered', async function* (_from, request, signal) {
-    yield* offeredAnswer(wantedIds(request, signal), async (id) => {
+    yield* offeredResponse(wantedIds(request, signal), async (id) => {
       const waiting = agreement.transaction(toHex(id))
       if (waiting !== undefined) return waiting
       const bytes = await ballots.transaction(id)
       return bytes && { bytes }
     })
   })
-  const submissions = new Submissions(dependencies)
+  const submissions = new SubmissionQueue(dependencies)
   transport.handle('submit', async function* (from, request, signal) {
     const outcomes = await submissions.take(accepted(decodeTransactionBatch(request)), from, signal)
     await transport.takeTurn?.(from, 'transactions', signal)
     yield encodeOutcomes(outcomes)
   })
-  transport.handle('cast', castAnswer({ ...dependencies, submissions, slackMs: () => agreement.slackMs() }))
+  transport.handle('cast', createCastHandler({ ...dependencies, submissions, slackMs: () => agreement.slackMs() }))
   transport.handle('acts', async function* (_from, request) {
     const { uuid, from } = accepted(decodeActsRequest(request))
     yield encodeHeights(await actHeights(store, uuid, from))
@@ -152,7 +152,7 @@ function* wantedIds(request: Uint8Array, signal: AbortSignal): Generator<Uint8Ar
 }
 
 /** Serves this node's height, diagnostics, and the latest votes that it has heard. */
-function serveNode(dependencies: ResponderDependencies): void {
+function serveNode(dependencies: RpcDependencies): void {
   const { transport, chain, clock, agreement, validatorSets, lastSigned, sync, diagnostics } = dependencies
   transport.handle('status', async function* () {
     const { networkId, head } = chain.state()
@@ -173,12 +173,12 @@ function serveNode(dependencies: ResponderDependencies): void {
     const { nonce } = accepted(decodeReachedRequest(request))
     const { networkId, head } = chain.state()
     const self = validatorSets.selfAt(head.height + 1)
-    if (self === undefined || !sync.isCaughtUp || !mayTellHeight(lastSigned.last(), head.height)) return
+    if (self === undefined || !sync.isCaughtUp || !mayReportHeight(lastSigned.last(), head.height)) return
     const signature = self.signer.sign(reachedBytes(networkId, nonce, head.height))
     const certificate = chain.head()?.certificate ?? new Uint8Array(0)
     yield encodeReached({ validator: self.index, signature, certificate })
   })
-  transport.handle('around', aroundAnswer(dependencies))
+  transport.handle('around', createAroundHandler(dependencies))
   transport.handle('diagnostics', async function* () {
     yield new TextEncoder().encode(JSON.stringify(reportForPeers(diagnostics())))
   })

@@ -1,11 +1,11 @@
 /** Tells which peers are validators' nodes. */
 import { decodeSigned, quorum, SIGNED_BYTES } from '../../consensus/index.ts'
-import { equalBytes, remembered } from '../../core/base/index.ts'
+import { equalBytes, memoize } from '../../core/base/index.ts'
 import type { Genesis, GenesisValidator } from '../../core/ledger/index.ts'
-import { decodeEnvelope, type PeerName, type Validators } from '../../network/index.ts'
+import { decodeEnvelope, type PeerName, type GossipValidators } from '../../network/index.ts'
 import { peerAt, usableAddresses } from '../../network/multiaddrs.ts'
 
-const peersAt = remembered((addresses: readonly string[]) => usableAddresses(addresses).map(peerAt))
+const peersAt = memoize((addresses: readonly string[]) => usableAddresses(addresses).map(peerAt))
 
 /**
  * Whether this peer is the validator's node. If the validator's addresses name several peer ids, only the
@@ -28,7 +28,7 @@ export function movedValidators(
 }
 
 /** Describes a list of validators for the gossip layer. */
-export const validatorsForGossip: (validators: readonly GenesisValidator[]) => Validators = remembered(
+export const validatorsForGossip: (validators: readonly GenesisValidator[]) => GossipValidators = memoize(
   (validators) => ({
     peers: new Set(validators.flatMap(({ addresses }) => peersAt(addresses)[0] ?? [])),
     quorum: quorum(validators.length),

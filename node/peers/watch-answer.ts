@@ -5,7 +5,7 @@
  */
 import { changedElections, type State } from '../../core/ledger/index.ts'
 import {
-  type Changes,
+  type WatchResponse,
   decodeWatchRequest,
   encodeChanges,
   MAX_WATCHED_CHANGES,
@@ -17,7 +17,7 @@ import {
 } from '../../network/index.ts'
 import type { Clock } from '../clock.ts'
 import { accepted } from './answers.ts'
-import { HALL_LEAD_MS, MAX_REMEMBERED_CHANGES, PROOFS_AT_ONCE } from './limits.ts'
+import { HALL_LEAD_MS, MAX_RECENT_CHANGES, PROOFS_AT_ONCE } from './limits.ts'
 
 export interface WatchDependencies {
   readonly chain: { state(): State; onCommit(listener: () => void): void }
@@ -29,7 +29,7 @@ export interface WatchDependencies {
   ) => readonly Uint8Array[] | Promise<readonly Uint8Array[]>
 }
 
-export function watchAnswer({ chain, clock, lookUp }: WatchDependencies): RequestHandler {
+export function createWatchHandler({ chain, clock, lookUp }: WatchDependencies): RequestHandler {
   let state = chain.state()
   const scopes = {
     course: new RecentChanges(state.head.height),
@@ -73,14 +73,14 @@ function wakeAll(waiters: readonly Waiter[], clock: Clock): void {
   const first = waiters.filter(({ hasVoter }) => hasVoter)
   const others = waiters.filter(({ hasVoter }) => !hasVoter)
   const isHall = first.length > PROOFS_AT_ONCE
-  wakeInTurn(isHall ? first : [...first, ...others], clock)
-  if (isHall) clock.setTimer(HALL_LEAD_MS, () => wakeInTurn(others, clock))
+  wakeGradually(isHall ? first : [...first, ...others], clock)
+  if (isHall) clock.setTimer(HALL_LEAD_MS, () => wakeGradually(others, clock))
 }
 
 /** Wakes `PROOFS_AT_ONCE` requests at a time, so that the thread stays free for consensus. */
-function wakeInTurn(waiters: Waiter[], clock: Clock): void {
+function wakeGradually(waiters: Waiter[], clock: Clock): void {
   for (const { wake } of waiters.splice(0, PROOFS_AT_ONCE)) wake()
-  if (waiters.length > 0) clock.setTimer(0, () => wakeInTurn(waiters, clock))
+  if (waiters.length > 0) clock.setTimer(0, () => wakeGradually(waiters, clock))
 }
 
 /** The latest changes in one scope, and the requests that wait for the next one. */
@@ -99,7 +99,7 @@ class RecentChanges {
   note(uuid: string, height: number): readonly Waiter[] {
     this.#heights.delete(uuid)
     this.#heights.set(uuid, height)
-    if (this.#heights.size > MAX_REMEMBERED_CHANGES) {
+    if (this.#heights.size > MAX_RECENT_CHANGES) {
       const [oldest, itsHeight] = this.#heights.entries().next().value!
       this.#heights.delete(oldest)
       this.#completeAbove = itsHeight
@@ -110,8 +110,8 @@ class RecentChanges {
     return due
   }
 
-  since({ subjects, since }: WatchRequest): Omit<Changes, 'height'> {
-    const changed: Changes['changed'][number][] = []
+  since({ subjects, since }: WatchRequest): Omit<WatchResponse, 'height'> {
+    const changed: WatchResponse['changed'][number][] = []
     for (const [uuid, height] of this.#heights) {
       if (height <= since || !subjects.some((subject) => uuid.startsWith(subject))) continue
       if (changed.length === MAX_WATCHED_CHANGES) return { changed, isComplete: false }

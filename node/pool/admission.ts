@@ -7,12 +7,12 @@ import {
   isOnBoard,
   type State,
 } from '../../core/ledger/index.ts'
-import type { PoolOutcome } from './entry.ts'
+import type { MempoolOutcome } from './entry.ts'
 
 export const MINUTE_MS = 60_000
 
-const TAKEN: PoolOutcome = { code: 'accepted', detail: 'waiting for a block' }
-export const ON_BOARD: PoolOutcome = { code: 'known', detail: 'on the board already' }
+const TAKEN: MempoolOutcome = { code: 'accepted', detail: 'waiting for a block' }
+export const ON_BOARD: MempoolOutcome = { code: 'known', detail: 'on the board already' }
 
 /**
  * The outcome for a ballot whose voter has already cast the maximum number of ballots in this minute. The
@@ -20,7 +20,7 @@ export const ON_BOARD: PoolOutcome = { code: 'known', detail: 'on the board alre
  * it. Two devices of one voter could then resend in either order, so an older ballot could replace a newer
  * one.
  */
-export const EARLY: PoolOutcome = {
+export const EARLY: MempoolOutcome = {
   code: 'accepted',
   detail: 'this credential has cast many ballots in this minute, so this one waits for the next minute',
 }
@@ -29,7 +29,7 @@ export const EARLY: PoolOutcome = {
  * The outcome for a ballot that would have to wait for the next minute (`EARLY`) when too many such ballots
  * are already waiting. The code is `busy`, because clients of every release retry on that code.
  */
-export const COME_LATER: PoolOutcome = {
+export const COME_LATER: MempoolOutcome = {
   code: 'busy',
   detail:
     'this credential has cast many ballots in this minute; the network takes this one in the next minute',
@@ -39,7 +39,7 @@ export const COME_LATER: PoolOutcome = {
  * The outcome for a ballot that would have to wait for the next minute, when the election will have closed by
  * then.
  */
-export const TOO_MANY: PoolOutcome = {
+export const TOO_MANY: MempoolOutcome = {
   code: 'busy',
   detail:
     'this credential has cast too many ballots in the last minute of the election; the last final one counts',
@@ -49,7 +49,7 @@ export const TOO_MANY: PoolOutcome = {
  * Runs the ledger's cheap checks on a transaction. Returns `TAKEN`, `EARLY`, or the reason to refuse the
  * transaction. A ballot that is already on the bulletin board gets the code `known`.
  */
-export function admissionOf({ transaction, hash }: Decoded, state: State, now: number): PoolOutcome {
+export function admissionOf({ transaction, hash }: Decoded, state: State, now: number): MempoolOutcome {
   const time = nextBlockTime(state, now)
   const checked = checkTransaction(state, transaction, time)
   if (checked.ok) return TAKEN

@@ -11,21 +11,21 @@
 import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import { MAX_VERIFYING_BYTES } from './limits.ts'
 import { fits } from './shares.ts'
-import { isBelow, type Space, Usage } from './usage.ts'
+import { isBelow, type SpaceUsed, MempoolUsage } from './usage.ts'
 
 /** The peer that sent a transaction; undefined if this node made the transaction. */
-export type Sender = string | undefined
+export type TransactionSender = string | undefined
 
-const SENDERS_MINIMUMS: Space = { count: MAX_SUBMITTED_JOBS, bytes: MAX_VERIFYING_BYTES }
+const SENDERS_MINIMUMS: SpaceUsed = { count: MAX_SUBMITTED_JOBS, bytes: MAX_VERIFYING_BYTES }
 
-export class Arrivals {
-  readonly #all = new Usage<Sender>()
+export class UnverifiedQuota {
+  readonly #all = new MempoolUsage<TransactionSender>()
   /**
    * How much guaranteed space (`space.ts`) is taken by transactions that are being verified, by group and by
    * sender.
    */
-  readonly #byGroup = new Usage<string>()
-  readonly #bySender = new Usage<Sender>()
+  readonly #byGroup = new MempoolUsage<string>()
+  readonly #bySender = new MempoolUsage<TransactionSender>()
 
   get count(): number {
     return this.#all.count
@@ -36,12 +36,12 @@ export class Arrivals {
   }
 
   /** Whether a transaction of this size fits into its sender's quota. `left` is the free space. */
-  hasRoom(from: Sender, size: number, left: Space): boolean {
+  hasRoom(from: TransactionSender, size: number, left: SpaceUsed): boolean {
     return fits(this.#all.of(from), size, left)
   }
 
   /** Whether the transaction's group (`shares.ts`) or its sender has guaranteed space left. */
-  hasMinimum(from: Sender, group: string, minimum: Space): boolean {
+  hasMinimum(from: TransactionSender, group: string, minimum: SpaceUsed): boolean {
     if (isBelow(this.#byGroup.of(group), minimum)) return true
     return isBelow(this.#bySender.of(from), minimum) && isBelow(this.#bySender, SENDERS_MINIMUMS)
   }
@@ -50,7 +50,7 @@ export class Arrivals {
    * Counts a transaction whose verification begins (`change` is 1) or ends (-1). If the transaction uses the
    * space that is guaranteed to its group (`space.ts`), `minimumOf` names that group.
    */
-  note(from: Sender, minimumOf: string | undefined, size: number, change: 1 | -1): void {
+  note(from: TransactionSender, minimumOf: string | undefined, size: number, change: 1 | -1): void {
     this.#all.note(from, size, change)
     if (minimumOf === undefined) return
     this.#byGroup.note(minimumOf, size, change)

@@ -4,8 +4,8 @@
  * other shares. A chosen transaction is charged to its share even if the ledger then rejects it.
  */
 import { blockRoom, type State } from '../../core/ledger/index.ts'
-import type { PoolEntry } from './entry.ts'
-import type { PoolSpace } from './space.ts'
+import type { MempoolEntry } from './entry.ts'
+import type { MempoolSpace } from './space.ts'
 
 const NO_BYTES: Uint8Array = new Uint8Array(0)
 
@@ -14,23 +14,23 @@ const NO_BYTES: Uint8Array = new Uint8Array(0)
  * transactions, which the block can take if the ledger rejects some of the chosen ones.
  */
 export function candidatesOf(
-  space: PoolSpace,
+  space: MempoolSpace,
   state: State,
   maxTransactions: number,
   maxBytes: number,
-): readonly PoolEntry[] {
+): readonly MempoolEntry[] {
   const { shares } = space
   const { withPoints, spares } = dividePoints(space, state)
   // Charge each transaction at least this many bytes. Otherwise one party's tiny transactions could use up
   // the block's limit on the number of transactions.
-  const leastCost = Math.floor(maxBytes / maxTransactions)
-  const chosen: PoolEntry[] = []
+  const minCost = Math.floor(maxBytes / maxTransactions)
+  const chosen: MempoolEntry[] = []
   // `lead` must come first in the block. The other nodes look at a block's first transaction to learn which
   // party has had its turn (`holdings.ts`).
   const [lead] = withPoints
   let left = maxBytes
   const inTurn = shares.inTurn({
-    costOf: ({ bytes }) => Math.max(leastCost, bytes.length),
+    costOf: ({ bytes }) => Math.max(minCost, bytes.length),
     ends: ({ bytes }) => bytes.length > left,
     wants: (entry) => entry.transaction.kind === 'ballot' || withPoints.has(entry),
   })
@@ -50,14 +50,14 @@ export function candidatesOf(
  * (`shares.ts`) take turns, one transaction at a time.
  */
 function dividePoints(
-  { shares, waiting }: PoolSpace,
+  { shares, waiting }: MempoolSpace,
   state: State,
 ): {
-  readonly withPoints: ReadonlySet<PoolEntry>
-  readonly spares: readonly PoolEntry[]
+  readonly withPoints: ReadonlySet<MempoolEntry>
+  readonly spares: readonly MempoolEntry[]
 } {
-  const withPoints = new Set<PoolEntry>()
-  const spares: PoolEntry[] = []
+  const withPoints = new Set<MempoolEntry>()
+  const spares: MempoolEntry[] = []
   if (waiting.count === waiting.ballots) return { withPoints, spares }
   const [room, spareRoom] = [blockRoom(state), blockRoom(state)]
   for (const entry of shares.inTurn({ ends: ({ transaction }) => transaction.kind === 'ballot' })) {

@@ -1,16 +1,16 @@
 /**
  * Tracks the ballots that wait for the next minute because their voters have cast too many ballots in this
- * minute (`EARLY`). The limit on such ballots (`MAX_POOL_EARLY`) applies per administrator, across all of
+ * minute (`EARLY`). The limit on such ballots (`MAX_MEMPOOL_EARLY`) applies per administrator, across all of
  * that administrator's elections.
  */
-import type { PoolEntry } from './entry.ts'
-import type { PoolShares } from './shares.ts'
-import { Usage } from './usage.ts'
+import type { MempoolEntry } from './entry.ts'
+import type { MempoolShares } from './shares.ts'
+import { MempoolUsage } from './usage.ts'
 
 export class EarlyBallots {
   /** For each ballot's id, the names of the group and the share (`shares.ts`) that it counts towards. */
   readonly #names = new Map<string, readonly string[]>()
-  readonly #usage = new Usage<string>()
+  readonly #usage = new MempoolUsage<string>()
 
   has(id: string): boolean {
     return this.#names.size > 0 && this.#names.has(id)
@@ -21,7 +21,7 @@ export class EarlyBallots {
     return this.#usage.of(name)?.count ?? 0
   }
 
-  add({ id, transaction, isRepeat }: PoolEntry, shares: PoolShares): void {
+  add({ id, transaction, isRepeat }: MempoolEntry, shares: MempoolShares): void {
     const names = [shares.groupOf(transaction), shares.shareOf(transaction, isRepeat)]
     this.#names.set(id, names)
     for (const name of names) this.#usage.note(name, 0, 1)

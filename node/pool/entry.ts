@@ -15,7 +15,7 @@ import {
 } from '../../core/ledger/index.ts'
 import { PIECES_AT_ONCE } from '../chain/limits.ts'
 
-export interface PoolOutcome {
+export interface MempoolOutcome {
   /**
    * `known` means that the transaction is already in the pool or final. `busy` means that there is no space
    * at the moment, and the sender should try again.
@@ -38,18 +38,18 @@ export interface PoolOutcome {
  * The group (`shares.ts`) that a transaction will belong to if it proves valid. For a ballot, the claim also
  * names the share.
  */
-export interface Claim {
+export interface QuotaClaim {
   readonly group: string
   readonly share: string | undefined
 }
 
 /** A key for transactions that compete with each other, such as one voter's ballots. See {@link slotOf}. */
-export type Slot = string | number
+export type MempoolSlot = string | number
 
-export interface PoolEntry extends Decoded {
+export interface MempoolEntry extends Decoded {
   /** Whether the transaction came from a client or from this node itself. If so, this node must gossip it. */
   readonly isOurs: boolean
-  readonly slot: Slot | undefined
+  readonly slot: MempoolSlot | undefined
   /** Whether this ballot is a repeat: its voter has another waiting or recent ballot (`shares.ts`). */
   readonly isRepeat?: true
 }
@@ -75,7 +75,7 @@ export function fitting(
  * it. They must also be ballots of different voters in one election, because such ballots leave the pool at
  * about the same time.
  */
-export function mayShareMessage(entries: readonly PoolEntry[]): boolean {
+export function mayShareMessage(entries: readonly MempoolEntry[]): boolean {
   const first = entries[0]?.transaction
   if (first?.kind !== 'ballot') return false
   let used = 0
@@ -92,7 +92,7 @@ export function mayShareMessage(entries: readonly PoolEntry[]): boolean {
  * returns the entry unchanged. Do not pass an entry with `isRepeat` set, because the new entry would lose
  * that field.
  */
-export function withAccelerator(entry: PoolEntry, beside: Uint8Array | undefined): PoolEntry {
+export function withAccelerator(entry: MempoolEntry, beside: Uint8Array | undefined): MempoolEntry {
   if (beside === entry.accelerator) return entry
   const { transaction, bytes, hash, id, isOurs, slot } = entry
   return { transaction, bytes, hash, id, isOurs, slot, accelerator: beside && new Uint8Array(beside) }
@@ -103,10 +103,10 @@ export function withAccelerator(entry: PoolEntry, beside: Uint8Array | undefined
  * message in memory, and the pool's limits do not count that memory.
  */
 export function detached(
-  entry: PoolEntry,
+  entry: MempoolEntry,
   beside: Uint8Array | undefined,
   electionBy: FindBelenios,
-): PoolEntry {
+): MempoolEntry {
   const { hash, id, isOurs, slot } = entry
   const bytes = new Uint8Array(entry.bytes)
   // Decode a ballot again from the copied bytes, because a decoded ballot keeps references into the bytes
@@ -122,7 +122,7 @@ export function detached(
  * Rejections that do not depend on the state. If a peer forwards a transaction with one of these faults, the
  * peer did not check it.
  */
-const NEVER_VALID: ReadonlySet<PoolOutcome['code']> = new Set<PoolOutcome['code']>([
+const NEVER_VALID: ReadonlySet<MempoolOutcome['code']> = new Set<MempoolOutcome['code']>([
   'malformed',
   'bad-signature',
   'ballot-invalid',
@@ -136,7 +136,7 @@ const NEVER_VALID: ReadonlySet<PoolOutcome['code']> = new Set<PoolOutcome['code'
  * Rejections that can be temporary: the transaction may become valid at a later block time, or after another
  * transaction is final.
  */
-export const MAY_BECOME_VALID: ReadonlySet<PoolOutcome['code']> = new Set<RejectionCode>([
+export const MAY_BECOME_VALID: ReadonlySet<MempoolOutcome['code']> = new Set<RejectionCode>([
   'unknown-election',
   'wrong-phase',
   'roll-incomplete',
@@ -148,7 +148,7 @@ export const MAY_BECOME_VALID: ReadonlySet<PoolOutcome['code']> = new Set<Reject
 ])
 
 /** Whether a transaction with this outcome is invalid in every state, so that no honest peer forwards it. */
-export function isNeverValid(code: PoolOutcome['code']): boolean {
+export function isNeverValid(code: MempoolOutcome['code']): boolean {
   return NEVER_VALID.has(code)
 }
 
@@ -169,7 +169,7 @@ export function isAboutValidators(transaction: Transaction): boolean {
  * lists of struck-off voters have no slot, because each consists of many transactions. Drafts and requests
  * have none, because only an administrator or registrar can send them, within its own share.
  */
-export function slotOf(transaction: Transaction, state: State): Slot | undefined {
+export function slotOf(transaction: Transaction, state: State): MempoolSlot | undefined {
   switch (transaction.kind) {
     case 'ballot':
       return voterNumber(state, transaction.ballot)

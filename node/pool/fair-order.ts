@@ -4,7 +4,7 @@
  * the queue that will have the lowest total cost after that value is taken.
  */
 
-export interface Fairness<T> {
+export interface FairQueueingRules<T> {
   costOf(value: T): number
   /**
    * A value that goes first regardless of its cost, if it is at the front of its queue. Without this
@@ -13,7 +13,7 @@ export interface Fairness<T> {
   readonly lead: T | undefined
 }
 
-interface Turn<T> {
+interface QueueHead<T> {
   readonly line: Iterator<T>
   readonly value: T
   /** The total cost of this value and all values before it in its queue. */
@@ -25,36 +25,36 @@ interface Turn<T> {
  * Merges the values of all queues in fair order. If costs are equal, the queue that comes first in `lines`
  * goes first. Reads one value ahead in each queue.
  */
-export function inFairOrder<T>(lines: readonly Generator<T>[], fairness: Fairness<T>): Generator<T> {
+export function inFairOrder<T>(lines: readonly Generator<T>[], fairness: FairQueueingRules<T>): Generator<T> {
   return lines.length === 1 ? lines[0]! : merged(lines, fairness)
 }
 
-function* merged<T>(lines: readonly Iterator<T>[], { costOf, lead }: Fairness<T>): Generator<T> {
-  const nextOf = (line: Iterator<T>, before: number): Turn<T> | undefined => {
+function* merged<T>(lines: readonly Iterator<T>[], { costOf, lead }: FairQueueingRules<T>): Generator<T> {
+  const nextOf = (line: Iterator<T>, before: number): QueueHead<T> | undefined => {
     const { done, value } = line.next()
     if (done === true) return undefined
     const used = before + costOf(value)
     return { line, value, used, rank: value === lead ? 0 : used }
   }
-  // `turns` is sorted by descending rank, so the next turn is at its end.
-  const turns = lines.flatMap((line) => nextOf(line, 0) ?? [])
-  turns.sort((a, b) => a.rank - b.rank).reverse()
-  for (let turn = turns.pop(); turn !== undefined; turn = turns.pop()) {
-    yield turn.value
-    const next = nextOf(turn.line, turn.used)
-    if (next !== undefined) turns.splice(placeOf(next.rank, turns), 0, next)
+  // `heads` is sorted by descending rank, so the next turn is at its end.
+  const heads = lines.flatMap((line) => nextOf(line, 0) ?? [])
+  heads.sort((a, b) => a.rank - b.rank).reverse()
+  for (let head = heads.pop(); head !== undefined; head = heads.pop()) {
+    yield head.value
+    const next = nextOf(head.line, head.used)
+    if (next !== undefined) heads.splice(indexFor(next.rank, heads), 0, next)
   }
 }
 
 /**
- * Returns the index at which to insert a turn with this rank into `turns`, which is sorted by descending
+ * Returns the index at which to insert a turn with this rank into `heads`, which is sorted by descending
  * rank.
  */
-function placeOf(rank: number, turns: readonly Turn<unknown>[]): number {
-  let [from, to] = [0, turns.length]
+function indexFor(rank: number, heads: readonly QueueHead<unknown>[]): number {
+  let [from, to] = [0, heads.length]
   while (from < to) {
     const middle = (from + to) >>> 1
-    if (turns[middle]!.rank > rank) from = middle + 1
+    if (heads[middle]!.rank > rank) from = middle + 1
     else to = middle
   }
   return from

@@ -2,24 +2,24 @@
 import { assert } from '../../core/base/index.ts'
 import type { Chain } from '../chain/chain.ts'
 import { ON_BOARD } from './admission.ts'
-import type { PoolEntry, PoolOutcome } from './entry.ts'
-import type { Link } from './line.ts'
+import type { MempoolEntry, MempoolOutcome } from './entry.ts'
+import type { LinkedListNode } from './line.ts'
 
 /**
  * The pool's record of a transaction that is being verified or is waiting for a block. For a brief moment, a
  * transaction can be in both states.
  */
-export interface Held {
-  entry: PoolEntry
+export interface HeldTransaction {
+  entry: MempoolEntry
   /**
    * The copy of the entry that `Pool.find` returns while the transaction is being verified. It is made only
    * once, because a block can name the same transaction thousands of times.
    */
-  copy?: PoolEntry | undefined
+  copy?: MempoolEntry | undefined
   /** The chain's height when the transaction passed the ledger's cheap checks. */
   readonly height: number
   /** The outcome of the cheap checks. */
-  readonly admission: PoolOutcome
+  readonly admission: MempoolOutcome
   /**
    * The name of the transaction's group, if the transaction uses that group's guaranteed space (`space.ts`).
    */
@@ -28,11 +28,11 @@ export interface Held {
   /** Whether the transaction came by gossip first, and then also from a client or from this node. */
   isAdopted: boolean
   /** The transaction's place in its queue (`shares.ts`). Defined only while it waits for a block. */
-  link: Link<PoolEntry> | undefined
+  link: LinkedListNode<MempoolEntry> | undefined
   /** Set when the verification begins; resolves when it is over. */
   settled: Promise<void> | undefined
   /** The outcome for the transaction's sender. Undefined until the verification is over. */
-  outcome: PoolOutcome | undefined
+  outcome: MempoolOutcome | undefined
 }
 
 /**
@@ -41,29 +41,29 @@ export interface Held {
  * - the record of a new transaction that is now being verified;
  * - the record of an identical transaction that arrived earlier (`repeats`).
  */
-export type Received = PoolOutcome | Held | { readonly repeats: Held }
+export type PrecheckResult = MempoolOutcome | HeldTransaction | { readonly repeats: HeldTransaction }
 
-export const KNOWN: PoolOutcome = { code: 'known', detail: 'waiting for a block' }
-export const BUSY: PoolOutcome = {
+export const KNOWN: MempoolOutcome = { code: 'known', detail: 'waiting for a block' }
+export const BUSY: MempoolOutcome = {
   code: 'busy',
   detail: 'the pool, or the share of this election or sender, is full',
 }
-export const SLOT_FULL: PoolOutcome = { code: 'busy', detail: 'others for the same purpose wait for a block' }
+export const SLOT_FULL: MempoolOutcome = { code: 'busy', detail: 'others for the same purpose wait for a block' }
 /**
  * The outcome for the transactions that the pool skips after it has found too many malformed ones in a batch.
  * The code is `busy`, not `malformed`, so that the sender is not blamed. The sender may be an honest node
  * that could not check the whole batch, and forwarded it because of one good transaction.
  */
-export const UNREAD: PoolOutcome = { code: 'busy', detail: 'not read, because many before it were malformed' }
-export const OVER_BUDGET: PoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }
+export const UNREAD: MempoolOutcome = { code: 'busy', detail: 'not read, because many before it were malformed' }
+export const RATE_LIMITED: MempoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }
 
 export async function outcomesOf(
-  received: readonly Received[],
+  received: readonly PrecheckResult[],
   chain: Pick<Chain, 'isFinal'>,
-): Promise<readonly PoolOutcome[]> {
+): Promise<readonly MempoolOutcome[]> {
   const verifying = received.map((one) => ('repeats' in one ? one.repeats : 'entry' in one ? one : undefined))
   await Promise.all(new Set(verifying.map((one) => one?.settled)))
-  const outcomes = received.map((one, i): PoolOutcome => {
+  const outcomes = received.map((one, i): MempoolOutcome => {
     if ('code' in one) return one
     const outcome = verifying[i]?.outcome
     assert(outcome !== undefined, 'a verified transaction has an outcome')

@@ -14,50 +14,50 @@ import {
   type Rejection,
   type Transaction,
 } from '../../core/ledger/index.ts'
-import type { Chain, Committed } from '../chain/chain.ts'
+import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
 import { admissionOf, COME_LATER, EARLY, minuteAfter, nextBlockTime, TOO_MANY } from './admission.ts'
-import type { Sender } from './arrivals.ts'
+import type { TransactionSender } from './arrivals.ts'
 import { EarlyBallots } from './early.ts'
-import { MAY_BECOME_VALID, type PoolEntry, type PoolOutcome, type Slot, slotOf } from './entry.ts'
-import { BUSY, type Held, SLOT_FULL } from './held.ts'
-import { Rechecks } from './rechecks.ts'
-import { type PoolLimits, PoolSpace } from './space.ts'
+import { MAY_BECOME_VALID, type MempoolEntry, type MempoolOutcome, type MempoolSlot, slotOf } from './entry.ts'
+import { BUSY, type HeldTransaction, SLOT_FULL } from './held.ts'
+import { MempoolRechecks } from './rechecks.ts'
+import { type MempoolLimits, MempoolSpace } from './space.ts'
 
-export class Holdings {
-  readonly space: PoolSpace
+export class MempoolStore {
+  readonly space: MempoolSpace
   readonly #chain: Chain
   readonly #clock: Clock
   /** The transactions that wait or are being verified, by id. */
-  readonly #held = new Map<string, Held>()
+  readonly #held = new Map<string, HeldTransaction>()
   readonly #early = new EarlyBallots()
-  readonly #rechecks = new Rechecks()
-  readonly #listeners: ((entry: PoolEntry) => void)[] = []
-  readonly #adopters: ((entry: PoolEntry) => void)[] = []
+  readonly #rechecks = new MempoolRechecks()
+  readonly #listeners: ((entry: MempoolEntry) => void)[] = []
+  readonly #adopters: ((entry: MempoolEntry) => void)[] = []
 
-  constructor(limits: PoolLimits, { chain, clock }: { readonly chain: Chain; readonly clock: Clock }) {
+  constructor(limits: MempoolLimits, { chain, clock }: { readonly chain: Chain; readonly clock: Clock }) {
     this.#chain = chain
     this.#clock = clock
-    this.space = new PoolSpace(
+    this.space = new MempoolSpace(
       limits,
       (uuid) => electionRecord(chain.state(), uuid)?.administrator,
       (entry) => this.#isDeferred(entry),
     )
   }
 
-  onAdded(listener: (entry: PoolEntry) => void): void {
+  onAdded(listener: (entry: MempoolEntry) => void): void {
     this.#listeners.push(listener)
   }
 
-  onAdopted(listener: (entry: PoolEntry) => void): void {
+  onAdopted(listener: (entry: MempoolEntry) => void): void {
     this.#adopters.push(listener)
   }
 
-  find(id: string): Held | undefined {
+  find(id: string): HeldTransaction | undefined {
     return this.#held.get(id)
   }
 
-  entries(): readonly PoolEntry[] {
+  entries(): readonly MempoolEntry[] {
     return [...this.#held.values()].flatMap(({ link }) => link?.value ?? [])
   }
 
@@ -67,18 +67,18 @@ export class Holdings {
   }
 
   /** Keeps a ballot out of blocks until its voter may cast again in the next minute (`EARLY`). */
-  defer(entry: PoolEntry): void {
+  defer(entry: MempoolEntry): void {
     this.#early.add(entry, this.space.shares)
   }
 
   /** Holds a transaction during its verification. */
-  arrive(one: Held, from: Sender): void {
+  arrive(one: HeldTransaction, from: TransactionSender): void {
     this.#held.set(one.entry.id, one)
     this.space.arrivals.note(from, one.minimumOf, one.entry.bytes.length, 1)
   }
 
   /** Ends the verification of these transactions, and forgets those that were not admitted to the pool. */
-  leave(entries: readonly Held[], from: Sender): void {
+  leave(entries: readonly HeldTransaction[], from: TransactionSender): void {
     for (const one of entries) {
       one.isArriving = false
       this.space.arrivals.note(from, one.minimumOf, one.entry.bytes.length, -1)
@@ -91,13 +91,13 @@ export class Holdings {
    * client. Other nodes may lack the transaction, because nodes do not forward a batch that also contains an
    * invalid transaction.
    */
-  adopt(one: Held): void {
+  adopt(one: HeldTransaction): void {
     if (one.isAdopted || one.entry.isOurs) return
     one.isAdopted = true
     if (one.link !== undefined) for (const listener of this.#adopters) listener(one.entry)
   }
 
-  admission(decoded: Decoded): PoolOutcome {
+  admission(decoded: Decoded): MempoolOutcome {
     return admissionOf(decoded, this.#chain.state(), this.#clock.now())
   }
 
@@ -109,13 +109,13 @@ export class Holdings {
    * held several ballots from one voter, the newest could be the one that the ledger refuses for exceeding
    * the voter's per-minute limit.
    */
-  #isDeferred(entry: PoolEntry): boolean {
+  #isDeferred(entry: MempoolEntry): boolean {
     if (entry.isRepeat && this.space.slots.of(entry.slot)[0] !== entry) return true
     return this.#early.has(entry.id) && [EARLY, TOO_MANY].includes(this.admission(entry))
   }
 
   /** See {@link Pool.dueAt}. */
-  dueAt(entries: Iterable<PoolEntry> = this.space.shares.fronts()): number {
+  dueAt(entries: Iterable<MempoolEntry> = this.space.shares.fronts()): number {
     let due = Number.POSITIVE_INFINITY
     for (const entry of entries) {
       // Only ballots stay in the pool while the ledger refuses them (`afterCommit`).
@@ -132,13 +132,13 @@ export class Holdings {
    * next minute and too many ballots already do. Otherwise returns undefined. Called before and after the
    * verification.
    */
-  crowding(entry: PoolEntry, admission: PoolOutcome): PoolOutcome | undefined {
+  crowding(entry: MempoolEntry, admission: MempoolOutcome): MempoolOutcome | undefined {
     const isFull = this.space.slots.isFull(entry)
     if (admission !== EARLY) return isFull ? SLOT_FULL : undefined
     return isFull || !this.#mayBeEarly(entry) ? COME_LATER : undefined
   }
 
-  #mayBeEarly({ transaction }: PoolEntry): boolean {
+  #mayBeEarly({ transaction }: MempoolEntry): boolean {
     return this.#early.countOf(this.space.shares.groupOf(transaction)) < this.space.limits.maxEarly
   }
 
@@ -146,13 +146,13 @@ export class Holdings {
    * Returns the outcome for a transaction that has passed verification. Checks again that there is space for
    * it, because other transactions may have taken the space during the verification.
    */
-  placed(entry: PoolEntry, admission: PoolOutcome): PoolOutcome {
+  placed(entry: MempoolEntry, admission: MempoolOutcome): MempoolOutcome {
     if (!this.space.mayWait(entry)) return BUSY
     return this.crowding(entry, admission) ?? admission
   }
 
   /** Adds a valid transaction to those that are waiting for a block. */
-  take(one: Held, entry: PoolEntry): void {
+  take(one: HeldTransaction, entry: MempoolEntry): void {
     assert(one.link === undefined, 'a transaction waits once')
     one.entry = entry
     one.copy = undefined
@@ -181,7 +181,7 @@ export class Holdings {
    * Checks a voter's waiting ballots again. One of the voter's ballots has just become final, so the voter
    * may now have reached the per-minute limit on ballots.
    */
-  #checkAgain(voter: Slot): void {
+  #checkAgain(voter: MempoolSlot): void {
     for (const entry of [...this.space.slots.of(voter)]) {
       const admission = this.admission(entry)
       this.#early.delete(entry.id)
@@ -194,10 +194,10 @@ export class Holdings {
    * Removes the transactions that the block made final or invalid. If a voter has now reached the per-minute
    * limit on ballots, defers that voter's waiting ballots.
    */
-  afterCommit(committed: Committed): void {
+  afterCommit(committed: CommittedBlock): void {
     const { transactions } = committed.block
     const { shares, slots } = this.space
-    const voters: Slot[] = []
+    const voters: MempoolSlot[] = []
     // Find the shares (`shares.ts`) that had a turn in this block: the share of the block's first transaction
     // (`candidates.ts`), and the shares of all its ballots. Every ballot counts, because a block sorts
     // ballots by id, which hides the order in which the proposer chose them.

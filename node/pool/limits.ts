@@ -2,12 +2,12 @@
 import { MIB } from '../limits.ts'
 
 /** Maximum number of transactions in the pool: one minute of ballots at the target rate of 500 a second. */
-export const MAX_POOL_TRANSACTIONS = 30_000
+export const MAX_MEMPOOL_TRANSACTIONS = 30_000
 /**
- * Maximum bytes of the pool: enough for `MAX_POOL_TRANSACTIONS` ordinary ballots of 2 kB, or for a few
+ * Maximum bytes of the pool: enough for `MAX_MEMPOOL_TRANSACTIONS` ordinary ballots of 2 kB, or for a few
  * hundred of the largest ballots.
  */
-export const MAX_POOL_BYTES: number = 64 * MIB
+export const MAX_MEMPOOL_BYTES: number = 64 * MIB
 /**
  * Maximum number of ballots that may wait for a block, measured in blocks. One block here means the number of
  * transactions in the largest recent block. Beyond this limit, the node makes clients wait.
@@ -32,7 +32,7 @@ export const SUBMISSION_LOOK_MS = 50
  * Maximum number of transactions that are taken from one client's request while other requests wait.
  * Verifying this many takes a millisecond or two.
  */
-export const SUBMISSION_TURN = 32
+export const SUBMISSION_QUANTUM = 32
 /**
  * The pool space that one party (an election, an institution or a sender) may use, as a multiple of the space
  * that is still free. So a single busy party can fill eight ninths of the pool, and two busy parties can fill
@@ -48,16 +48,16 @@ export const VALIDATORS_RESERVE: number = 1 / 64
  * Maximum number of waiting ballots per credential. Three ballots let a voter change their mind twice between
  * two blocks (T10). The limit also applies to a trustee's transactions of one kind.
  */
-export const MAX_POOL_PER_SLOT = 3
+export const MAX_MEMPOOL_PER_SLOT = 3
 /**
  * Maximum number of ballots that wait for the next minute because their voters have reached the per-minute
  * limit. It applies per administrator, across all of that administrator's elections. The number is small,
  * because these ballots occupy their space for up to a minute. Further ballots are refused as `busy`, and
  * their clients resend them.
  */
-export const MAX_POOL_EARLY = 64
+export const MAX_MEMPOOL_EARLY = 64
 /** Maximum number of waiting evidence transactions against one validator. One is enough to convict it. */
-export const MAX_POOL_EVIDENCE = 1
+export const MAX_MEMPOOL_EVIDENCE = 1
 /**
  * Maximum number of remembered ids of invalid transactions. A remembered transaction is not verified again if
  * it is resent.

@@ -4,24 +4,24 @@
  * cache.
  */
 
-/** The place of a value in a `Line`. */
-export interface Link<T> {
+/** The place of a value in a `LinkedList`. */
+export interface LinkedListNode<T> {
   readonly value: T
-  before: Link<T> | undefined
-  after: Link<T> | undefined
+  before: LinkedListNode<T> | undefined
+  after: LinkedListNode<T> | undefined
 }
 
-export class Line<T> {
-  #first: Link<T> | undefined
-  #last: Link<T> | undefined
+export class LinkedList<T> {
+  #first: LinkedListNode<T> | undefined
+  #last: LinkedListNode<T> | undefined
 
   /** The link of the oldest value. Follow `after` to reach the newer values. */
-  get first(): Link<T> | undefined {
+  get first(): LinkedListNode<T> | undefined {
     return this.#first
   }
 
-  add(value: T): Link<T> {
-    const link: Link<T> = { value, before: this.#last, after: undefined }
+  add(value: T): LinkedListNode<T> {
+    const link: LinkedListNode<T> = { value, before: this.#last, after: undefined }
     if (this.#last === undefined) this.#first = link
     else this.#last.after = link
     this.#last = link
@@ -29,7 +29,7 @@ export class Line<T> {
   }
 
   /** Removes a link, which must be in this line. */
-  remove(link: Link<T>): void {
+  remove(link: LinkedListNode<T>): void {
     const { before, after } = link
     if (before === undefined) this.#first = after
     else before.after = after

@@ -5,46 +5,46 @@
  * (T10). The pool tells the chain which ballots it has verified, so a ballot is not verified again when it is
  * proposed or executed.
  */
-import { assert, RecentMap } from '../../core/base/index.ts'
+import { assert, LruMap } from '../../core/base/index.ts'
 import type { Decoded, FindBelenios, Rejection, Transaction } from '../../core/ledger/index.ts'
 import { beleniosElection, carried, decodeSparing } from '../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
-import type { Chain, Committed } from '../chain/chain.ts'
+import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { Meter, QueueFill } from '../meter.ts'
 import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import { EARLY } from './admission.ts'
-import type { Sender } from './arrivals.ts'
+import type { TransactionSender } from './arrivals.ts'
 import { candidatesOf } from './candidates.ts'
 import {
-  type Claim,
+  type QuotaClaim,
   detached,
   fitting,
   isNeverValid,
   mayShareMessage,
-  type PoolEntry,
-  type PoolOutcome,
+  type MempoolEntry,
+  type MempoolOutcome,
   slotOf,
   withAccelerator,
 } from './entry.ts'
-import { BUSY, type Held, KNOWN, OVER_BUDGET, outcomesOf, type Received, UNREAD } from './held.ts'
-import { Holdings } from './holdings.ts'
+import { BUSY, type HeldTransaction, KNOWN, RATE_LIMITED, outcomesOf, type PrecheckResult, UNREAD } from './held.ts'
+import { MempoolStore } from './holdings.ts'
 import {
-  MAX_POOL_BYTES,
-  MAX_POOL_EARLY,
-  MAX_POOL_TRANSACTIONS,
+  MAX_MEMPOOL_BYTES,
+  MAX_MEMPOOL_EARLY,
+  MAX_MEMPOOL_TRANSACTIONS,
   MAX_REFUSED_IDS,
   WRONG_ACCELERATOR_TRANSACTIONS,
 } from './limits.ts'
-import { Rates } from './rates.ts'
-import type { PoolLimits, PoolSpace } from './space.ts'
-import { type Verification, type VerificationDependencies, verifyEntries } from './verification.ts'
+import { TransactionRateLimits } from './rates.ts'
+import type { MempoolLimits, MempoolSpace } from './space.ts'
+import { type TransactionVerification, type VerificationDependencies, verifyEntries } from './verification.ts'
 
 /** Overrides of the pool's limits, for tests. */
-export type PoolOptions = Partial<PoolLimits>
-const LIMITS: PoolLimits = {
-  maxTransactions: MAX_POOL_TRANSACTIONS,
-  maxBytes: MAX_POOL_BYTES,
-  maxEarly: MAX_POOL_EARLY,
+export type MempoolOptions = Partial<MempoolLimits>
+const LIMITS: MempoolLimits = {
+  maxTransactions: MAX_MEMPOOL_TRANSACTIONS,
+  maxBytes: MAX_MEMPOOL_BYTES,
+  maxEarly: MAX_MEMPOOL_EARLY,
   /** If this many ballots wait for verification, clients get the answer `busy`. */
   maxSubmitted: MAX_SUBMITTED_JOBS,
 }
@@ -55,25 +55,25 @@ const LIMITS: PoolLimits = {
  */
 const MAX_MALFORMED = 16
 
-export interface PoolDependencies extends VerificationDependencies {
+export interface MempoolDependencies extends VerificationDependencies {
   readonly meter: Meter
 }
 
-export class Pool {
-  readonly #dependencies: PoolDependencies
+export class Mempool {
+  readonly #dependencies: MempoolDependencies
   readonly #chain: Chain
-  readonly #holdings: Holdings
-  readonly #space: PoolSpace
-  readonly #refused = new RecentMap<PoolOutcome>(MAX_REFUSED_IDS)
-  readonly #rates: Rates
+  readonly #holdings: MempoolStore
+  readonly #space: MempoolSpace
+  readonly #refused = new LruMap<MempoolOutcome>(MAX_REFUSED_IDS)
+  readonly #rates: TransactionRateLimits
   readonly #electionBy: FindBelenios = (uuid) => beleniosElection(this.#chain.state(), uuid)
 
-  constructor(options: PoolOptions, dependencies: PoolDependencies) {
+  constructor(options: MempoolOptions, dependencies: MempoolDependencies) {
     this.#chain = dependencies.chain
     this.#dependencies = dependencies
-    this.#holdings = new Holdings({ ...LIMITS, ...options }, dependencies)
+    this.#holdings = new MempoolStore({ ...LIMITS, ...options }, dependencies)
     this.#space = this.#holdings.space
-    this.#rates = new Rates(this.#space.minimum.count, dependencies.clock)
+    this.#rates = new TransactionRateLimits(this.#space.minimum.count, dependencies.clock)
     this.#chain.relyOn((id) => this.get(id)?.transaction.kind === 'ballot')
   }
 
@@ -98,7 +98,7 @@ export class Pool {
    * Returns the group and share (`shares.ts`) that a transaction would count towards, or undefined if the
    * transaction is malformed.
    */
-  claimOf(bytes: Uint8Array): Claim | undefined {
+  claimOf(bytes: Uint8Array): QuotaClaim | undefined {
     const form = decodeSparing(bytes, this.#electionBy)
     if (!form.ok) return undefined
     const { shares, slots } = this.#space
@@ -109,16 +109,16 @@ export class Pool {
   }
 
   /**
-   * Returns how many more ballots of a share (`shares.ts`) may wait, if `most` ballots may wait in the whole
+   * Returns how many more ballots of a share (`shares.ts`) may wait, if `max` ballots may wait in the whole
    * pool. Ballots that wait for the next minute are not counted. Returns infinity for a transaction that is
    * not a ballot.
    */
-  placesOf({ group, share }: Claim, most: number): number {
+  placesOf({ group, share }: QuotaClaim, max: number): number {
     if (share === undefined) return Number.POSITIVE_INFINITY
-    return this.#space.shares.placesOf(share, group, most) + this.#holdings.earlyIn(share)
+    return this.#space.shares.placesOf(share, group, max) + this.#holdings.earlyIn(share)
   }
 
-  hasMinimum({ group }: Claim, from: Sender): boolean {
+  hasMinimum({ group }: QuotaClaim, from: TransactionSender): boolean {
     return this.#space.mayArriveOnMinimum(group, from)
   }
 
@@ -132,7 +132,7 @@ export class Pool {
     ]
   }
 
-  onAdded(listener: (entry: PoolEntry) => void): void {
+  onAdded(listener: (entry: MempoolEntry) => void): void {
     this.#holdings.onAdded(listener)
   }
 
@@ -140,11 +140,11 @@ export class Pool {
    * Calls `listener` once for each waiting transaction that first came by gossip, and was later also
    * submitted by a client or by this node.
    */
-  onAdopted(listener: (entry: PoolEntry) => void): void {
+  onAdopted(listener: (entry: MempoolEntry) => void): void {
     this.#holdings.onAdopted(listener)
   }
 
-  get(id: string): PoolEntry | undefined {
+  get(id: string): MempoolEntry | undefined {
     return this.#holdings.find(id)?.link?.value
   }
 
@@ -163,7 +163,7 @@ export class Pool {
   }
 
   /** Returns the transactions that wait for a block, in the order of their arrival. */
-  entries(): Iterable<PoolEntry> {
+  entries(): Iterable<MempoolEntry> {
     return this.#holdings.entries()
   }
 
@@ -171,7 +171,7 @@ export class Pool {
    * Returns the block time from which these waiting transactions (default: all) need a block; 0 means at
    * once. Returns infinity if the state must change first, as for the ballots of an election on hold.
    */
-  dueAt(entries?: Iterable<PoolEntry>): number {
+  dueAt(entries?: Iterable<MempoolEntry>): number {
     return this.#holdings.dueAt(entries)
   }
 
@@ -188,7 +188,7 @@ export class Pool {
     this.#holdings.drop(rejected)
   }
 
-  async add(bytes: Uint8Array, from: string | undefined, isOurs: boolean): Promise<PoolOutcome> {
+  async add(bytes: Uint8Array, from: string | undefined, isOurs: boolean): Promise<MempoolOutcome> {
     const [outcome] = await this.addMany([{ bytes }], from, isOurs)
     assert(outcome !== undefined, 'each transaction has an outcome')
     return outcome
@@ -202,9 +202,9 @@ export class Pool {
     all: readonly OfferedTransaction[],
     from: string | undefined,
     isOurs: boolean,
-  ): Promise<readonly PoolOutcome[]> {
+  ): Promise<readonly MempoolOutcome[]> {
     const outcomes = this.#offer(all, from, isOurs)
-    const count = (offered: readonly PoolOutcome[]): void => {
+    const count = (offered: readonly MempoolOutcome[]): void => {
       for (const { code } of offered) this.#dependencies.meter.offered(code)
     }
     // Count the outcomes on a separate promise, so that the metrics neither delay the caller nor hide a
@@ -217,12 +217,12 @@ export class Pool {
     all: readonly OfferedTransaction[],
     from: string | undefined,
     isOurs: boolean,
-  ): Promise<readonly PoolOutcome[]> {
+  ): Promise<readonly MempoolOutcome[]> {
     const isPaid = this.#rates.take(from, all.length)
-    const arriving: Held[] = []
+    const arriving: HeldTransaction[] = []
     // Use a loop instead of `map`. V8 discards a callback's optimised code at each full garbage collection,
     // and recompiling this callback would be slow, because all checks are inlined into it.
-    const received: Received[] = []
+    const received: PrecheckResult[] = []
     let malformed = 0
     try {
       for (const offered of all) {
@@ -231,7 +231,7 @@ export class Pool {
         else if (form.ok) received.push(this.#receive(form.value, offered, from, isOurs, isPaid, arriving))
         else {
           malformed += 1
-          received.push(isPaid ? form.error : OVER_BUDGET)
+          received.push(isPaid ? form.error : RATE_LIMITED)
         }
       }
     } catch (error) {
@@ -265,17 +265,17 @@ export class Pool {
   #receive(
     transaction: Transaction,
     { bytes, accelerator }: OfferedTransaction,
-    from: Sender,
+    from: TransactionSender,
     isOurs: boolean,
     isPaid: boolean,
-    arriving: Held[],
-  ): Received {
+    arriving: HeldTransaction[],
+  ): PrecheckResult {
     // Check capacity before costly work, because under overload most transactions are refused and sent again.
     const hasRoom = isPaid && this.#space.mayArrive(transaction, bytes.length, from, isOurs)
     const minimumOf = hasRoom ? undefined : this.#space.shares.groupOf(transaction)
     if (minimumOf !== undefined) {
       const hasMinimum = this.#space.mayArriveOnMinimum(minimumOf, from)
-      if (!isPaid && !(hasMinimum && this.#rates.takeMinimum(from, minimumOf))) return OVER_BUDGET
+      if (!isPaid && !(hasMinimum && this.#rates.takeMinimum(from, minimumOf))) return RATE_LIMITED
       if (!hasMinimum) {
         if (transaction.kind === 'ballot') this.#dependencies.meter.turnedAway(1)
         return BUSY
@@ -292,13 +292,13 @@ export class Pool {
     if (admission.code !== 'accepted') return admission
     const slot = slotOf(transaction, this.#chain.state())
     // List each field instead of spreading `decoded`, because V8 is slow to add fields to a spread copy.
-    const entry: PoolEntry = { transaction, bytes, hash: decoded.hash, id, isOurs, slot, accelerator }
+    const entry: MempoolEntry = { transaction, bytes, hash: decoded.hash, id, isOurs, slot, accelerator }
     const sorted = this.#space.sorted(entry)
     if (sorted.isRepeat && !this.#space.mayWait(sorted)) return BUSY
     const crowded = this.#holdings.crowding(entry, admission)
     if (crowded !== undefined) return crowded
     const height = this.#chain.height()
-    const one: Held = {
+    const one: HeldTransaction = {
       entry,
       height,
       admission,
@@ -314,7 +314,7 @@ export class Pool {
     return one
   }
 
-  #settleAll(entries: readonly Held[], results: readonly Verification[], from: string | undefined): void {
+  #settleAll(entries: readonly HeldTransaction[], results: readonly TransactionVerification[], from: string | undefined): void {
     const isShared =
       results.every(({ fault, accelerator }) => fault === undefined && accelerator !== 'wrong') &&
       entries.every(({ entry }) => !this.#space.slots.wouldRepeat(entry.slot)) &&
@@ -322,7 +322,7 @@ export class Pool {
     for (const [i, one] of entries.entries()) one.outcome = this.#settle(one, results[i]!, from, isShared)
   }
 
-  #settle(one: Held, verification: Verification, from: Sender, isShared: boolean): PoolOutcome {
+  #settle(one: HeldTransaction, verification: TransactionVerification, from: TransactionSender, isShared: boolean): MempoolOutcome {
     const { fault, accelerator, made } = verification
     const entry = isShared ? one.entry : this.#space.sorted(one.entry)
     if (fault !== undefined && isNeverValid(fault.code)) this.#refused.set(entry.id, fault)
@@ -344,7 +344,7 @@ export class Pool {
    * Removes the transactions that the block made final or invalid. If a voter has now reached the per-minute
    * limit on ballots, defers that voter's waiting ballots.
    */
-  afterCommit(committed: Committed): void {
+  afterCommit(committed: CommittedBlock): void {
     this.#holdings.afterCommit(committed)
   }
 }

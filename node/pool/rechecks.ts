@@ -5,25 +5,25 @@
  * kinds take turns, and only a few are checked after each block. An invalid transaction may therefore stay in
  * the pool for a few more blocks, but the ledger rejects it if it is picked for a block.
  */
-import type { PoolEntry } from './entry.ts'
+import type { MempoolEntry } from './entry.ts'
 import { MAX_RECHECKS } from './limits.ts'
 
-export class Rechecks {
+export class MempoolRechecks {
   /** For each entry, the value of the counter `#turn` at its last check, or when it was first seen. */
-  readonly #turns = new WeakMap<PoolEntry, number>()
+  readonly #turns = new WeakMap<MempoolEntry, number>()
   #turn = 0
 
   /**
    * Picks the entries to check after this block. For the kinds in `MAX_RECHECKS`, the least recently checked
    * entries go first.
    */
-  due(entries: readonly PoolEntry[]): readonly PoolEntry[] {
+  due(entries: readonly MempoolEntry[]): readonly MempoolEntry[] {
     const due = entries.filter((entry) => !MAX_RECHECKS.has(kindOf(entry)))
-    for (const [kind, most] of MAX_RECHECKS) {
+    for (const [kind, max] of MAX_RECHECKS) {
       const ofKind = entries.filter((entry) => kindOf(entry) === kind)
       for (const entry of ofKind) if (!this.#turns.has(entry)) this.#turns.set(entry, this.#turn++)
       ofKind.sort((a, b) => this.#turns.get(a)! - this.#turns.get(b)!)
-      for (const entry of ofKind.slice(0, most)) {
+      for (const entry of ofKind.slice(0, max)) {
         this.#turns.set(entry, this.#turn++)
         due.push(entry)
       }
@@ -33,7 +33,7 @@ export class Rechecks {
 }
 
 /** A list of tickets costs the same, whether it is a request or a transaction of its own kind. */
-function kindOf({ transaction }: PoolEntry): string {
+function kindOf({ transaction }: MempoolEntry): string {
   const isTickets =
     transaction.kind === 'request' && transaction.request.parts[0]?.act.kind === 'ticketStrike'
   return isTickets ? 'ticketStrike' : transaction.kind

@@ -24,25 +24,25 @@
  */
 import { assert, toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
-import type { PoolEntry } from './entry.ts'
+import type { MempoolEntry } from './entry.ts'
 import { inFairOrder } from './fair-order.ts'
 import { ROOM_SHARE } from './limits.ts'
-import { Line, type Link } from './line.ts'
-import type { Space } from './usage.ts'
+import { LinkedList, type LinkedListNode } from './line.ts'
+import type { SpaceUsed } from './usage.ts'
 
 /** Returns the key of the administrator who drafted an election. */
 export type AdministratorOf = (uuid: string) => Uint8Array | undefined
 
 /** Whether a ballot must wait for the next minute, or for an older ballot of its voter. */
-export type IsDeferred = (entry: PoolEntry) => boolean
+export type IsDeferred = (entry: MempoolEntry) => boolean
 
 /** Rules for merging the shares' queues. By default, all transactions cost the same and none is left out. */
-export interface TurnRules {
-  readonly costOf?: (entry: PoolEntry) => number
+export interface MergeRules {
+  readonly costOf?: (entry: MempoolEntry) => number
   /** Whether to leave out this transaction and all later transactions of its share. */
-  readonly ends?: (entry: PoolEntry) => boolean
+  readonly ends?: (entry: MempoolEntry) => boolean
   /** Whether to include this transaction. A skipped transaction is not charged to its share. */
-  readonly wants?: (entry: PoolEntry) => boolean
+  readonly wants?: (entry: MempoolEntry) => boolean
 }
 
 /**
@@ -50,9 +50,9 @@ export interface TurnRules {
  * free space multiplied by `times`. `own` is the space that the party already uses.
  */
 export function fits(
-  own: Space | undefined,
+  own: SpaceUsed | undefined,
   size: number,
-  { count, bytes }: Space,
+  { count, bytes }: SpaceUsed,
   times: number = ROOM_SHARE,
 ): boolean {
   return (
@@ -77,7 +77,7 @@ interface Share {
   count: number
   bytes: number
   /** Transactions that wait for a block, the oldest first. */
-  readonly waiting: Line<PoolEntry>
+  readonly waiting: LinkedList<MempoolEntry>
   /**
    * The names of the shares that have had a turn in a block while this share was first in its group. Each of
    * them can send the group to the back of the queue only once (see `served`).
@@ -85,7 +85,7 @@ interface Share {
   readonly passedBy: Set<string>
 }
 
-export class PoolShares {
+export class MempoolShares {
   /** The shares with transactions in the pool, by name. */
   readonly #shares = new Map<string, Share>()
   /** The groups with transactions in the pool, by name. The group whose turn is next comes first. */
@@ -101,7 +101,7 @@ export class PoolShares {
   }
 
   /** Whether a transaction of this size fits into the quotas of its share and its group. */
-  hasRoom(transaction: Transaction, size: number, left: Space, isRepeat = false): boolean {
+  hasRoom(transaction: Transaction, size: number, left: SpaceUsed, isRepeat = false): boolean {
     const share = this.#shares.get(this.shareOf(transaction, isRepeat))
     const group = share?.group ?? this.#groups.get(this.#groupName(transaction))
     return fits(share, size, left) && fits(group, size, left, 3 * ROOM_SHARE)
@@ -113,7 +113,7 @@ export class PoolShares {
   }
 
   /** Returns the space that a group's waiting transactions use, or undefined if it has none. */
-  waitingOf(group: string): Space | undefined {
+  waitingOf(group: string): SpaceUsed | undefined {
     return this.#groups.get(group)
   }
 
@@ -129,7 +129,7 @@ export class PoolShares {
   }
 
   /** Adds a verified transaction to its share's queue. Returns the link that `remove` needs. */
-  add(entry: PoolEntry): Link<PoolEntry> {
+  add(entry: MempoolEntry): LinkedListNode<MempoolEntry> {
     const name = this.shareOf(entry.transaction, entry.isRepeat)
     const share = this.#shares.get(name) ?? this.#newShare(name, this.#groupName(entry.transaction))
     if (share.group.count === 0 && entry.transaction.kind === 'ballot') this.#ballotGroups++
@@ -137,7 +137,7 @@ export class PoolShares {
     return share.waiting.add(entry)
   }
 
-  remove(link: Link<PoolEntry>): void {
+  remove(link: LinkedListNode<MempoolEntry>): void {
     const name = this.shareOf(link.value.transaction, link.value.isRepeat)
     const share = this.#shares.get(name)
     assert(share !== undefined, 'a transaction is counted while it waits')
@@ -155,8 +155,8 @@ export class PoolShares {
    * Returns the waiting transactions that a block may have made invalid. These are all transactions except
    * the ballots of elections that still accept ballots.
    */
-  doubtful(mayGetBallots: (election: string) => boolean): readonly PoolEntry[] {
-    const found: PoolEntry[] = []
+  doubtful(mayGetBallots: (election: string) => boolean): readonly MempoolEntry[] {
+    const found: MempoolEntry[] = []
     for (const { waiting } of this.#shares.values()) {
       const oldest = waiting.first?.value.transaction
       if (oldest?.kind === 'ballot' && mayGetBallots(oldest.ballot.uuid)) continue
@@ -203,12 +203,12 @@ export class PoolShares {
   }
 
   /** Yields each share's oldest transaction that is not deferred, or its oldest if all are deferred. */
-  *fronts(): Generator<PoolEntry> {
+  *fronts(): Generator<MempoolEntry> {
     for (const share of this.#shares.values()) yield this.#oldestOf(share) ?? share.waiting.first!.value
   }
 
   /** Yields the waiting transactions in fair order. Skips ballots that must stay out of the next block. */
-  inTurn(rules: TurnRules = {}): Generator<PoolEntry> {
+  inTurn(rules: MergeRules = {}): Generator<MempoolEntry> {
     const groups = [...this.#groups.values()].map(({ shares }) => [...shares])
     const first = groups[0]?.[0]
     const fairness = { costOf: rules.costOf ?? (() => 1), lead: first && this.#oldestOf(first) }
@@ -219,7 +219,7 @@ export class PoolShares {
     )
   }
 
-  *#lineOf({ waiting }: Share, { ends, wants }: TurnRules): Generator<PoolEntry> {
+  *#lineOf({ waiting }: Share, { ends, wants }: MergeRules): Generator<MempoolEntry> {
     for (let link = waiting.first; link !== undefined; link = link.after) {
       const { value } = link
       if (ends?.(value) === true) return
@@ -228,7 +228,7 @@ export class PoolShares {
   }
 
   /** Returns a share's oldest transaction, skipping ballots that must stay out of the next block. */
-  #oldestOf({ waiting }: Share): PoolEntry | undefined {
+  #oldestOf({ waiting }: Share): MempoolEntry | undefined {
     let link = waiting.first
     while (link !== undefined && this.#isDeferred(link.value)) link = link.after
     return link?.value
@@ -236,7 +236,7 @@ export class PoolShares {
 
   #newShare(name: string, groupName: string): Share {
     const group = this.#groups.get(groupName) ?? { name: groupName, count: 0, bytes: 0, shares: new Set() }
-    const share: Share = { name, group, count: 0, bytes: 0, waiting: new Line(), passedBy: new Set() }
+    const share: Share = { name, group, count: 0, bytes: 0, waiting: new LinkedList(), passedBy: new Set() }
     group.shares.add(share)
     this.#groups.set(groupName, group)
     this.#shares.set(name, share)
@@ -266,7 +266,7 @@ export class PoolShares {
 }
 
 /** Counts a transaction that enters (`change` is 1) or leaves (-1) a share and its group. */
-function note(share: Share, { bytes }: PoolEntry, change: 1 | -1): void {
+function note(share: Share, { bytes }: MempoolEntry, change: 1 | -1): void {
   share.count += change
   share.bytes += change * bytes.length
   share.group.count += change

@@ -4,40 +4,40 @@
  */
 import { assert } from '../../core/base/index.ts'
 import { MINUTE_MS } from './admission.ts'
-import type { PoolEntry, Slot } from './entry.ts'
-import { MAX_POOL_EVIDENCE, MAX_POOL_PER_SLOT } from './limits.ts'
+import type { MempoolEntry, MempoolSlot } from './entry.ts'
+import { MAX_MEMPOOL_EVIDENCE, MAX_MEMPOOL_PER_SLOT } from './limits.ts'
 
-const NONE: readonly PoolEntry[] = []
+const NONE: readonly MempoolEntry[] = []
 
-export class Slots {
-  readonly #waiting = new Map<Slot, PoolEntry[]>()
+export class MempoolSlots {
+  readonly #waiting = new Map<MempoolSlot, MempoolEntry[]>()
   /** The voters whose ballots became final in the same minute as the last block. */
-  #voters = new Set<Slot>()
+  #voters = new Set<MempoolSlot>()
   /** The voters whose ballots became final in the minute before `#minute`. */
-  #earlierVoters = new Set<Slot>()
+  #earlierVoters = new Set<MempoolSlot>()
   #minute = 0
 
   /** The transactions that wait in a slot, the oldest first. */
-  of(slot: Slot | undefined): readonly PoolEntry[] {
+  of(slot: MempoolSlot | undefined): readonly MempoolEntry[] {
     return (slot === undefined ? undefined : this.#waiting.get(slot)) ?? NONE
   }
 
-  isFull({ transaction, slot }: PoolEntry): boolean {
-    const most = transaction.kind === 'evidence' ? MAX_POOL_EVIDENCE : MAX_POOL_PER_SLOT
-    return this.of(slot).length >= most
+  isFull({ transaction, slot }: MempoolEntry): boolean {
+    const max = transaction.kind === 'evidence' ? MAX_MEMPOOL_EVIDENCE : MAX_MEMPOOL_PER_SLOT
+    return this.of(slot).length >= max
   }
 
   /**
    * Whether a new ballot from this voter would be a repeat. That is the case if another of the voter's
    * ballots is waiting in the pool or has recently become final.
    */
-  wouldRepeat(voter: Slot | undefined): boolean {
+  wouldRepeat(voter: MempoolSlot | undefined): boolean {
     if (voter === undefined) return false
     return this.#waiting.has(voter) || this.#voters.has(voter) || this.#earlierVoters.has(voter)
   }
 
   /** Records the voters who have a ballot in a final block. `time` is the block's time. */
-  noteBlock(voters: readonly Slot[], time: number): void {
+  noteBlock(voters: readonly MempoolSlot[], time: number): void {
     const minute = Math.floor(time / MINUTE_MS)
     if (minute !== this.#minute) {
       this.#earlierVoters = minute === this.#minute + 1 ? this.#voters : new Set()
@@ -47,14 +47,14 @@ export class Slots {
     for (const voter of voters) this.#voters.add(voter)
   }
 
-  add(entry: PoolEntry): void {
+  add(entry: MempoolEntry): void {
     if (entry.slot === undefined) return
     const waiting = this.#waiting.get(entry.slot)
     if (waiting === undefined) this.#waiting.set(entry.slot, [entry])
     else waiting.push(entry)
   }
 
-  remove(entry: PoolEntry): void {
+  remove(entry: MempoolEntry): void {
     if (entry.slot === undefined) return
     const waiting = this.#waiting.get(entry.slot)
     assert(waiting?.includes(entry) === true, 'the pool knows the transactions of a slot')

@@ -17,28 +17,28 @@
 import { assert } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
 import { MAX_VERIFIER_JOBS } from '../verifier/limits.ts'
-import { Arrivals, type Sender } from './arrivals.ts'
-import { isAboutValidators, type PoolEntry } from './entry.ts'
+import { UnverifiedQuota, type TransactionSender } from './arrivals.ts'
+import { isAboutValidators, type MempoolEntry } from './entry.ts'
 import { GROUP_MINIMUM, MAX_VERIFYING_BYTES, VALIDATORS_RESERVE } from './limits.ts'
-import type { Link } from './line.ts'
-import { type AdministratorOf, type IsDeferred, PoolShares } from './shares.ts'
-import { Slots } from './slots.ts'
-import { isBelow, type Space } from './usage.ts'
+import type { LinkedListNode } from './line.ts'
+import { type AdministratorOf, type IsDeferred, MempoolShares } from './shares.ts'
+import { MempoolSlots } from './slots.ts'
+import { isBelow, type SpaceUsed } from './usage.ts'
 
-export type PoolLimits = Readonly<
+export type MempoolLimits = Readonly<
   Record<'maxTransactions' | 'maxBytes' | 'maxEarly' | 'maxSubmitted', number>
 >
 
-export class PoolSpace {
-  readonly arrivals: Arrivals = new Arrivals()
-  readonly shares: PoolShares
-  readonly slots: Slots = new Slots()
-  readonly limits: PoolLimits
-  readonly minimum: Space
+export class MempoolSpace {
+  readonly arrivals: UnverifiedQuota = new UnverifiedQuota()
+  readonly shares: MempoolShares
+  readonly slots: MempoolSlots = new MempoolSlots()
+  readonly limits: MempoolLimits
+  readonly minimum: SpaceUsed
   readonly #waiting = { count: 0, bytes: 0, ballots: 0 }
 
-  constructor(limits: PoolLimits, administratorOf: AdministratorOf, isDeferred: IsDeferred) {
-    this.shares = new PoolShares(administratorOf, isDeferred)
+  constructor(limits: MempoolLimits, administratorOf: AdministratorOf, isDeferred: IsDeferred) {
+    this.shares = new MempoolShares(administratorOf, isDeferred)
     this.limits = limits
     this.minimum = {
       count: Math.floor(GROUP_MINIMUM * limits.maxTransactions),
@@ -52,7 +52,7 @@ export class PoolSpace {
   }
 
   /** Whether the common space has room to verify one more transaction from this sender. */
-  mayArrive(transaction: Transaction, size: number, from: Sender, isOurs: boolean): boolean {
+  mayArrive(transaction: Transaction, size: number, from: TransactionSender, isOurs: boolean): boolean {
     const left = this.#left(transaction)
     let { count, bytes } = left
     if (from !== undefined) {
@@ -70,7 +70,7 @@ export class PoolSpace {
   /**
    * Whether a transaction may be verified in its group's guaranteed space, even if the common space is full.
    */
-  mayArriveOnMinimum(group: string, from: Sender): boolean {
+  mayArriveOnMinimum(group: string, from: TransactionSender): boolean {
     return this.#hasLittle(group) && this.arrivals.hasMinimum(from, group, this.minimum)
   }
 
@@ -78,13 +78,13 @@ export class PoolSpace {
    * Returns the entry, with `isRepeat` set if another of the voter's ballots is waiting in the pool or has
    * recently become final.
    */
-  sorted(entry: PoolEntry): PoolEntry {
+  sorted(entry: MempoolEntry): MempoolEntry {
     const isRepeat = entry.transaction.kind === 'ballot' && this.slots.wouldRepeat(entry.slot)
     return isRepeat ? { ...entry, isRepeat } : entry
   }
 
   /** Whether a verified transaction fits into the pool's common space or its group's guaranteed minimum. */
-  mayWait({ transaction, bytes, isRepeat }: PoolEntry): boolean {
+  mayWait({ transaction, bytes, isRepeat }: MempoolEntry): boolean {
     const { shares } = this
     return (
       shares.hasRoom(transaction, bytes.length, this.#left(transaction), isRepeat) ||
@@ -97,7 +97,7 @@ export class PoolSpace {
   }
 
   /** Returns the free common space for a transaction of this kind. */
-  #left(transaction: Transaction): Space {
+  #left(transaction: Transaction): SpaceUsed {
     const usable = isAboutValidators(transaction) ? 1 : 1 - VALIDATORS_RESERVE
     return {
       count: Math.ceil(usable * this.limits.maxTransactions) - this.#waiting.count,
@@ -106,19 +106,19 @@ export class PoolSpace {
   }
 
   /** Adds a verified transaction to those that wait for a block. Returns the link that `remove` needs. */
-  add(entry: PoolEntry): Link<PoolEntry> {
+  add(entry: MempoolEntry): LinkedListNode<MempoolEntry> {
     this.#count(entry, 1)
     this.slots.add(entry)
     return this.shares.add(entry)
   }
 
-  remove(link: Link<PoolEntry>): void {
+  remove(link: LinkedListNode<MempoolEntry>): void {
     this.#count(link.value, -1)
     this.slots.remove(link.value)
     this.shares.remove(link)
   }
 
-  #count(entry: PoolEntry, change: 1 | -1): void {
+  #count(entry: MempoolEntry, change: 1 | -1): void {
     this.#waiting.count += change
     this.#waiting.bytes += change * entry.bytes.length
     if (entry.transaction.kind === 'ballot') this.#waiting.ballots += change

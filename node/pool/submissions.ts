@@ -19,22 +19,22 @@ import type { OfferedTransaction, PeerName, Transport } from '../../network/inde
 import type { Chain } from '../chain/chain.ts'
 import type { Clock, Timer } from '../clock.ts'
 import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
-import type { Claim, PoolOutcome } from './entry.ts'
+import type { QuotaClaim, MempoolOutcome } from './entry.ts'
 import {
   MIN_WAITING_TRANSACTIONS,
   ROOM_SHARE,
   SUBMISSION_LOOK_MS,
   SUBMISSION_PATIENCE_MS,
-  SUBMISSION_TURN,
+  SUBMISSION_QUANTUM,
   WAITING_BLOCKS,
   WAITING_BLOCKS_MEMORY,
 } from './limits.ts'
-import type { Pool } from './pool.ts'
+import type { Mempool } from './pool.ts'
 
-export interface SubmissionsDependencies {
+export interface SubmissionQueueDependencies {
   readonly clock: Clock
   readonly chain: Pick<Chain, 'onCommit'>
-  readonly pool: Pick<Pool, 'ballots' | 'verifying' | 'addMany' | 'claimOf' | 'placesOf' | 'hasMinimum'>
+  readonly pool: Pick<Mempool, 'ballots' | 'verifying' | 'addMany' | 'claimOf' | 'placesOf' | 'hasMinimum'>
   readonly transport?: Pick<Transport, 'takeTurn'>
 }
 
@@ -46,12 +46,12 @@ interface Waiting {
   readonly until: number
   /** How many of the request's transactions were given to the pool so far. `parts` has their outcomes. */
   taken: number
-  readonly parts: Promise<readonly PoolOutcome[]>[]
+  readonly parts: Promise<readonly MempoolOutcome[]>[]
   /** The group and share (`shares.ts`) of the request's next transaction. Computed only when needed. */
-  claim: Claim | undefined
+  claim: QuotaClaim | undefined
 }
 
-const BUSY: PoolOutcome = { code: 'busy', detail: 'the network gets more than it can process; try again' }
+const BUSY: MempoolOutcome = { code: 'busy', detail: 'the network gets more than it can process; try again' }
 
 /**
  * Maximum number of transactions under verification before clients must wait. The pool applies the same limit
@@ -59,8 +59,8 @@ const BUSY: PoolOutcome = { code: 'busy', detail: 'the network gets more than it
  */
 const MAX_VERIFYING = Math.floor((MAX_SUBMITTED_JOBS * ROOM_SHARE) / (ROOM_SHARE + 1))
 
-export class Submissions {
-  readonly #dependencies: SubmissionsDependencies
+export class SubmissionQueue {
+  readonly #dependencies: SubmissionQueueDependencies
   /** Number of requests in the queue. */
   #length = 0
   /** The requests that are waiting for space in the pool. Each maps to the function that wakes it. */
@@ -71,7 +71,7 @@ export class Submissions {
   #most = MIN_WAITING_TRANSACTIONS
   #timer: Timer | undefined
 
-  constructor(dependencies: SubmissionsDependencies) {
+  constructor(dependencies: SubmissionQueueDependencies) {
     this.#dependencies = dependencies
     dependencies.chain.onCommit(({ block }) => {
       this.#blocks = [...this.#blocks, block.transactions.length].slice(-WAITING_BLOCKS_MEMORY)
@@ -87,7 +87,7 @@ export class Submissions {
     batch: readonly OfferedTransaction[],
     from: PeerName,
     signal?: AbortSignal,
-  ): Promise<readonly PoolOutcome[]> {
+  ): Promise<readonly MempoolOutcome[]> {
     const { clock } = this.#dependencies
     const until = clock.monotonic() + SUBMISSION_PATIENCE_MS
     const one: Waiting = { from, batch, until, taken: 0, parts: [], claim: undefined }
@@ -147,7 +147,7 @@ export class Submissions {
     }
     // Split a request into small parts only if other requests wait, because a large batch is cheaper to
     // verify per ballot.
-    const turn = this.#length === 1 ? one.batch.length : SUBMISSION_TURN
+    const turn = this.#length === 1 ? one.batch.length : SUBMISSION_QUANTUM
     const part = one.batch.slice(one.taken, one.taken + Math.max(1, Math.min(turn, places)))
     one.taken += part.length
     one.claim = undefined

@@ -1,12 +1,12 @@
 /** Counts the transactions and bytes that each party has in the pool, and the totals over all parties. */
 
 /** A number of transactions and their total size in bytes. */
-export interface Space {
+export interface SpaceUsed {
   readonly count: number
   readonly bytes: number
 }
 
-export class Usage<Party> {
+export class MempoolUsage<Party> {
   readonly #byParty = new Map<Party, { count: number; bytes: number }>()
   #count = 0
   #bytes = 0
@@ -20,7 +20,7 @@ export class Usage<Party> {
   }
 
   /** Returns the space that a party uses, or undefined if it uses none. */
-  of(party: Party): Space | undefined {
+  of(party: Party): SpaceUsed | undefined {
     return this.#byParty.get(party)
   }
 
@@ -40,6 +40,6 @@ export class Usage<Party> {
 }
 
 /** Whether the usage `own` is below `limit`, both in the number of transactions and in bytes. */
-export function isBelow(own: Space | undefined, limit: Space): boolean {
+export function isBelow(own: SpaceUsed | undefined, limit: SpaceUsed): boolean {
   return (own?.count ?? 0) < limit.count && (own?.bytes ?? 0) < limit.bytes
 }

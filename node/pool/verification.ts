@@ -11,14 +11,14 @@ import {
   verifyTransaction,
 } from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
-import type { Chain, CommonParts } from '../chain/chain.ts'
+import type { Chain, CommonDependencies } from '../chain/chain.ts'
 import { MAX_VERIFIER_BATCH } from '../verifier/limits.ts'
 import { type BallotJob, type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
-import type { Sender } from './arrivals.ts'
-import type { PoolEntry, PoolOutcome } from './entry.ts'
-import type { Held } from './held.ts'
+import type { TransactionSender } from './arrivals.ts'
+import type { MempoolEntry, MempoolOutcome } from './entry.ts'
+import type { HeldTransaction } from './held.ts'
 
-export interface VerificationDependencies extends Pick<CommonParts, 'clock' | 'chain'> {
+export interface VerificationDependencies extends Pick<CommonDependencies, 'clock' | 'chain'> {
   readonly verifier: BallotVerifier
   readonly transport?: Pick<Transport, 'takeTurn'>
 }
@@ -27,11 +27,11 @@ export interface VerificationDependencies extends Pick<CommonParts, 'clock' | 'c
  * The result of verifying a transaction. For a ballot, it also covers the accelerator (extra data that speeds
  * up verification). `fault` is absent if the transaction is valid.
  */
-export interface Verification extends Pick<BallotOutcome, 'accelerator' | 'made'> {
-  readonly fault?: PoolOutcome | undefined
+export interface TransactionVerification extends Pick<BallotOutcome, 'accelerator' | 'made'> {
+  readonly fault?: MempoolOutcome | undefined
 }
 
-const VALID: Verification = { accelerator: 'none' }
+const VALID: TransactionVerification = { accelerator: 'none' }
 
 /** Without steps, the ledger can discard the effect of such a transaction, and then accept it again. */
 const REPEATABLE: ReadonlySet<TransactionKind> = new Set([
@@ -42,17 +42,17 @@ const REPEATABLE: ReadonlySet<TransactionKind> = new Set([
   'approval',
 ])
 
-const REPEATED: PoolOutcome = {
+const REPEATED: MempoolOutcome = {
   code: 'wrong-step',
   detail:
     'this transaction was final before; if it brings back an earlier roll, another registrar must publish that roll',
 }
 
 /** Transactions that are verified together. */
-export interface Verifying<T> {
+export interface VerificationBatch<T> {
   readonly entries: readonly T[]
   /** The results in the order of the entries. */
-  readonly done: Promise<readonly Verification[]>
+  readonly done: Promise<readonly TransactionVerification[]>
 }
 
 /**
@@ -60,11 +60,11 @@ export interface Verifying<T> {
  * other transactions one at a time. The chain is told about verified transactions, except for ballots, which
  * it looks up in the pool.
  */
-export function verifyEntries<T extends Pick<Held, 'entry' | 'minimumOf'>>(
+export function verifyEntries<T extends Pick<HeldTransaction, 'entry' | 'minimumOf'>>(
   all: readonly T[],
-  from: Sender,
+  from: TransactionSender,
   dependencies: VerificationDependencies,
-): readonly Verifying<T>[] {
+): readonly VerificationBatch<T>[] {
   const { chain } = dependencies
   const known: T[] = []
   const ballots: T[] = []
@@ -78,7 +78,7 @@ export function verifyEntries<T extends Pick<Held, 'entry' | 'minimumOf'>>(
     else if (transaction.kind === 'ballot') ballots.push(one)
     else others.push(one)
   }
-  const groups: Verifying<T>[] = []
+  const groups: VerificationBatch<T>[] = []
   if (known.length > 0) groups.push({ entries: known, done: Promise.resolve(known.map(() => VALID)) })
   for (let at = 0; at < ballots.length; at += MAX_VERIFIER_BATCH) {
     const entries = ballots.slice(at, at + MAX_VERIFIER_BATCH)
@@ -89,7 +89,7 @@ export function verifyEntries<T extends Pick<Held, 'entry' | 'minimumOf'>>(
     )
     groups.push({ entries, done })
   }
-  let last: Promise<readonly Verification[]> = Promise.resolve([])
+  let last: Promise<readonly TransactionVerification[]> = Promise.resolve([])
   for (const one of others) {
     last = last.then(async () => [await verifyOther(one.entry, from, dependencies)])
     groups.push({ entries: [one], done: last })
@@ -98,10 +98,10 @@ export function verifyEntries<T extends Pick<Held, 'entry' | 'minimumOf'>>(
 }
 
 async function verifyOther(
-  entry: PoolEntry,
-  from: Sender,
+  entry: MempoolEntry,
+  from: TransactionSender,
   { chain, clock, transport }: VerificationDependencies,
-): Promise<Verification> {
+): Promise<TransactionVerification> {
   const { transaction, id } = entry
   if (!chain.isVerified(id)) {
     if (from !== undefined && transport !== undefined) await transport.takeTurn?.(from, 'transactions')
@@ -122,8 +122,8 @@ async function verifyOther(
  * versions, in which the ledger would accept the replay.
  */
 async function isRepeated(
-  { transaction: { kind }, hash }: PoolEntry,
-  from: Sender,
+  { transaction: { kind }, hash }: MempoolEntry,
+  from: TransactionSender,
   chain: Chain,
 ): Promise<boolean> {
   if (!REPEATABLE.has(kind) || applies('steps', protocolVersionAt(chain.state(), chain.height() + 1)))
@@ -136,10 +136,10 @@ async function isRepeated(
 }
 
 async function verifyBallots(
-  entries: readonly PoolEntry[],
+  entries: readonly MempoolEntry[],
   usesMinimum: boolean,
   { chain, verifier }: VerificationDependencies,
-): Promise<readonly Verification[]> {
+): Promise<readonly TransactionVerification[]> {
   const state = chain.state()
   const jobs: BallotJob[] = []
   for (const entry of entries) {
@@ -166,4 +166,4 @@ async function verifyBallots(
   })
 }
 
-const BUSY: Verification = { ...VALID, fault: { code: 'busy', detail: 'many ballots wait to be verified' } }
+const BUSY: TransactionVerification = { ...VALID, fault: { code: 'busy', detail: 'many ballots wait to be verified' } }

@@ -2,9 +2,9 @@
  * Puts a plan of recovery into words: what may be lost, and which commands come next. With `--json`, `repair`
  * and `restore` print these as `loss` and `next`.
  */
-import { listText, optionWords, shell } from '../../core/base/index.ts'
-import { Consent, type CopyWait } from './consent.ts'
-import type { Answered, Other } from './others.ts'
+import { listText, optionArgs, shell } from '../../core/base/index.ts'
+import { OperatorConsent, type CopyWait } from './consent.ts'
+import type { RespondingNode, OtherNode } from './others.ts'
 import {
   aheadOf,
   areCopiesEnough,
@@ -12,11 +12,11 @@ import {
   finalHeight,
   heightOf,
   needsBackup,
-  type Obstacle,
-  type Plan,
+  type RepairObstacle,
+  type RepairPlan,
   type RepairStep,
   rivalOf,
-  type Situation,
+  type HomeState,
 } from './plan.ts'
 import { slotText } from './signed-slots.ts'
 
@@ -31,7 +31,7 @@ export interface LiveElection {
 }
 
 /** A situation, with the facts that only the texts need. */
-export interface Story extends Situation {
+export interface RepairContext extends HomeState {
   /** The home's path in commands. */
   readonly home: string
   /** The command that runs the home. */
@@ -45,28 +45,28 @@ export interface Story extends Situation {
 }
 
 /** The blocks above `after` are lost. `upTo` is the last of them, if that is known. */
-export interface Loss {
+export interface BlockLoss {
   readonly after: number
   readonly upTo?: number | undefined
   readonly elections: readonly LiveElection[]
 }
 
-export interface Advice {
+export interface RepairAdvice {
   /** What the operator must know before any step. */
   readonly lines: readonly string[]
   /** The commands that come next. Capitals mark what the operator fills in. None of them gives up a block. */
   readonly next: readonly string[]
   /** How to go on, with these commands, for people. */
   readonly way: readonly string[]
-  readonly loss?: Loss
+  readonly loss?: BlockLoss
   /** Set if the plan is a refusal. */
   readonly error?: { readonly code: string; readonly detail: string }
 }
 
 export const STOP_THE_OLD = 'Make sure that the old machine never runs again with these keys.'
 
-export function adviceFor(plan: Plan, story: Story): Advice {
-  if (!plan.ok) return refusal(plan.obstacle, story)
+export function adviceFor(plan: RepairPlan, story: RepairContext): RepairAdvice {
+  if (!plan.ok) return obstacleAdvice(plan.obstacle, story)
   if (plan.next === 'catch-up') return catchUp(story)
   if (plan.next === 'repair') {
     const ahead = aheadOf(story)
@@ -84,7 +84,7 @@ export function adviceFor(plan: Plan, story: Story): Advice {
 
 const STOP_THE_OTHER = 'Go on only if no other machine ever runs with these keys again.'
 
-function startText(steps: readonly RepairStep[], story: Story): string {
+function startText(steps: readonly RepairStep[], story: RepairContext): string {
   const asks = story.isRestored || steps.some(({ act }) => act === 'ask-others')
   if (!asks || story.guards === undefined || steps.some(({ act }) => act === 'bar')) return 'Start it:'
   return areCopiesEnough(story)
@@ -93,13 +93,13 @@ function startText(steps: readonly RepairStep[], story: Story): string {
         'signed, and votes again a few blocks later:'
 }
 
-function hasSilentCopy({ copies = [] }: Story): boolean {
+function hasSilentCopy({ copies = [] }: RepairContext): boolean {
   return copies.some(({ is }) => is === 'silent')
 }
 
-function silentCopyLines(story: Story): readonly string[] {
+function silentCopyLines(story: RepairContext): readonly string[] {
   const text = 'It signs nothing until its live copy answers. Only if the copy is lost, then run:'
-  return hasSilentCopy(story) ? wayOf(text, new Consent(story.home).command).way : []
+  return hasSilentCopy(story) ? wayOf(text, new OperatorConsent(story.home).command).way : []
 }
 
 /** Says what the operator risks by letting a running validator go on without its live copy. */
@@ -118,22 +118,22 @@ const LOST_BALLOTS =
   '  - Every ballot and act that became final later is lost, although voters have receipts for them.'
 const FORKED_NODES = '  - Nodes, desks and voters that have seen a later block stop with "fork".'
 
-function wayOf(text: string, ...next: readonly string[]): Pick<Advice, 'next' | 'way'> {
+function wayOf(text: string, ...next: readonly string[]): Pick<RepairAdvice, 'next' | 'way'> {
   return { next, way: [text, ...next.map((command) => `  ${command}`)] }
 }
 
-function repairCommand({ home }: Story, peer?: Pick<Other, 'address'>): string {
-  return shell`psephos repair --home ${home} ${optionWords('--peer', peer?.address)}`
+function repairCommand({ home }: RepairContext, peer?: Pick<OtherNode, 'address'>): string {
+  return shell`psephos repair --home ${home} ${optionArgs('--peer', peer?.address)}`
 }
 
 const timeText = (time: number): string =>
   `${new Date(time).toISOString().slice(0, 19).replace('T', ' ')} UTC`
 
-function othersLines({ others, database }: Story): readonly string[] {
+function othersLines({ others, database }: RepairContext): readonly string[] {
   return others.map((other) => `${other.address} ${otherText(other, heightOf(database))}.`)
 }
 
-function otherText(other: Other, height: number): string {
+function otherText(other: OtherNode, height: number): string {
   if (!('height' in other))
     return other.is === 'silent' ? 'does not answer' : "shows no chain that fits this home's checkpoint"
   if (other.is === 'other-chain') return `has another block ${Math.min(other.height, height)} than this home`
@@ -141,13 +141,13 @@ function otherText(other: Other, height: number): string {
   return 'ends with the same block; ballots are lost only if it had fallen behind'
 }
 
-function validatorsText({ validators }: Answered): string {
+function validatorsText({ validators }: RespondingNode): string {
   return validators.length === 1
     ? 'one validator'
     : `${validators.length} validators: ${listText(validators)}`
 }
 
-function catchUp(story: Story): Advice {
+function catchUp(story: RepairContext): RepairAdvice {
   const rival = rivalOf(story)
   const peer = rival ?? aheadOf(story)!
   const isWhole = rival === undefined && peer.validators.length > 1
@@ -170,12 +170,12 @@ const FORK_LOSS =
   'If this home takes that chain, its own blocks are set aside, and ballots that only they have are lost.\n' +
   'If its key has signed both chains, the institution then needs new keys.'
 
-function forkLoss({ database, elections }: Story): Loss {
+function forkLoss({ database, elections }: RepairContext): BlockLoss {
   return { after: 0, upTo: heightOf(database), elections }
 }
 
 /** Says what is lost if the validator signs again from its own chain. */
-function lossOf(story: Story): Pick<Advice, 'lines' | 'loss'> {
+function lossOf(story: RepairContext): Pick<RepairAdvice, 'lines' | 'loss'> {
   const { database, guards, members, time, elections, others } = story
   const after = heightOf(database)
   const final = (guards && finalHeight(database, guards)) ?? 0
@@ -215,11 +215,11 @@ function electionLines({ name, uuid, ballots, hasClosed }: LiveElection): readon
   ]
 }
 
-function restoreCommand({ backup }: Story): string {
+function restoreCommand({ backup }: RepairContext): string {
   return shell`psephos restore ${backup?.place ?? 'BACKUP'} --home NEW`
 }
 
-function lossRefusal(story: Story): Advice {
+function lossError(story: RepairContext): RepairAdvice {
   const { backup, database } = story
   const height = heightOf(database)
   const better =
@@ -251,7 +251,7 @@ function lossRefusal(story: Story): Advice {
   }
 }
 
-function onlyCopy(story: Story): Advice {
+function onlyCopy(story: RepairContext): RepairAdvice {
   const { backup, database, guards } = story
   const upTo = (guards && finalHeight(database, guards)) || undefined
   const after = backup?.height ?? 0
@@ -267,7 +267,7 @@ function onlyCopy(story: Story): Advice {
   return { lines: [], ...way, loss: { after, upTo, elections: [] }, error: { code: 'only-copy', detail } }
 }
 
-function fileDamaged({ faults, home, fileBackup }: Story): Advice {
+function fileDamaged({ faults, home, fileBackup }: RepairContext): RepairAdvice {
   const lost = faults.filter(needsBackup)
   const command = shell`psephos repair --home ${home} --backup ${fileBackup}`
   const isOptional = lost.every(({ kind }) => kind === 'missing-key')
@@ -278,8 +278,8 @@ function fileDamaged({ faults, home, fileBackup }: Story): Advice {
   }
 }
 
-function refusal(obstacle: Obstacle, story: Story): Advice {
-  const plain = (code: string, detail: string): Advice => ({
+function obstacleAdvice(obstacle: RepairObstacle, story: RepairContext): RepairAdvice {
+  const plain = (code: string, detail: string): RepairAdvice => ({
     lines: othersLines(story),
     next: [],
     way: [],
@@ -287,7 +287,7 @@ function refusal(obstacle: Obstacle, story: Story): Advice {
   })
   switch (obstacle) {
     case 'loss':
-      return lossRefusal(story)
+      return lossError(story)
     case 'only-copy':
       return onlyCopy(story)
     case 'file-damaged':
@@ -338,8 +338,8 @@ const REFUSALS = {
 
 /** Describes the steps of a plan. */
 export function stepTexts(
-  { steps, isLoss }: Extract<Plan, { ok: true }>,
-  situation: Situation,
+  { steps, isLoss }: Extract<RepairPlan, { ok: true }>,
+  situation: HomeState,
 ): readonly string[] {
   return steps.map((step) => {
     const loss = isLoss && step.act === 'bar' ? `give up all blocks after ${step.height}, and ` : ''
@@ -347,7 +347,7 @@ export function stepTexts(
   })
 }
 
-function stepText(step: RepairStep, { members }: Situation): string {
+function stepText(step: RepairStep, { members }: HomeState): string {
   switch (step.act) {
     case 'take-file':
       return `take ${step.path} from the backup`

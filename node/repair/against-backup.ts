@@ -12,7 +12,7 @@ import { exists } from '../home/home.ts'
 import { loadNote } from '../home/notes.ts'
 import { asCaller } from '../home/owner.ts'
 import { isLastingRecord, openDecryptions } from '../home/trustee-decryptions.ts'
-import type { HomeFault } from './check-keys.ts'
+import type { FileDamage } from './check-keys.ts'
 
 /** A copy's time is rounded to milliseconds. */
 const SAME_TIME_MS = 2
@@ -24,7 +24,7 @@ export async function isAsInBackup(home: string, manifest: BackupManifest, path:
 }
 
 /** Returns the faults that the last backup reveals; none if that backup cannot be read. */
-export async function faultsAgainstBackup(home: string): Promise<readonly HomeFault[]> {
+export async function damageAgainstBackup(home: string): Promise<readonly FileDamage[]> {
   const good = (await loadNote(home, 'backup'))?.good
   const manifest = good && (await loadManifest(good.place).catch(() => undefined))
   if (good === undefined || manifest === undefined || Date.parse(manifest.madeAt) !== good.at) return []
@@ -33,7 +33,7 @@ export async function faultsAgainstBackup(home: string): Promise<readonly HomeFa
     .restoredAt()
     .catch(() => undefined)
   const isCovered = (restoredAt ?? 0) > good.at
-  const faults: HomeFault[] = []
+  const faults: FileDamage[] = []
   for (const { path } of manifest.files) {
     const isRecord = isLastingRecord(path)
     if (!isRecord && path !== 'node.yaml' && !path.startsWith('keys/')) continue

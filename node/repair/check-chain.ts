@@ -7,7 +7,7 @@
  * Blocks are not executed again, because the parent hashes tie every block to the signed last block.
  */
 
-import type { Trust } from '../../client/index.ts'
+import type { TrustRoot } from '../../client/index.ts'
 import { equalBytes, toHex } from '../../core/base/index.ts'
 import {
   type Amended,
@@ -33,16 +33,16 @@ import {
   validatorsRoot,
 } from '../../core/ledger/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
-import { type ImportOptions, proveBlock } from '../chain/block-import.ts'
+import { type BlockImportOptions, proveBlock } from '../chain/block-import.ts'
 import { isWhole } from '../chain/chain.ts'
 import { NodeError } from '../error.ts'
-import { MAX_REPORTED_FAULTS } from './limits.ts'
+import { MAX_REPORTED_ERRORS } from './limits.ts'
 import { type ComparedHistory, coversLists } from './verified-history.ts'
 
 /** Is called after each checked block. */
 export type OnHeight = (height: number, total: number) => void
 
-/** The result of a check. `faults` describes the first `MAX_REPORTED_FAULTS`, and `count` is the total. */
+/** The result of a check. `faults` describes the first `MAX_REPORTED_ERRORS`, and `count` is the total. */
 export interface CheckedChain {
   readonly height: number
   readonly faults: readonly string[]
@@ -72,7 +72,7 @@ type Look = <T>(check: () => Promise<T>) => Promise<T | undefined>
 /** Checks the chain, apart from a history that `compare` finds unchanged. Rejects only if the disk fails. */
 export async function checkChain(
   store: ChainStore,
-  trust: Trust,
+  trust: TrustRoot,
   onHeight?: OnHeight,
   compare?: (state: State) => Promise<ComparedHistory>,
   cache?: readonly StartCacheItem[],
@@ -85,7 +85,7 @@ export async function checkChain(
       if (what === undefined) throw error
       // Several checks read the same block, so they can find the same fault.
       if (!faults.has(what)) count++
-      if (faults.size < MAX_REPORTED_FAULTS) faults.add(what)
+      if (faults.size < MAX_REPORTED_ERRORS) faults.add(what)
       return undefined
     })
   const height = store.height()
@@ -146,7 +146,7 @@ async function wholeBlock(store: ChainStore, height: number): Promise<Block> {
 async function checkEntries(
   store: ChainStore,
   height: number,
-  rules: ImportOptions | undefined,
+  rules: BlockImportOptions | undefined,
   look: Look,
 ): Promise<void> {
   const stored = await store.block(height)
@@ -166,8 +166,8 @@ async function checkEntries(
     ...innerBallotIds(transactions),
   ])
     await look(async () => {
-      const places = await store.places(hash)
-      if (!places.some((place) => place.height === height && place.index === index))
+      const locations = await store.locations(hash)
+      if (!locations.some((location) => location.height === height && location.index === index))
         throw damaged(`the index does not have transaction ${toHex(hash)} of block ${height}`)
     })
   for (const subject of subjectsOf(transactions.map(({ transaction }) => transaction)))
@@ -180,7 +180,7 @@ async function checkEntries(
 /** Loads the stored state without the lists of ended elections, and checks it against the last block. */
 export async function checkedState(
   store: ChainStore,
-  { genesis, networkId }: Trust,
+  { genesis, networkId }: TrustRoot,
   cache?: readonly StartCacheItem[],
 ): Promise<State> {
   const state = await loadLiveState(
@@ -219,7 +219,7 @@ function unsigned(height: number): NodeError {
 
 export interface StoredSets {
   readonly genesisAt: (height: number) => Genesis
-  readonly rules: ImportOptions
+  readonly rules: BlockImportOptions
 }
 
 /**
@@ -227,12 +227,12 @@ export interface StoredSets {
  * the blocks: the last block that each set signed must have a valid certificate and must announce the next
  * set. Returns undefined if the check fails.
  */
-async function storedSets(store: ChainStore, { genesis, networkId }: Trust): Promise<StoredSets | undefined> {
+async function storedSets(store: ChainStore, { genesis, networkId }: TrustRoot): Promise<StoredSets | undefined> {
   const list = await amendmentsIn(store.stateEntries())
   if (!list.ok) return undefined
   const amended: Amended = { genesis, inside: { amendments: list.value } }
   const at = (height: number): Genesis => genesisAt(amended, height)
-  const rules: ImportOptions = {
+  const rules: BlockImportOptions = {
     networkId,
     validatorSets: { at: (height) => ({ keys: validatorKeysOf(at(height)) }), isCertain: () => true },
   }

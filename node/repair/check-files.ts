@@ -6,7 +6,7 @@
  */
 import { readdir, readFile } from 'node:fs/promises'
 import { basename, join, relative, resolve } from 'node:path'
-import type { Trust } from '../../client/index.ts'
+import type { TrustRoot } from '../../client/index.ts'
 import { toHex, unicodeText } from '../../core/base/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import { isInside } from '../backup/manifest.ts'
@@ -31,11 +31,11 @@ import type { NodeSettings } from '../home/settings.ts'
 import { isLastingRecord, openDecryptions } from '../home/trustee-decryptions.ts'
 import { FORGOTTEN_FOLDER, loadRecord } from '../home/trustee-forgotten.ts'
 import { readHttpToken } from '../keys/keys.ts'
-import { faultsAgainstBackup } from './against-backup.ts'
+import { damageAgainstBackup } from './against-backup.ts'
 import { damageOf } from './check-chain.ts'
-import { type CheckedKeys, type Claims, checkKeys, type HomeFault, type KeyOptions } from './check-keys.ts'
+import { type CheckedKeys, type KeyClaims, checkKeys, type FileDamage, type KeyCheckOptions } from './check-keys.ts'
 
-export interface FileOptions extends KeyOptions {
+export interface FileCheckOptions extends KeyCheckOptions {
   /** The home of which the directory is a fresh copy. Its note names the last backup. */
   readonly original?: string
 }
@@ -43,9 +43,9 @@ export interface FileOptions extends KeyOptions {
 export interface CheckedFiles extends CheckedKeys {
   readonly settings: NodeSettings | undefined
   /** The genesis file, with the checkpoint if that is sound. Undefined if there is no sound genesis file. */
-  readonly trust: Trust | undefined
+  readonly trust: TrustRoot | undefined
   /** A damaged checkpoint that is not among the faults, because a validator rewrites it from its chain. */
-  readonly checkpointFault: HomeFault | undefined
+  readonly checkpointFault: FileDamage | undefined
   readonly hasValidatorKey: boolean
 }
 
@@ -63,10 +63,10 @@ const REFUSALS: readonly NodeErrorCode[] = [
 type Look = <T>(path: string, read: () => Promise<T>) => Promise<T | undefined>
 
 /** Checks a home's files, and returns their faults. Rejects if the directory is no home, or is unreadable. */
-export async function checkFiles(directory: string, options: FileOptions = {}): Promise<CheckedFiles> {
+export async function checkFiles(directory: string, options: FileCheckOptions = {}): Promise<CheckedFiles> {
   await refuseBackup(directory)
   if (!(await exists(join(directory, 'keys')))) await readAnyHome(directory)
-  const faults: HomeFault[] = []
+  const faults: FileDamage[] = []
   const look: Look = (path, read) =>
     read().catch((error: unknown) => {
       const isMissing = error instanceof NodeError && error.code === 'home-missing'
@@ -87,8 +87,8 @@ export async function checkFiles(directory: string, options: FileOptions = {}): 
   if (peerId && keys.peerId !== peerId)
     faults.push({ path: 'peer-id', kind: 'file', what: `${peerIdPath(directory)} is not ${keys.peerId}` })
   if (settings !== undefined) await checkToken(directory, settings, look)
-  faults.push(...(await recordFaults(directory)))
-  const compared = await faultsAgainstBackup(options.original ?? directory)
+  faults.push(...(await recordDamage(directory)))
+  const compared = await damageAgainstBackup(options.original ?? directory)
   faults.push(...compared.filter(({ path }) => !options.replaced?.paths.includes(path)))
   const hasValidatorKey = await exists(homeKeyFiles(directory).validator.path)
   const trust = network && (await look(checkpointPath(directory), () => trustIn(directory, network)))
@@ -102,7 +102,7 @@ async function readIfThere(path: string): Promise<Uint8Array | undefined> {
 }
 
 /** Reads the genesis file. Returns undefined if the home has no network yet. */
-async function genesisIn(directory: string): Promise<Trust | undefined> {
+async function genesisIn(directory: string): Promise<TrustRoot | undefined> {
   const path = genesisPath(directory)
   const file = await readIfThere(path)
   if (file !== undefined) return requireGenesis(file, path)
@@ -110,7 +110,7 @@ async function genesisIn(directory: string): Promise<Trust | undefined> {
   return undefined
 }
 
-async function cardClaims(directory: string): Promise<Partial<Claims>> {
+async function cardClaims(directory: string): Promise<Partial<KeyClaims>> {
   const bytes = await readIfThere(cardPath(directory))
   if (bytes === undefined) return {}
   const [file, card, short] = ['card.json', decodeCard(bytes), decodeTrusteeCard(bytes)]
@@ -126,7 +126,7 @@ async function cardClaims(directory: string): Promise<Partial<Claims>> {
 }
 
 /** Returns what the peer id and the genesis file say about the keys of a home without a validator's card. */
-function otherClaims(peerId: string | undefined, network: Trust | undefined): Claims {
+function otherClaims(peerId: string | undefined, network: TrustRoot | undefined): KeyClaims {
   const seat = network?.genesis.validators.find(({ addresses }) => addresses[0]?.endsWith(`/p2p/${peerId}`))
   return {
     network: peerId ? { name: peerId, file: 'peer-id', isSigned: false } : undefined,
@@ -144,11 +144,11 @@ async function checkToken(directory: string, settings: NodeSettings, look: Look)
   })
 }
 
-async function recordFaults(directory: string): Promise<readonly HomeFault[]> {
+async function recordDamage(directory: string): Promise<readonly FileDamage[]> {
   const [folder, decryptions] = [join(directory, 'trustee'), openDecryptions(directory)]
   const names = (await exists(folder)) ? await readdir(folder, { recursive: true }) : []
   const paths = names.map((name) => `trustee/${name}`).sort()
-  const faults: HomeFault[] = []
+  const faults: FileDamage[] = []
   for (const path of paths)
     try {
       const isForgetting = path.startsWith(FORGOTTEN_FOLDER) && /\/\d+-\d+\.json$/.test(path)

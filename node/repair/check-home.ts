@@ -2,33 +2,33 @@
  * The one check of a home, behind `backup`, `restore`, `repair`, `db check` and `doctor`. It reads the files,
  * every block with its signatures, and the guards. Damage is a value, never an exception.
  */
-import { floorOf, type Trust, trustedStart } from '../../client/index.ts'
+import { floorOf, type TrustRoot, trustedStart } from '../../client/index.ts'
 import { equalBytes } from '../../core/base/index.ts'
 import type { GenesisValidator, State } from '../../core/ledger/index.ts'
 import { usableAddresses } from '../../network/multiaddrs.ts'
 import { dataPaths, exists, genesisPath } from '../home/home.ts'
 import type { OnHeight } from './check-chain.ts'
-import { type CheckedFiles, checkFiles, type FileOptions } from './check-files.ts'
-import type { HomeFault } from './check-keys.ts'
+import { type CheckedFiles, checkFiles, type FileCheckOptions } from './check-files.ts'
+import type { FileDamage } from './check-keys.ts'
 import {
   type CheckedDatabase,
   checkDatabase,
-  databaseFinding,
-  type Findings,
-  lookAtGuards,
+  databaseCondition,
+  type DataConditions,
+  checkGuards,
   NO_DATABASE,
 } from './findings.ts'
 import { isRestored } from './restored-home.ts'
 import type { Signatory } from './signed-slots.ts'
 
-export interface CheckOptions extends FileOptions {
+export interface HomeCheckOptions extends FileCheckOptions {
   readonly onHeight?: OnHeight | undefined
   /** Only for backups: see `checkDatabase`. */
   readonly since?: Parameters<typeof checkDatabase>[3]
 }
 
 /** The validators, as far as the home's own files know them. */
-export interface Members {
+export interface KnownValidators {
   readonly count: number
   /** Whether this home's validator is the only one. */
   readonly isLone: boolean
@@ -43,12 +43,12 @@ export interface CheckedHome {
   readonly directory: string
   readonly files: CheckedFiles
   readonly chain: CheckedDatabase
-  readonly findings: Findings
-  readonly members: Members
+  readonly findings: DataConditions
+  readonly members: KnownValidators
 }
 
 /** Checks a home. Rejects if it cannot be read, or if a daemon has its database open. */
-export async function checkHome(directory: string, options: CheckOptions = {}): Promise<CheckedHome> {
+export async function checkHome(directory: string, options: HomeCheckOptions = {}): Promise<CheckedHome> {
   const files = await checkFiles(directory, options)
   const { trust } = files
   const paths = dataPaths(directory)
@@ -58,10 +58,10 @@ export async function checkHome(directory: string, options: CheckOptions = {}): 
   try {
     const isUnchecked = trust === undefined && (await exists(paths.database))
     const signatory = trust && files.hasValidatorKey ? signatoryOf(trust, files, chain) : undefined
-    const findings: Findings = {
-      faults: [...files.faults, ...faultsBesideChain(directory, files, chain)],
-      database: isUnchecked ? { is: 'unchecked' } : databaseFinding(chain),
-      guards: signatory && (await lookAtGuards(paths, signatory)),
+    const findings: DataConditions = {
+      faults: [...files.faults, ...damageBesideChain(directory, files, chain)],
+      database: isUnchecked ? { is: 'unchecked' } : databaseCondition(chain),
+      guards: signatory && (await checkGuards(paths, signatory)),
       isRestored: await isRestored(paths),
       isKeyInUse: await exists(paths.keyInUse),
     }
@@ -79,8 +79,8 @@ export function damageOfCopy({ findings: { faults, database } }: CheckedHome): r
 }
 
 /** Returns the faults of files that only the database reveals. */
-function faultsBesideChain(directory: string, files: CheckedFiles, chain: CheckedDatabase): HomeFault[] {
-  const faults: HomeFault[] = []
+function damageBesideChain(directory: string, files: CheckedFiles, chain: CheckedDatabase): FileDamage[] {
+  const faults: FileDamage[] = []
   if (chain.isForeign) {
     const what = `${genesisPath(directory)} is of another network than the database: one of them is damaged`
     faults.push({ path: 'genesis.json', kind: 'file', what })
@@ -91,7 +91,7 @@ function faultsBesideChain(directory: string, files: CheckedFiles, chain: Checke
 }
 
 /** If the chain is not sound, the validators are assumed to be those in the genesis file. */
-function signatoryOf({ genesis, networkId }: Trust, files: CheckedFiles, chain: CheckedDatabase): Signatory {
+function signatoryOf({ genesis, networkId }: TrustRoot, files: CheckedFiles, chain: CheckedDatabase): Signatory {
   const sets = chain.count === 0 && files.validator !== undefined ? chain.sets : undefined
   return {
     networkId,
@@ -103,7 +103,7 @@ function signatoryOf({ genesis, networkId }: Trust, files: CheckedFiles, chain: 
 }
 
 /** Takes the validators from the newest of the chain, the checkpoint and the genesis file. */
-function membersOf({ trust, validator, hasValidatorKey }: CheckedFiles, chain: CheckedDatabase): Members {
+function membersOf({ trust, validator, hasValidatorKey }: CheckedFiles, chain: CheckedDatabase): KnownValidators {
   if (trust === undefined) return { count: 0, isLone: false, isJoinDecided: false, addresses: [] }
   const { validators } = chain.sets?.genesisAt(chain.height + 1) ?? trust.genesis
   const isCheckpointNewer = (floorOf(trust)?.header.height ?? 0) > (chain.state?.head.height ?? 0)

@@ -20,7 +20,7 @@ import { damageOf } from './check-chain.ts'
 /**
  * A damaged or missing file. `path` is relative to the home, and `what` is a sentence that names the file.
  */
-export interface HomeFault {
+export interface FileDamage {
   readonly path: string
   /**
    * - `file`: only a backup or the operator can replace it.
@@ -33,15 +33,15 @@ export interface HomeFault {
 }
 
 /** The public name of a key, and the file that states it. A file without a signature may be wrong itself. */
-export interface Claim {
+export interface KeyClaim {
   readonly name: string
   readonly file: string
   readonly isSigned: boolean
 }
 
-export type Claims = { readonly [K in keyof NodeKeys]-?: Claim | undefined }
+export type KeyClaims = { readonly [K in keyof NodeKeys]-?: KeyClaim | undefined }
 
-export interface KeyOptions {
+export interface KeyCheckOptions {
   /** Without it, encrypted keys stay closed, and only their form is checked. */
   readonly ask?: AskPassphrase | undefined
   /** Key files to read from a backup, in place of the home's own. */
@@ -49,7 +49,7 @@ export interface KeyOptions {
 }
 
 export interface CheckedKeys {
-  readonly faults: readonly HomeFault[]
+  readonly faults: readonly FileDamage[]
   /** Whether a key stayed closed for want of the passphrase. */
   readonly isLocked: boolean
   /** The validator's public key, from its key or its card. */
@@ -66,10 +66,10 @@ const PUBLIC_NAMES: Readonly<Record<keyof NodeKeys, (secret: Uint8Array) => stri
 /** Checks the keys. Fails with `passphrase-wrong` if the passphrase opens none of them. */
 export async function checkKeys(
   directory: string,
-  claims: Claims,
-  options: KeyOptions,
+  claims: KeyClaims,
+  options: KeyCheckOptions,
 ): Promise<CheckedKeys> {
-  const faults: HomeFault[] = []
+  const faults: FileDamage[] = []
   const names: Partial<Record<keyof NodeKeys, string>> = {}
   const found: Found[] = []
   for (const [role, file] of Object.entries(homeKeyFiles(directory)) as [keyof NodeKeys, KeyFile][]) {

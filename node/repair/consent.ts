@@ -5,7 +5,7 @@
  */
 import * as z from 'zod'
 import { fromJson, fromUtf8, shell, utf8 } from '../../core/base/index.ts'
-import { type Files, systemFiles } from '../../storage/index.ts'
+import { type DurableFiles, systemFiles } from '../../storage/index.ts'
 import { type DataPaths, dataPaths } from '../home/home.ts'
 import { MAX_MARK_BYTES } from './limits.ts'
 
@@ -28,13 +28,13 @@ const WAIT = z.object({
   time: z.number(),
 })
 
-export class Consent {
+export class OperatorConsent {
   /** The command with which the operator consents. */
   readonly command: string
   readonly #paths: DataPaths
-  readonly #files: Files
+  readonly #files: DurableFiles
 
-  constructor(home: string, files: Files = systemFiles) {
+  constructor(home: string, files: DurableFiles = systemFiles) {
     this.command = shell`psephos repair --home ${home} --without-copy`
     this.#paths = dataPaths(home)
     this.#files = files

@@ -1,15 +1,15 @@
 /** Finds out whether a home's database, journal and last-signed record are sound, missing or damaged. */
 import { readdir } from 'node:fs/promises'
-import type { Trust } from '../../client/index.ts'
+import type { TrustRoot } from '../../client/index.ts'
 import type { StartCacheItem, State } from '../../core/ledger/index.ts'
 import {
   type ChainStore,
   checkLevelTables,
   type Database,
-  MAX_JOURNAL_BYTES,
-  MAX_JOURNAL_RECORD_BYTES,
+  MAX_WAL_BYTES,
+  MAX_WAL_RECORD_BYTES,
   openLevelDatabase,
-  readJournal,
+  readWal,
   readLastSigned,
   type SignedSlot,
   StorageError,
@@ -18,18 +18,18 @@ import { openStoredChain } from '../chain/migration.ts'
 import type { DataPaths } from '../home/home.ts'
 import type { VerifiedHistory } from '../home/notes.ts'
 import { type CheckedChain, checkChain, damageOf, type OnHeight } from './check-chain.ts'
-import type { HomeFault } from './check-keys.ts'
+import type { FileDamage } from './check-keys.ts'
 import { type Signatory, signedAccordingTo, slotText } from './signed-slots.ts'
 import { compareHistory } from './verified-history.ts'
 
-export type DatabaseFinding =
+export type DatabaseCondition =
   /** `height` is 0 if the database has no block yet. */
   | { readonly is: 'sound'; readonly height: number }
   | { readonly is: 'damaged'; readonly what: string }
   /** A chain cannot be checked without its genesis file. */
   | { readonly is: 'unchecked' }
 
-export type JournalFinding =
+export type WalCondition =
   /** `implies` is the last-signed record that can be derived from this journal. */
   | { readonly is: 'sound'; readonly height: number; readonly implies: SignedSlot | undefined }
   | { readonly is: 'full'; readonly height: number }
@@ -37,22 +37,22 @@ export type JournalFinding =
   /** `height` is the height in the journal's header, or undefined if the header is damaged, too. */
   | { readonly is: 'damaged'; readonly what: string; readonly height: number | undefined }
 
-export type LastSignedFinding =
+export type LastSignedCondition =
   | { readonly is: 'sound'; readonly recorded: SignedSlot | undefined }
   | { readonly is: 'missing' }
   | { readonly is: 'damaged'; readonly what: string }
 
 /** The findings about the two files that guard against signing twice. */
-export interface Guards {
-  readonly journal: JournalFinding
-  readonly lastSigned: LastSignedFinding
+export interface GuardConditions {
+  readonly journal: WalCondition
+  readonly lastSigned: LastSignedCondition
 }
 
-export interface Findings {
-  readonly faults: readonly HomeFault[]
-  readonly database: DatabaseFinding
+export interface DataConditions {
+  readonly faults: readonly FileDamage[]
+  readonly database: DatabaseCondition
   /** Absent in a home without a validator key. */
-  readonly guards?: Guards | undefined
+  readonly guards?: GuardConditions | undefined
   readonly isRestored: boolean
   /** Whether the node has stopped because another process signed with its key. */
   readonly isKeyInUse?: boolean
@@ -77,7 +77,7 @@ export const NO_DATABASE: CheckedDatabase = { height: 0, faults: [], count: 0, c
  */
 export async function checkDatabase(
   path: string,
-  trust: Trust,
+  trust: TrustRoot,
   onHeight?: OnHeight,
   since?: {
     readonly verified: VerifiedHistory | undefined
@@ -106,22 +106,22 @@ export async function checkDatabase(
   }
 }
 
-export function databaseFinding({ height, faults, count }: CheckedChain): DatabaseFinding {
+export function databaseCondition({ height, faults, count }: CheckedChain): DatabaseCondition {
   if (count === 0) return { is: 'sound', height }
   return { is: 'damaged', what: `${faults[0]}${count > 1 ? ` (and ${count - 1} more)` : ''}` }
 }
 
-export async function lookAtGuards(paths: DataPaths, signatory: Signatory): Promise<Guards> {
+export async function checkGuards(paths: DataPaths, signatory: Signatory): Promise<GuardConditions> {
   return {
-    journal: await lookAtJournal(paths.journal, signatory),
-    lastSigned: await lookAtLastSigned(paths.lastSigned),
+    journal: await checkWal(paths.journal, signatory),
+    lastSigned: await checkLastSigned(paths.lastSigned),
   }
 }
 
-function lookAtJournal(path: string, signatory: Signatory): Promise<JournalFinding> {
-  return orDamaged<JournalFinding>(
+function checkWal(path: string, signatory: Signatory): Promise<WalCondition> {
+  return orDamaged<WalCondition>(
     async () => {
-      const content = await readJournal(path)
+      const content = await readWal(path)
       if (content === undefined) return { is: 'missing' }
       if (!content.ok)
         return {
@@ -130,7 +130,7 @@ function lookAtJournal(path: string, signatory: Signatory): Promise<JournalFindi
           height: content.height,
         }
       const { height } = content
-      if (content.intactBytes + MAX_JOURNAL_RECORD_BYTES > MAX_JOURNAL_BYTES) return { is: 'full', height }
+      if (content.intactBytes + MAX_WAL_RECORD_BYTES > MAX_WAL_BYTES) return { is: 'full', height }
       const implies = signedAccordingTo(content, signatory)
       return implies === undefined && height > 0
         ? { is: 'damaged', what: 'it has a record that no node writes', height }
@@ -140,8 +140,8 @@ function lookAtJournal(path: string, signatory: Signatory): Promise<JournalFindi
   )
 }
 
-function lookAtLastSigned(path: string): Promise<LastSignedFinding> {
-  return orDamaged<LastSignedFinding>(
+function checkLastSigned(path: string): Promise<LastSignedCondition> {
+  return orDamaged<LastSignedCondition>(
     async () => {
       const content = await readLastSigned(path)
       return content === undefined ? { is: 'missing' } : { is: 'sound', recorded: content.recorded }
@@ -168,33 +168,33 @@ export async function isEmptyDirectory(path: string): Promise<boolean> {
   return names.length === 0
 }
 
-export function findingsText({
+export function conditionsText({
   faults,
   database,
   guards,
   isRestored,
   isKeyInUse,
-}: Findings): readonly string[] {
+}: DataConditions): readonly string[] {
   const lines = [...faults.map(({ what }) => what), `database: ${databaseText(database)}`]
   if (isKeyInUse) lines.push('its key has signed something that this home does not know')
   if (isRestored) return [...lines, 'restored from a backup: it does not know what it signed last']
   if (guards === undefined) return lines
   const { journal, lastSigned } = guards
-  return [...lines, `journal: ${journalText(journal)}`, `last-signed record: ${lastSignedText(lastSigned)}`]
+  return [...lines, `journal: ${walText(journal)}`, `last-signed record: ${lastSignedText(lastSigned)}`]
 }
 
-function databaseText(database: DatabaseFinding): string {
+function databaseText(database: DatabaseCondition): string {
   if (database.is === 'unchecked') return 'not checked, because that needs the genesis file'
   if (database.is === 'damaged') return `damaged: ${database.what}`
   return database.height === 0 ? 'empty' : `sound, a complete chain of height ${database.height}`
 }
 
-function journalText(journal: JournalFinding): string {
+function walText(journal: WalCondition): string {
   const height = 'height' in journal && journal.height !== undefined ? `, of height ${journal.height}` : ''
   return journal.is === 'damaged' ? `damaged${height}: ${journal.what}` : `${journal.is}${height}`
 }
 
-function lastSignedText(record: LastSignedFinding): string {
+function lastSignedText(record: LastSignedCondition): string {
   if (record.is === 'missing') return 'missing'
   if (record.is === 'damaged') return `damaged: ${record.what}`
   return `sound, ${record.recorded === undefined ? 'nothing was signed' : slotText(record.recorded)}`

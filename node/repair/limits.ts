@@ -1,9 +1,9 @@
 /** Limits for checking and recovering a home. */
 
 /** Maximum number of faults that are listed. Further faults are only counted. */
-export const MAX_REPORTED_FAULTS = 50
+export const MAX_REPORTED_ERRORS = 50
 /** How long the commands wait for the other nodes, which they ask all at once. */
-export const ASK_OTHERS_MS = 20_000
+export const QUERY_OTHERS_MS = 20_000
 /** How long a start waits for a twin's answer. Only a firewall that drops packets makes it wait so long. */
 export const FIND_TWIN_MS = 5000
 /** How long a validator waits for a live copy before it turns to the operator. */

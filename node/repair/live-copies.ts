@@ -9,7 +9,7 @@
  * - A copy that was rolled back together with the validator confirms the old disk.
  * - A node that has once been a validator never counts as a copy. It needs a new home for that.
  */
-import { equalBytes, RecentMap, unwrap } from '../../core/base/index.ts'
+import { equalBytes, LruMap, unwrap } from '../../core/base/index.ts'
 import { blockId, decodeHeaderOf, type Genesis, type State } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
@@ -19,7 +19,7 @@ import type { Chain } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
 import { isPeerOf } from '../peers/validator-peer.ts'
 import type { PeerHead } from '../sync/sync.ts'
-import type { Copied } from '../trustee/board.ts'
+import type { CopyStatus } from '../trustee/board.ts'
 import { COPY_PATIENCE_MS, MAX_AWAITED_DECRYPTIONS, MAX_COPY_LAG } from './limits.ts'
 
 export interface LiveCopy {
@@ -77,7 +77,7 @@ export class LiveCopies {
   readonly #startHeight: number
   readonly #known = new Map<PeerName, Known>()
   /** The chain's height and the time at which the trustee first wanted to decrypt each piece of data. */
-  readonly #awaited = new RecentMap<{ readonly height: number; readonly at: number }>(MAX_AWAITED_DECRYPTIONS)
+  readonly #awaited = new LruMap<{ readonly height: number; readonly at: number }>(MAX_AWAITED_DECRYPTIONS)
 
   constructor(sets: ValidatorSets, dependencies: Dependencies) {
     this.#sets = sets
@@ -151,7 +151,7 @@ export class LiveCopies {
   }
 
   /** Tells whether all copies have the chain as it was at the first call with this name. */
-  copied(name: string): Copied {
+  copied(name: string): CopyStatus {
     const { chain, clock } = this.#dependencies
     const awaited = this.#awaited.get(name) ?? { height: chain.height(), at: clock.monotonic() }
     this.#awaited.set(name, awaited)

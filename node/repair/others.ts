@@ -6,21 +6,21 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import {
   asResult,
-  type Connection,
-  clientOf,
+  type ClientConnection,
+  wrapReader,
   connect,
   createClientTransport,
   readOldBlocks,
-  type Trust,
+  type TrustRoot,
 } from '../../client/index.ts'
 import { toHex, unwrap } from '../../core/base/index.ts'
 import { amendedAt, blockId, decodeHeaderOf } from '../../core/ledger/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import type { ChainStore } from '../../storage/index.ts'
-import { ASK_OTHERS_MS, FIND_TWIN_MS } from './limits.ts'
+import { QUERY_OTHERS_MS, FIND_TWIN_MS } from './limits.ts'
 
 /** A node that has shown a certified head. `validators` has the names of those of the next block. */
-export interface Answered {
+export interface RespondingNode {
   readonly address: string
   readonly is: 'same-chain' | 'other-chain'
   readonly height: number
@@ -29,18 +29,18 @@ export interface Answered {
 }
 
 /** The answer of an `unproven` node does not follow from this home's genesis file and checkpoint. */
-export type Other = Answered | { readonly address: string; readonly is: 'silent' | 'unproven' }
+export type OtherNode = RespondingNode | { readonly address: string; readonly is: 'silent' | 'unproven' }
 
 /**
  * Asks all addresses at once, and compares their chains with `store` if that is given. Omits a silent address
  * if its node has answered at another one.
  */
-export async function askOthers(
-  trust: Trust,
+export async function queryOtherNodes(
+  trust: TrustRoot,
   addresses: readonly string[],
   store: ChainStore | undefined,
-): Promise<readonly Other[]> {
-  const all = await Promise.all([...new Set(addresses)].map((address) => ask(trust, address, store)))
+): Promise<readonly OtherNode[]> {
+  const all = await Promise.all([...new Set(addresses)].map((address) => queryNode(trust, address, store)))
   const heard = new Set(all.filter(({ is }) => is !== 'silent').map(({ address }) => peerAt(address)))
   return all.filter(({ is, address }) => is !== 'silent' || !heard.has(peerAt(address)))
 }
@@ -61,11 +61,11 @@ export async function findRunning(
   }
 }
 
-async function ask(trust: Trust, address: string, store: ChainStore | undefined): Promise<Other> {
+async function queryNode(trust: TrustRoot, address: string, store: ChainStore | undefined): Promise<OtherNode> {
   const connection = await connect({ trust, peers: [address] }, { createTransport: createClientTransport })
   const timer = new AbortController()
   try {
-    const late = wait(ASK_OTHERS_MS, undefined, { signal: timer.signal })
+    const late = wait(QUERY_OTHERS_MS, undefined, { signal: timer.signal })
     const answer = await Promise.race([asResult(headOf(connection, address, store)), late])
     if (answer?.ok) return answer.value
     return { address, is: answer === undefined || answer.error.code === 'no-peer' ? 'silent' : 'unproven' }
@@ -76,11 +76,11 @@ async function ask(trust: Trust, address: string, store: ChainStore | undefined)
 }
 
 async function headOf(
-  { reader }: Connection,
+  { reader }: ClientConnection,
   address: string,
   store: ChainStore | undefined,
-): Promise<Answered> {
-  const { height, time, amendments } = await clientOf(reader).governance()
+): Promise<RespondingNode> {
+  const { height, time, amendments } = await wrapReader(reader).governance()
   const validators = amendedAt(reader.trust.genesis, amendments, height + 1).validators.map(
     ({ name }) => name,
   )

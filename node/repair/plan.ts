@@ -27,10 +27,10 @@
  */
 import { MAX_ROUND, quorum } from '../../consensus/index.ts'
 import { compareSlots, type SignedSlot } from '../../storage/index.ts'
-import type { Members } from './check-home.ts'
-import type { HomeFault } from './check-keys.ts'
-import type { DatabaseFinding, Findings, Guards } from './findings.ts'
-import type { Answered, Other } from './others.ts'
+import type { KnownValidators } from './check-home.ts'
+import type { FileDamage } from './check-keys.ts'
+import type { DatabaseCondition, DataConditions, GuardConditions } from './findings.ts'
+import type { RespondingNode, OtherNode } from './others.ts'
 import { canGoFirst } from './recovery.ts'
 import { barrierAt, COMMIT_STEP } from './signed-slots.ts'
 
@@ -40,12 +40,12 @@ export interface KnownBackup {
 }
 
 /** All that is known about a home. */
-export interface Situation extends Findings {
-  readonly members: Omit<Members, 'addresses'>
+export interface HomeState extends DataConditions {
+  readonly members: Omit<KnownValidators, 'addresses'>
   /** The nodes that were asked, without this one. */
-  readonly others: readonly Other[]
+  readonly others: readonly OtherNode[]
   /** The answers of a lone validator's live copies, which are also among `others`. */
-  readonly copies?: readonly Other[]
+  readonly copies?: readonly OtherNode[]
   /** This node's own address, if another process answers there. */
   readonly runsAt?: string | undefined
   /** Whether a file outside `data/` shows that the node has had blocks. */
@@ -55,7 +55,7 @@ export interface Situation extends Findings {
 }
 
 /** The operator's options of `psephos repair`. */
-export interface Choices {
+export interface RepairChoices {
   /** States that no other node has a later block than this home's database. */
   readonly alone?: boolean | undefined
   /** Consents to the loss of all blocks above this height. */
@@ -90,7 +90,7 @@ export type RepairStep =
   /** Lets this validator vote before the other restored validators (`recovery.ts`). */
   | { readonly act: 'go-first' }
 
-export type Obstacle =
+export type RepairObstacle =
   | 'file-damaged'
   | 'key-in-use'
   | 'fork'
@@ -109,7 +109,7 @@ export type Obstacle =
  * The steps of a repair and what follows them, or the reason why the home cannot be repaired as requested. If
  * a crash interrupts the steps, the daemon afterwards either runs safely or refuses to start.
  */
-export type Plan =
+export type RepairPlan =
   | {
       readonly ok: true
       readonly steps: readonly RepairStep[]
@@ -117,26 +117,26 @@ export type Plan =
       /** Set if the steps give up all blocks above the database. */
       readonly isLoss?: true
     }
-  | { readonly ok: false; readonly obstacle: Obstacle }
+  | { readonly ok: false; readonly obstacle: RepairObstacle }
 
-const refused = (obstacle: Obstacle): Plan => ({ ok: false, obstacle })
-const planned = (steps: readonly RepairStep[], next: 'start' | 'repair' | 'catch-up' = 'start'): Plan => ({
+const refused = (obstacle: RepairObstacle): RepairPlan => ({ ok: false, obstacle })
+const planned = (steps: readonly RepairStep[], next: 'start' | 'repair' | 'catch-up' = 'start'): RepairPlan => ({
   ok: true,
   steps,
   next,
 })
 
-export function planRepair(situation: Situation, choices: Choices = {}): Plan {
-  const lost = situation.faults.filter(needsBackup)
+export function planRepair(state: HomeState, choices: RepairChoices = {}): RepairPlan {
+  const lost = state.faults.filter(needsBackup)
   if (lost.length > 0 && choices.backup !== undefined)
     return planned(
       lost.map(({ path }) => ({ act: 'take-file', path })),
       'repair',
     )
   if (lost.some(({ kind }) => kind === 'file')) return refused('file-damaged')
-  const plan = planData(situation, choices)
+  const plan = planData(state, choices)
   if (!plan.ok) return plan
-  const records = situation.faults
+  const records = state.faults
     .filter((fault) => !needsBackup(fault))
     .map(
       ({ path, kind }): RepairStep => ({ act: 'forget-record', path, isLasting: kind === 'trustee-record' }),
@@ -147,20 +147,20 @@ export function planRepair(situation: Situation, choices: Choices = {}): Plan {
   return steps.length === 0 ? refused('file-damaged') : { ...plan, steps, next: 'repair' }
 }
 
-export function needsBackup({ kind }: HomeFault): boolean {
+export function needsBackup({ kind }: FileDamage): boolean {
   return kind === 'file' || kind === 'missing-key'
 }
 
 /** Whether the other validators are a quorum without this one. */
-export function canOthersGoOn({ count }: Pick<Members, 'count'>): boolean {
+export function canOthersGoOn({ count }: Pick<KnownValidators, 'count'>): boolean {
   return count - 1 >= quorum(count)
 }
 
-function planData(situation: Situation, choices: Choices): Plan {
-  const { database, guards, members, isRestored } = situation
-  if (situation.runsAt !== undefined) return refused('key-in-use')
-  if (situation.isKeyInUse) {
-    const plan = planData({ ...situation, isKeyInUse: false, isRestored: true }, choices)
+function planData(state: HomeState, choices: RepairChoices): RepairPlan {
+  const { database, guards, members, isRestored } = state
+  if (state.runsAt !== undefined) return refused('key-in-use')
+  if (state.isKeyInUse) {
+    const plan = planData({ ...state, isKeyInUse: false, isRestored: true }, choices)
     if (!plan.ok || plan.steps[0]?.act === 'ask-others') return plan
     return { ...plan, steps: [{ act: 'ask-others' }, ...plan.steps] }
   }
@@ -168,52 +168,52 @@ function planData(situation: Situation, choices: Choices): Plan {
     if (!isRestored) return refused('not-restored')
     return canGoFirst(members.count) ? planned([{ act: 'go-first' }]) : refused('cannot-go-first')
   }
-  if (rivalOf(situation) !== undefined) {
+  if (rivalOf(state) !== undefined) {
     const mark: readonly RepairStep[] = guards === undefined ? [] : [{ act: 'ask-others' }]
     return choices.fetch ? planned([...mark, { act: 'leave-chain' }], 'catch-up') : refused('fork')
   }
-  if (members.isLone && database.is === 'damaged') return planOnlyCopy(situation, choices)
+  if (members.isLone && database.is === 'damaged') return planOnlyCopy(state, choices)
   const mend: readonly RepairStep[] = database.is === 'damaged' ? [{ act: 'mend-database' }] : []
   if (guards === undefined) return planned(mend)
-  const [ahead, height] = [aheadOf(situation), heightOf(database)]
+  const [ahead, height] = [aheadOf(state), heightOf(database)]
   const wouldGoOn = choices.alone === true || choices.giveUpAfter !== undefined
   if (ahead !== undefined && wouldGoOn) return refused('behind')
   if (ahead !== undefined && members.isLone) {
-    const isCovered = areSound(database, guards) && journalHeight(guards) >= ahead.height
-    const next = areCopiesEnough(situation) ? 'start' : 'catch-up'
+    const isCovered = areSound(database, guards) && walHeight(guards) >= ahead.height
+    const next = areCopiesEnough(state) ? 'start' : 'catch-up'
     return planned(isCovered || isRestored ? [] : [{ act: 'ask-others' }], next)
   }
-  if (isRestored && !wouldGoOn && areCopiesEnough(situation)) return planned([])
+  if (isRestored && !wouldGoOn && areCopiesEnough(state)) return planned([])
   const mayLose = members.isLone
-    ? choices.signedUpTo !== undefined || (reachedOf(situation) ?? Number.POSITIVE_INFINITY) > height
+    ? choices.signedUpTo !== undefined || (reachedOf(state) ?? Number.POSITIVE_INFINITY) > height
     : isRestored && wouldGoOn && !canOthersGoOn(members) && database.is === 'sound'
-  if (mayLose) return planLoss(situation, guards, choices)
-  const plan = planGuards(situation, guards, choices)
+  if (mayLose) return planLoss(state, guards, choices)
+  const plan = planGuards(state, guards, choices)
   return plan.ok ? planned([...plan.steps, ...mend]) : plan
 }
 
 /** Whether all live copies answer, and one of them has every block that is known to exist. */
-export function areCopiesEnough(situation: Situation): boolean {
-  const { copies = [], database, backup } = situation
-  const known = Math.max(heightOf(database), aheadOf(situation)?.height ?? 0, backup?.height ?? 0)
+export function areCopiesEnough(state: HomeState): boolean {
+  const { copies = [], database, backup } = state
+  const known = Math.max(heightOf(database), aheadOf(state)?.height ?? 0, backup?.height ?? 0)
   const highest = highestOf(copies, 'same-chain')?.height ?? -1
   return highest >= known && copies.every(({ is }) => is === 'same-chain')
 }
 
 /** Plans for a lone validator's damaged database. The next repair sees how much of the chain is left. */
-function planOnlyCopy(situation: Situation, choices: Choices): Plan {
-  const reached = reachedOf(situation)
+function planOnlyCopy(state: HomeState, choices: RepairChoices): RepairPlan {
+  const reached = reachedOf(state)
   const height = Math.max(1, reached ?? 0)
-  const hasCopy = choices.fetch || (reached !== undefined && (aheadOf(situation)?.height ?? 0) >= height)
+  const hasCopy = choices.fetch || (reached !== undefined && (aheadOf(state)?.height ?? 0) >= height)
   if (!hasCopy) return planned([{ act: 'try-on-copy', height }, { act: 'mend-database' }], 'repair')
   // Without its database and without a guard, the home would look new, and sign block 1 again.
-  const isUnguarded = situation.guards !== undefined && !situation.isRestored && !reached
+  const isUnguarded = state.guards !== undefined && !state.isRestored && !reached
   const mark: readonly RepairStep[] = isUnguarded ? [{ act: 'ask-others' }] : []
   return planned([...mark, { act: 'mend-database' }], 'repair')
 }
 
-function planLoss(situation: Situation, guards: Guards, choices: Choices): Plan {
-  const { database, others, members, backup } = situation
+function planLoss(state: HomeState, guards: GuardConditions, choices: RepairChoices): RepairPlan {
+  const { database, others, members, backup } = state
   const height = heightOf(database)
   const isRecordAhead = (finalHeight(database, guards) ?? 0) > height
   const isDoubtful =
@@ -229,8 +229,8 @@ function planLoss(situation: Situation, guards: Guards, choices: Choices): Plan 
   return { ok: true, steps: [step], next: 'start', isLoss: true }
 }
 
-function planGuards(situation: Situation, guards: Guards, choices: Choices): Plan {
-  const { database, members, isRestored, hasRun } = situation
+function planGuards(state: HomeState, guards: GuardConditions, choices: RepairChoices): RepairPlan {
+  const { database, members, isRestored, hasRun } = state
   const { journal, lastSigned } = guards
   const { signedUpTo, alone } = choices
   if (signedUpTo === undefined && isRestored && !alone) return planned([])
@@ -248,11 +248,11 @@ function planGuards(situation: Situation, guards: Guards, choices: Choices): Pla
   }
   if (alone) return refused('not-alone')
   // A journal below the chain's height does not show what the validator signed at later heights.
-  const isJournalOfNow = journalHeight(guards) >= Math.max(1, heightOf(database))
+  const isJournalOfNow = walHeight(guards) >= Math.max(1, heightOf(database))
   if (!isJournalOfNow && lastSigned.is !== 'sound' && signedUpTo === undefined)
     return planned([{ act: 'ask-others' }])
   const next = database.is === 'sound' ? database.height + 1 : 0
-  const height = Math.max(journalHeight(guards), recordOf(guards)?.slot.height ?? 0, signedUpTo ?? 0, next)
+  const height = Math.max(walHeight(guards), recordOf(guards)?.slot.height ?? 0, signedUpTo ?? 0, next)
   return planned([barUpTo(height, recordOf(guards))])
 }
 
@@ -264,7 +264,7 @@ function barUpTo(height: number, known: SignedSlot | undefined): RepairStep {
 }
 
 /** Returns the node with the highest block above this home's chain, if there is one. */
-export function aheadOf({ others, database }: Situation): Answered | undefined {
+export function aheadOf({ others, database }: HomeState): RespondingNode | undefined {
   const highest = highestOf(others, 'same-chain')
   return highest !== undefined && highest.height > heightOf(database) ? highest : undefined
 }
@@ -273,29 +273,29 @@ export function aheadOf({ others, database }: Situation): Answered | undefined {
  * Returns a node that has another chain. Former validators can sign a false chain, so such a node is ignored
  * if this validator is not lone and another node has its last block.
  */
-export function rivalOf({ others, database, members }: Situation): Answered | undefined {
+export function rivalOf({ others, database, members }: HomeState): RespondingNode | undefined {
   const isBacked = !members.isLone && (highestOf(others, 'same-chain')?.height ?? -1) >= heightOf(database)
   return isBacked ? undefined : highestOf(others, 'other-chain')
 }
 
-function highestOf(others: readonly Other[], is: Answered['is']): Answered | undefined {
-  return others.filter((one): one is Answered => one.is === is).sort((a, b) => b.height - a.height)[0]
+function highestOf(others: readonly OtherNode[], is: RespondingNode['is']): RespondingNode | undefined {
+  return others.filter((one): one is RespondingNode => one.is === is).sort((a, b) => b.height - a.height)[0]
 }
 
 /** Returns the last block that a lone validator may have made final, or undefined if the home cannot tell. */
-function reachedOf({ database, guards, isRestored, hasRun }: Situation): number | undefined {
+function reachedOf({ database, guards, isRestored, hasRun }: HomeState): number | undefined {
   if (guards === undefined || isRestored) return undefined
   if (isNewHome(database, guards)) return hasRun ? undefined : 0
   return finalHeight(database, guards)
 }
 
 /** Returns the height that a lone validator's chain needs by its guards; undefined if both are lost. */
-export function finalHeight(database: DatabaseFinding, guards: Guards): number | undefined {
+export function finalHeight(database: DatabaseCondition, guards: GuardConditions): number | undefined {
   const { journal, lastSigned } = guards
   const isJournalSound = journal.is === 'sound' && !isOutOfDate(database, guards)
   if (lastSigned.is !== 'sound' && !isJournalSound) return undefined
   // A validator stores a block before it begins the next height.
-  const stored = Math.max(0, journalHeight(guards) - 1)
+  const stored = Math.max(0, walHeight(guards) - 1)
   const slot = recordOf(guards)?.slot
   if (slot === undefined) return stored
   // It signs a commit before it stores the block. After a kill in between, its journal gives the same block.
@@ -304,25 +304,25 @@ export function finalHeight(database: DatabaseFinding, guards: Guards): number |
   return Math.max(stored, slot.step === COMMIT_STEP && !isReplayed ? slot.height : slot.height - 1)
 }
 
-export function heightOf(database: DatabaseFinding): number {
+export function heightOf(database: DatabaseCondition): number {
   return database.is === 'sound' ? database.height : 0
 }
 
-function journalHeight({ journal }: Guards): number {
+function walHeight({ journal }: GuardConditions): number {
   return 'height' in journal ? (journal.height ?? 0) : 0
 }
 
-function recordOf({ lastSigned }: Guards): SignedSlot | undefined {
+function recordOf({ lastSigned }: GuardConditions): SignedSlot | undefined {
   return lastSigned.is === 'sound' ? lastSigned.recorded : undefined
 }
 
 /** Whether a daemon can start with these guards as they are. */
-export function areSound(database: DatabaseFinding, guards: Guards): boolean {
+export function areSound(database: DatabaseCondition, guards: GuardConditions): boolean {
   return guards.journal.is === 'sound' && guards.lastSigned.is === 'sound' && !isOutOfDate(database, guards)
 }
 
 /** Whether `data/` looks as if no node had ever run in it. `openGuards` lets such a home start. */
-export function isNewHome(database: DatabaseFinding, { journal, lastSigned }: Guards): boolean {
+export function isNewHome(database: DatabaseCondition, { journal, lastSigned }: GuardConditions): boolean {
   const isJournalNew = journal.is === 'missing' || (journal.is === 'sound' && journal.height === 0)
   const isRecordNew =
     lastSigned.is === 'missing' || (lastSigned.is === 'sound' && lastSigned.recorded === undefined)
@@ -339,7 +339,7 @@ export function isNewHome(database: DatabaseFinding, { journal, lastSigned }: Gu
  * node begins a new journal. If the record is lost, such a journal counts as outdated, even though the node
  * may only have been an observer at the later heights.
  */
-function isOutOfDate(database: DatabaseFinding, { journal, lastSigned }: Guards): boolean {
+function isOutOfDate(database: DatabaseCondition, { journal, lastSigned }: GuardConditions): boolean {
   if (journal.is !== 'sound') return false
   if (lastSigned.is === 'sound') return (lastSigned.recorded?.slot.height ?? 0) > journal.height
   return journal.height < heightOf(database)

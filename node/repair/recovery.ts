@@ -9,7 +9,7 @@
  *   Each honest member of that quorum had signed at height s - 1, and had first stored that height durably in
  *   its last-signed record.
  * - A validator reports its height only while its last-signed record is at most one height above its last
- *   block (`mayTellHeight`). So each of those honest validators reports s - 2 or more, or does not answer at
+ *   block (`mayReportHeight`). So each of those honest validators reports s - 2 or more, or does not answer at
  *   all. This remains true at any later time, even if that validator has itself been restored or repaired.
  * - Any quorum of the other validators has more than f members in common with that first quorum, where f is
  *   the maximum number of faulty validators. So it includes one of those honest validators [R1]. The highest
@@ -49,7 +49,7 @@ import {
   verifyCertificate,
   verifyReached,
 } from '../../consensus/index.ts'
-import { listText, RecentMap, toHex } from '../../core/base/index.ts'
+import { listText, LruMap, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import type { Genesis } from '../../core/ledger/index.ts'
 import {
@@ -75,7 +75,7 @@ import { barrierAt, COMMIT_STEP } from './signed-slots.ts'
  * Whether a validator may report its height to a restored validator. It may if its last signature is at most
  * one height above its last block.
  */
-export function mayTellHeight(last: SigningSlot | undefined, height: number): boolean {
+export function mayReportHeight(last: SigningSlot | undefined, height: number): boolean {
   return (last?.height ?? 0) <= height + 1
 }
 
@@ -89,7 +89,7 @@ export function canGoFirst(n: number): boolean {
 }
 
 /** Whether a restored validator has enough other validators to ask in a network of n validators. */
-export function canAskOthers(n: number): boolean {
+export function canQueryOthers(n: number): boolean {
   return n - 1 >= quorum(n) || canGoFirst(n)
 }
 
@@ -112,12 +112,12 @@ interface Dependencies {
 }
 
 /** Asks the other validators for their heights until this restored validator may vote again. */
-export class Recovery {
+export class SigningRecovery {
   readonly #options: { readonly networkId: Uint8Array; readonly validatorSets: ValidatorSets }
   readonly #dependencies: Dependencies
   /** The highest height that each validator has reported, by the validator's public key in hexadecimal. */
   readonly #heights = new Map<string, number>()
-  readonly #asked = new RecentMap<true>(MAX_KNOWN_PEERS)
+  readonly #asked = new LruMap<true>(MAX_KNOWN_PEERS)
   #opening: Promise<void> | undefined
   /** Whether a peer has seen this validator vote at a height that no other validator has reached. */
   #isAhead = false

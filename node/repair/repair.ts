@@ -6,7 +6,7 @@
 
 import { cp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Trust } from '../../client/index.ts'
+import type { TrustRoot } from '../../client/index.ts'
 import { assert } from '../../core/base/index.ts'
 import {
   copyAside,
@@ -15,7 +15,7 @@ import {
   openLevelDatabase,
   requireUnlocked,
   StorageError,
-  saveJournal,
+  saveWal,
   saveLastSigned,
   systemFiles,
 } from '../../storage/index.ts'
@@ -27,21 +27,21 @@ import { loadNote, removeNote, saveNote } from '../home/notes.ts'
 import { DECRYPTED_PATH, openDecryptions } from '../home/trustee-decryptions.ts'
 import type { AskPassphrase } from '../keys/keys.ts'
 import { throwNodeError } from '../lifetime.ts'
-import { type Advice, adviceFor, type Story } from './advice.ts'
+import { type RepairAdvice, adviceFor, type RepairContext } from './advice.ts'
 import { isAsInBackup } from './against-backup.ts'
 import type { OnHeight } from './check-chain.ts'
 import { checkFiles } from './check-files.ts'
 import { type CheckedHome, checkHome } from './check-home.ts'
-import { Consent, type CopyWait } from './consent.ts'
+import { OperatorConsent, type CopyWait } from './consent.ts'
 import { checkDatabase } from './findings.ts'
-import { type Choices, needsBackup, type Plan, planRepair, type RepairStep } from './plan.ts'
+import { type RepairChoices, needsBackup, type RepairPlan, planRepair, type RepairStep } from './plan.ts'
 import { markFirst, markRestored, unmarkRestored } from './restored-home.ts'
-import { type StoryOptions, storyOf } from './story.ts'
-import { type TakenFiles, takeFiles } from './take-files.ts'
+import { type RepairContextOptions, gatherRepairContext } from './story.ts'
+import { type ReplacementFiles, loadReplacementFiles } from './take-files.ts'
 
 export interface RepairOptions
-  extends Pick<StoryOptions, 'home' | 'peers' | 'now' | 'onAsk' | 'lacksPassphrase'> {
-  readonly choices: Choices
+  extends Pick<RepairContextOptions, 'home' | 'peers' | 'now' | 'onAsk' | 'lacksPassphrase'> {
+  readonly choices: RepairChoices
   readonly ask: AskPassphrase
   /** Whether to open encrypted keys even if the plan does not depend on them. */
   readonly opensKeys: boolean
@@ -50,19 +50,19 @@ export interface RepairOptions
 
 /** The story and the plan of a repair. The caller must call `close`, which unlocks the database. */
 export interface Repair {
-  readonly story: Story
-  readonly plan: Plan
-  readonly advice: Advice
+  readonly story: RepairContext
+  readonly plan: RepairPlan
+  readonly advice: RepairAdvice
   /** Whether encrypted keys were not opened. */
   readonly isLocked: boolean
   /** Carries out the plan. Returns the paths of the files that were set aside, or why it changed nothing. */
-  carryOut(): Promise<{ readonly setAside: readonly string[] } | { readonly refusal: Advice }>
+  carryOut(): Promise<{ readonly setAside: readonly string[] } | { readonly refusal: RepairAdvice }>
   close(): Promise<void>
 }
 
 /** Returns the wait of a running validator for its live copy, or undefined if no node waits in this home. */
 export async function runningWait(home: string): Promise<CopyWait | undefined> {
-  const wait = await new Consent(home).loadWait()
+  const wait = await new OperatorConsent(home).loadWait()
   if (wait === undefined) return undefined
   try {
     await (await openLevelDatabase(dataPaths(home).database)).close()
@@ -86,11 +86,11 @@ async function look(options: RepairOptions): Promise<Repair> {
   const checked = await checkHome(home, { ask: options.opensKeys || needsKey ? ask : undefined, onHeight })
   try {
     const judged = await withBackupsWord(checked, choices.backup)
-    const story = await storyOf(judged, { ...options, asksOwnAddress: true })
+    const story = await gatherRepairContext(judged, { ...options, asksOwnAddress: true })
     const plan = planRepair(story, choices)
     const paths = plan.ok ? plan.steps.flatMap((step) => (step.act === 'take-file' ? [step.path] : [])) : []
     const taken =
-      paths.length > 0 ? await takeFiles({ home, backup: choices.backup! }, paths, ask) : undefined
+      paths.length > 0 ? await loadReplacementFiles({ home, backup: choices.backup! }, paths, ask) : undefined
     const advice = adviceFor(plan, story)
     return {
       story,
@@ -117,11 +117,11 @@ async function withBackupsWord(checked: CheckedHome, backup: string | undefined)
 
 interface Work extends RepairOptions {
   readonly checked: CheckedHome
-  readonly story: Story
-  readonly taken: TakenFiles | undefined
+  readonly story: RepairContext
+  readonly taken: ReplacementFiles | undefined
 }
 
-async function carryOut(plan: Plan, work: Work): ReturnType<Repair['carryOut']> {
+async function carryOut(plan: RepairPlan, work: Work): ReturnType<Repair['carryOut']> {
   assert(plan.ok, 'only a plan that can be carried out is')
   const { home, now, story } = work
   if (work.checked.chain.isUnlocked) await requireUnlocked(dataPaths(home).database)
@@ -174,7 +174,7 @@ async function carryOutStep(step: RepairStep, keep: Keep, work: Work): Promise<v
       await keep(paths.lastSigned, copyAside)
       await saveLastSigned(paths.lastSigned, step.recorded)
       await keep(paths.journal, copyAside)
-      await saveJournal(paths.journal, step.recorded.slot.height, step.isSilent ? [SILENCE] : [])
+      await saveWal(paths.journal, step.recorded.slot.height, step.isSilent ? [SILENCE] : [])
       return unmarkRestored(paths)
     case 'ask-others':
       // The trustee's records may be as old as the guards.
@@ -225,7 +225,7 @@ async function mendedHeight(path: string, { checked, onHeight }: Work): Promise<
   } catch {
     return 0
   }
-  const { height, count, close } = await checkDatabase(path, checked.files.trust as Trust, onHeight)
+  const { height, count, close } = await checkDatabase(path, checked.files.trust as TrustRoot, onHeight)
   await close()
   return count === 0 ? height : 0
 }

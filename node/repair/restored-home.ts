@@ -8,28 +8,28 @@
  * at its machine's next boot.
  */
 import { MAX_HEIGHT, MAX_ROUND } from '../../consensus/index.ts'
-import { assert, refuse, Turns, utf8 } from '../../core/base/index.ts'
+import { assert, refuse, Mutex, utf8 } from '../../core/base/index.ts'
 import {
   compareSlots,
-  type Files,
-  type Journal,
+  type DurableFiles,
+  type WriteAheadLog,
   type LastSigned,
   openGuards,
   readLastSigned,
   type SignedSlot,
   type SigningSlot,
-  saveJournal,
+  saveWal,
   saveLastSigned,
   systemFiles,
 } from '../../storage/index.ts'
 import { SILENCE } from '../agreement/journal-record.ts'
 import { keyInUse } from '../agreement/own-key.ts'
 import { type DataPaths, dataPaths, exists } from '../home/home.ts'
-import { Consent } from './consent.ts'
+import { OperatorConsent } from './consent.ts'
 import { MAX_MARK_BYTES } from './limits.ts'
 
 interface Guards {
-  readonly journal: Journal
+  readonly journal: WriteAheadLog
   readonly lastSigned: LastSigned
 }
 
@@ -47,24 +47,24 @@ export function afterSilence(recorded: SignedSlot): VotingStart {
 
 /** A home's journal and last-signed record, which are locked while it is unknown what its key has signed. */
 export class HomeGuards implements Guards {
-  readonly consent: Consent
+  readonly consent: OperatorConsent
   readonly #paths: DataPaths
-  readonly #files: Files
-  readonly #writes = new Turns()
+  readonly #files: DurableFiles
+  readonly #writes = new Mutex()
   #inner: Guards | undefined
   #isLocked = true
   #hasSigned = false
   #goesFirst = false
   #recordedSlot: SigningSlot | undefined
 
-  private constructor(home: string, files: Files) {
-    this.consent = new Consent(home, files)
+  private constructor(home: string, files: DurableFiles) {
+    this.consent = new OperatorConsent(home, files)
     this.#paths = dataPaths(home)
     this.#files = files
   }
 
   /** Opens the guards, locked if the home is restored. Rejects like `openGuards`, or with `key-in-use`. */
-  static async open(home: string, chainHeight: number, files: Files = systemFiles): Promise<HomeGuards> {
+  static async open(home: string, chainHeight: number, files: DurableFiles = systemFiles): Promise<HomeGuards> {
     const guards = new HomeGuards(home, files)
     const paths = guards.#paths
     const has = async (path: string): Promise<boolean> =>
@@ -97,7 +97,7 @@ export class HomeGuards implements Guards {
     return this.#recordedSlot
   }
 
-  readonly journal: Journal = {
+  readonly journal: WriteAheadLog = {
     // While locked, the journal reports a height that no chain can reach, so the consensus runner never
     // starts a height.
     height: () => (this.#isLocked ? MAX_HEIGHT : this.#opened.journal.height()),
@@ -105,7 +105,7 @@ export class HomeGuards implements Guards {
     append: (record) => this.#opened.journal.append(record),
     sync: () => this.#opened.journal.sync(),
     reset: (height) => this.#opened.journal.reset(height),
-    close: () => this.#writes.take(async () => this.#inner?.journal.close()),
+    close: () => this.#writes.runExclusive(async () => this.#inner?.journal.close()),
   }
 
   readonly lastSigned: LastSigned = {
@@ -118,7 +118,7 @@ export class HomeGuards implements Guards {
     last: () =>
       this.#isLocked ? { height: MAX_HEIGHT, round: MAX_ROUND, step: 3 } : this.#opened.lastSigned.last(),
     mayHaveSigned: (slot, bytes) => this.#isLocked || this.#opened.lastSigned.mayHaveSigned(slot, bytes),
-    close: () => this.#writes.take(async () => this.#inner?.lastSigned.close()),
+    close: () => this.#writes.runExclusive(async () => this.#inner?.lastSigned.close()),
   }
 
   get #opened(): Guards {
@@ -134,13 +134,13 @@ export class HomeGuards implements Guards {
 
   /** Makes the lock last beyond this run. */
   markRestored(): Promise<void> {
-    return this.#writes.take(() => markRestored(this.#paths, 'Older than its own signature.', this.#files))
+    return this.#writes.runExclusive(() => markRestored(this.#paths, 'Older than its own signature.', this.#files))
   }
 
   /** Keeps the validator from starting until `psephos repair` has run. */
   markKeyInUse(): Promise<void> {
     const text = utf8('Another process has signed with the key of this validator.\n')
-    return this.#writes.take(() => this.#files.replace(this.#paths.keyInUse, text))
+    return this.#writes.runExclusive(() => this.#files.replace(this.#paths.keyInUse, text))
   }
 
   /**
@@ -149,7 +149,7 @@ export class HomeGuards implements Guards {
    */
   unlock(start: VotingStart): Promise<void> {
     const [paths, files] = [this.#paths, this.#files]
-    return this.#writes.take(async () => {
+    return this.#writes.runExclusive(async () => {
       await this.#inner?.journal.close()
       await this.#inner?.lastSigned.close()
       this.#inner = undefined
@@ -159,7 +159,7 @@ export class HomeGuards implements Guards {
       const isHigher = known !== undefined && compareSlots(known.slot, start.recorded.slot) > 0
       const { recorded, height, isSilent } = isHigher && start.isSilent ? afterSilence(known) : start
       await saveLastSigned(paths.lastSigned, recorded, files)
-      await saveJournal(paths.journal, height, isSilent ? [SILENCE] : [], files)
+      await saveWal(paths.journal, height, isSilent ? [SILENCE] : [], files)
       await unmarkRestored(paths, files)
       this.#inner = await openGuards(paths, height - 1, files)
       this.#isLocked = false
@@ -171,7 +171,7 @@ export class HomeGuards implements Guards {
 export async function markRestored(
   paths: DataPaths,
   text: string,
-  files: Files = systemFiles,
+  files: DurableFiles = systemFiles,
 ): Promise<void> {
   await files.prepare(paths.restored)
   await files.replace(paths.restored, utf8(`${text}\n`))
@@ -183,7 +183,7 @@ export function isRestored({ restored }: DataPaths): Promise<boolean> {
 }
 
 /** Durably records the operator's decision that this validator votes before the other restored validators. */
-export async function markFirst({ goesFirst }: DataPaths, files: Files = systemFiles): Promise<void> {
+export async function markFirst({ goesFirst }: DataPaths, files: DurableFiles = systemFiles): Promise<void> {
   await files.replace(goesFirst, utf8('Goes first of the validators that were restored.\n'))
 }
 
@@ -191,7 +191,7 @@ export async function markFirst({ goesFirst }: DataPaths, files: Files = systemF
  * Removes the files that mark a home as restored. Call it only when the journal and the last-signed record
  * are on disk.
  */
-export async function unmarkRestored(paths: DataPaths, files: Files = systemFiles): Promise<void> {
+export async function unmarkRestored(paths: DataPaths, files: DurableFiles = systemFiles): Promise<void> {
   // This file goes first, because it must not outlast a crash and apply to a later recovery.
   await files.remove(paths.goesFirst)
   await files.remove(paths.restored)

@@ -21,33 +21,33 @@
  *   hears, but the only validator may have signed other blocks by then.
  * - Rule 5 misses a twin that cannot be dialled, as behind a sentry. Both may then sign a chain each.
  */
-import { listText, Turns, toHex } from '../../core/base/index.ts'
+import { listText, Mutex, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { heartbeatAfter } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import { peerAt, usableAddresses } from '../../network/multiaddrs.ts'
 import { compareSlots, type SigningSlot } from '../../storage/index.ts'
-import type { Agreement } from '../agreement/agreement.ts'
+import type { ConsensusReactor } from '../agreement/agreement.ts'
 import { slotOf } from '../agreement/consensus-message.ts'
 import { keyInUse } from '../agreement/own-key.ts'
-import type { AgreementOptions } from '../agreement/validator-sets.ts'
-import type { CommonParts } from '../chain/chain.ts'
-import type { Decryptions } from '../home/trustee-decryptions.ts'
+import type { ConsensusOptions } from '../agreement/validator-sets.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
+import type { DecryptionRecords } from '../home/trustee-decryptions.ts'
 import type { PeerHead } from '../sync/sync.ts'
 import type { CopyWait } from './consent.ts'
 import { COPY_PATIENCE_MS, MAX_UNEXPLAINED_GROWTHS } from './limits.ts'
 import type { LiveCopies, LiveCopy } from './live-copies.ts'
-import { Recovery } from './recovery.ts'
+import { SigningRecovery } from './recovery.ts'
 import type { HomeGuards, VotingStart } from './restored-home.ts'
 
-interface Dependencies extends CommonParts {
+interface Dependencies extends CommonDependencies {
   /** Without guards, the gate is always open. */
   readonly guards: HomeGuards | undefined
   /** Undefined if the node has no trustee. */
-  readonly decryptions: Decryptions | undefined
+  readonly decryptions: DecryptionRecords | undefined
   readonly copies: LiveCopies
   readonly findRunning: ((addresses: readonly string[]) => Promise<string | undefined>) | undefined
-  readonly agreement: Pick<Agreement, 'askForOwnVote' | 'hearOwnVote' | 'ownVote' | 'locked' | 'unlocked'>
+  readonly agreement: Pick<ConsensusReactor, 'askForOwnVote' | 'hearOwnVote' | 'ownVote' | 'locked' | 'unlocked'>
   readonly random: Random
   /** Called when the node may begin to sign and decrypt, or must pause. */
   readonly onMayAct: (mayAct: boolean) => void
@@ -56,11 +56,11 @@ interface Dependencies extends CommonParts {
   readonly onCopied: () => void
 }
 
-export class StartGate {
-  readonly #options: AgreementOptions
+export class DoubleSignGate {
+  readonly #options: ConsensusOptions
   readonly #dependencies: Dependencies
-  readonly #turns = new Turns()
-  #recovery: Recovery | undefined
+  readonly #turns = new Mutex()
+  #recovery: SigningRecovery | undefined
   /** Rule 1: whether the node has found its disk to be old, and whether the marks are being written. */
   #isOld = false
   #isMarking = false
@@ -78,7 +78,7 @@ export class StartGate {
   #mayAct = false
   #isStopped = false
 
-  constructor(options: AgreementOptions, dependencies: Dependencies) {
+  constructor(options: ConsensusOptions, dependencies: Dependencies) {
     this.#options = options
     this.#dependencies = dependencies
   }
@@ -102,7 +102,7 @@ export class StartGate {
 
   async stop(): Promise<void> {
     this.#isStopped = true
-    await this.#turns.ended()
+    await this.#turns.waitForUnlock()
   }
 
   copies(): readonly LiveCopy[] {
@@ -197,7 +197,7 @@ export class StartGate {
 
   #post(work: () => Promise<void>): void {
     if (this.#isStopped) return
-    void this.#turns.take(work).then(() => this.#update(), this.#dependencies.onFailure)
+    void this.#turns.runExclusive(work).then(() => this.#update(), this.#dependencies.onFailure)
   }
 
   #update(): void {
@@ -275,7 +275,7 @@ export class StartGate {
 
   #recover(guards: HomeGuards): void {
     const { agreement, copies } = this.#dependencies
-    this.#recovery = new Recovery(this.#options, {
+    this.#recovery = new SigningRecovery(this.#options, {
       ...this.#dependencies,
       goesFirst: guards.goesFirst,
       hasCopies: copies.list().length > 0,

@@ -8,20 +8,20 @@ import { hashIn, loadManifest } from '../backup/manifest.ts'
 import { BACKUP_MANIFEST, exists } from '../home/home.ts'
 import { chosenBackupFolder, loadNote } from '../home/notes.ts'
 import { serviceCommands } from '../home/service.ts'
-import type { LiveElection, Story } from './advice.ts'
+import type { LiveElection, RepairContext } from './advice.ts'
 import type { CheckedHome } from './check-home.ts'
 import { copiesAmong } from './live-copies.ts'
-import { askOthers } from './others.ts'
-import { type Choices, canOthersGoOn, type KnownBackup, planRepair } from './plan.ts'
+import { queryOtherNodes } from './others.ts'
+import { type RepairChoices, canOthersGoOn, type KnownBackup, planRepair } from './plan.ts'
 
-export interface StoryOptions {
+export interface RepairContextOptions {
   /** The home's path in commands. A home that is being restored does not lie there yet. */
   readonly home: string
   /** Multiaddrs of nodes that the operator names. */
   readonly peers: readonly string[]
   /** The current time in milliseconds since 1970. */
   readonly now: number
-  readonly choices?: Choices
+  readonly choices?: RepairChoices
   /** A backup to name in place of the one in the home's note. */
   readonly backup?: KnownBackup | undefined
   /** Whether `psephos setup` must be given the passphrase of the keys. */
@@ -36,7 +36,7 @@ export interface StoryOptions {
  * have a twin, or if a validator that the network cannot spare has something to repair. In a larger network
  * the daemon asks (`recovery.ts`).
  */
-export async function storyOf(checked: CheckedHome, options: StoryOptions): Promise<Story> {
+export async function gatherRepairContext(checked: CheckedHome, options: RepairContextOptions): Promise<RepairContext> {
   const { directory, files, chain, findings, members } = checked
   const { home } = options
   const { good, keyless } = (await loadNote(directory, 'backup')) ?? {}
@@ -44,7 +44,7 @@ export async function storyOf(checked: CheckedHome, options: StoryOptions): Prom
   const folder = good === undefined ? await chosenBackupFolder(directory) : dirname(good.place)
   const ceremonies = await readdir(join(directory, 'trustee', 'ceremonies')).catch(() => [])
   const isNotedThere = noted !== undefined && (await exists(join(noted.place, BACKUP_MANIFEST)))
-  const story: Story = {
+  const story: RepairContext = {
     ...findings,
     members,
     others: [],
@@ -70,7 +70,7 @@ export async function storyOf(checked: CheckedHome, options: StoryOptions): Prom
   const known = [...options.peers, ...(files.settings?.peers ?? []), ...members.addresses]
   const asked = known.filter((address) => options.asksOwnAddress || !isOwn(address))
   if (asked.length > 0) options.onAsk?.()
-  const answers = await askOthers(files.trust, asked, chain.count === 0 ? chain.store : undefined)
+  const answers = await queryOtherNodes(files.trust, asked, chain.count === 0 ? chain.store : undefined)
   return {
     ...story,
     others: answers.filter(({ address }) => !isOwn(address)),

@@ -10,18 +10,18 @@ import { checkFiles } from './check-files.ts'
 
 const SEED = 'keys/trustee.seed'
 
-export interface TakenFiles {
+export interface ReplacementFiles {
   readonly files: ReadonlyMap<string, Uint8Array>
   /** What the operator loses with them. */
   readonly lines: readonly string[]
 }
 
 /** Loads these files from a backup of the same home. Fails with `backup-invalid`. */
-export async function takeFiles(
+export async function loadReplacementFiles(
   { home, backup }: { readonly home: string; readonly backup: string },
   paths: readonly string[],
   ask: AskPassphrase,
-): Promise<TakenFiles> {
+): Promise<ReplacementFiles> {
   const manifest = await loadManifest(backup)
   const marks = ['peer-id', 'card.json', 'keys/network.key'].map((path) => isAsInBackup(home, manifest, path))
   if (!(await Promise.all(marks)).includes(true)) throw invalidBackup(`${backup} is of another home`)

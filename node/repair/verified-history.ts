@@ -11,7 +11,7 @@ import {
   listRanges,
   type State,
 } from '../../core/ledger/index.ts'
-import { digestBlocks, digestState, type Upkeep } from '../../storage/index.ts'
+import { digestBlocks, digestState, type DatabaseMaintenance } from '../../storage/index.ts'
 import type { VerifiedHistory } from '../home/notes.ts'
 import { MAX_UNHASHED_ELECTIONS } from './limits.ts'
 
@@ -26,7 +26,7 @@ export interface ComparedHistory {
 
 /** Hashes the history of a database whose stored state is `state`, and compares it with an earlier one. */
 export async function compareHistory(
-  database: Upkeep,
+  database: DatabaseMaintenance,
   state: State,
   earlier: VerifiedHistory | undefined,
 ): Promise<ComparedHistory> {

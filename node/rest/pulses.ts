@@ -5,23 +5,23 @@
  * A pulse counts only at its height, and only if it is newer than its author's last one. So a peer cannot
  * make a dead validator look alive by sending a known pulse again. The receiver's wall clock plays no part.
  */
-import { Budget, concatAll, toHex, utf8 } from '../../core/base/index.ts'
+import { RateLimiter, concatAll, toHex, utf8 } from '../../core/base/index.ts'
 import { SIGNATURE_BYTES, verifySignature } from '../../core/crypto/index.ts'
-import { decodePulse, encodePulse, type PeerName, type Pulse, type Verdict } from '../../network/index.ts'
-import type { AgreementOptions, Self } from '../agreement/validator-sets.ts'
-import type { CommonParts } from '../chain/chain.ts'
-import { MAX_PEER_BUDGETS } from '../limits.ts'
+import { decodePulse, encodePulse, type PeerName, type Pulse, type ValidationResult } from '../../network/index.ts'
+import type { ConsensusOptions, OwnSeat } from '../agreement/validator-sets.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
+import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
 import type { Publish } from '../peers/publish.ts'
-import type { Sync } from '../sync/sync.ts'
+import type { BlockSync } from '../sync/sync.ts'
 import { MIN_PULSE_GAP_MS, PEER_PULSES_PER_SECOND } from './limits.ts'
 
-export interface PulsesDependencies extends Pick<CommonParts, 'clock' | 'chain'> {
+export interface PulsesDependencies extends Pick<CommonDependencies, 'clock' | 'chain'> {
   readonly publish: Publish
-  readonly sync: Pick<Sync, 'noteHeight'>
+  readonly sync: Pick<BlockSync, 'noteHeight'>
 }
 
 const DOMAIN = utf8('psephos/pulse/1'.padEnd(32, '\0'))
-const BUDGET = { perSecond: PEER_PULSES_PER_SECOND, burst: PEER_PULSES_PER_SECOND, keys: MAX_PEER_BUDGETS }
+const BUDGET = { perSecond: PEER_PULSES_PER_SECOND, burst: PEER_PULSES_PER_SECOND, keys: MAX_PEER_RATE_LIMITERS }
 
 /** Returns the bytes to sign: domain tag, network id, and the pulse with a signature of zeros. */
 export function pulseBytes(networkId: Uint8Array, pulse: Omit<Pulse, 'signature'>): Uint8Array {
@@ -29,19 +29,19 @@ export function pulseBytes(networkId: Uint8Array, pulse: Omit<Pulse, 'signature'
 }
 
 export class Pulses {
-  readonly #options: AgreementOptions
+  readonly #options: ConsensusOptions
   readonly #dependencies: PulsesDependencies
-  readonly #budget = new Budget(BUDGET)
+  readonly #budget = new RateLimiter(BUDGET)
   /** Each validator's last pulse and its arrival on the monotonic clock, by public key in hexadecimal. */
   readonly #last = new Map<string, Pick<Pulse, 'height' | 'sequence'> & { readonly at: number }>()
   #sequence = 0
 
-  constructor(options: AgreementOptions, dependencies: PulsesDependencies) {
+  constructor(options: ConsensusOptions, dependencies: PulsesDependencies) {
     this.#options = options
     this.#dependencies = dependencies
   }
 
-  send({ index, signer }: Self, awakeUntil: number): void {
+  send({ index, signer }: OwnSeat, awakeUntil: number): void {
     const { chain, clock, publish } = this.#dependencies
     // The wall clock makes the number grow across restarts.
     this.#sequence = Math.max(this.#sequence + 1, Math.floor(clock.now()))
@@ -55,7 +55,7 @@ export class Pulses {
     from: PeerName,
     payload: Uint8Array,
     isUrgent: (pulse: Pulse) => boolean,
-  ): (Pulse & { readonly author: string }) | Exclude<Verdict, 'accept'> {
+  ): (Pulse & { readonly author: string }) | Exclude<ValidationResult, 'accept'> {
     const { chain, clock } = this.#dependencies
     const { networkId, validatorSets } = this.#options
     const decoded = decodePulse(payload)
@@ -70,7 +70,7 @@ export class Pulses {
     const at = clock.monotonic()
     const last = this.#last.get(author)
     const isNews = last?.height !== height || (sequence > last.sequence && at - last.at >= MIN_PULSE_GAP_MS)
-    if (!(isNews || isUrgent(pulse)) || !this.#budget.take(from, 1, at)) return 'ignore'
+    if (!(isNews || isUrgent(pulse)) || !this.#budget.consume(from, 1, at)) return 'ignore'
     if (!verifySignature(pulseBytes(networkId, pulse), pulse.signature, key)) return 'reject'
     this.#last.set(author, { height, sequence, at })
     return { ...pulse, author }

@@ -15,24 +15,24 @@
  */
 import { MAX_HEIGHT } from '../../consensus/index.ts'
 import { heartbeatAfter, isGoverning, restsUntil, restTimesOf } from '../../core/ledger/index.ts'
-import type { PeerName, Pulse, Verdict } from '../../network/index.ts'
-import type { Journal } from '../../storage/index.ts'
+import type { PeerName, Pulse, ValidationResult } from '../../network/index.ts'
+import type { WriteAheadLog } from '../../storage/index.ts'
 import { isSilent } from '../agreement/journal-record.ts'
-import type { AgreementOptions, Self } from '../agreement/validator-sets.ts'
-import type { Committed } from '../chain/chain.ts'
+import type { ConsensusOptions, OwnSeat } from '../agreement/validator-sets.ts'
+import type { CommittedBlock } from '../chain/chain.ts'
 import type { Timer } from '../clock.ts'
-import type { Pool } from '../pool/pool.ts'
+import type { Mempool } from '../pool/pool.ts'
 import { CLOCK_STEP_MS, MIN_AWAKE_BLOCKS, PULSE_INTERVAL_MS, REST_LOOK_MS } from './limits.ts'
 import { Pulses, type PulsesDependencies } from './pulses.ts'
 
-export interface RestDependencies extends PulsesDependencies {
-  readonly pool: Pick<Pool, 'dueAt' | 'onAdded'>
-  readonly journal: Pick<Journal, 'height' | 'records'>
+export interface RestSchedulerDependencies extends PulsesDependencies {
+  readonly pool: Pick<Mempool, 'dueAt' | 'onAdded'>
+  readonly journal: Pick<WriteAheadLog, 'height' | 'records'>
 }
 
-export class Rest {
-  readonly #options: AgreementOptions
-  readonly #dependencies: RestDependencies
+export class RestScheduler {
+  readonly #options: ConsensusOptions
+  readonly #dependencies: RestSchedulerDependencies
   readonly #pulses: Pulses
   /** When each validator's last pulse arrived during a rest, by public key in hexadecimal. */
   readonly #heard = new Map<string, number>()
@@ -52,7 +52,7 @@ export class Rest {
   #isStopped = false
   #timer: Timer | undefined
 
-  constructor(options: AgreementOptions, dependencies: RestDependencies) {
+  constructor(options: ConsensusOptions, dependencies: RestSchedulerDependencies) {
     this.#options = options
     this.#dependencies = dependencies
     this.#pulses = new Pulses(options, dependencies)
@@ -101,7 +101,7 @@ export class Rest {
     this.call()
   }
 
-  afterCommit({ block, state }: Committed): void {
+  afterCommit({ block, state }: CommittedBlock): void {
     const wakes = block.transactions.some(
       ({ transaction }) => transaction.kind !== 'ballot' || this.#slowdownMs === 0,
     )
@@ -122,7 +122,7 @@ export class Rest {
     )
   }
 
-  receive(from: PeerName, payload: Uint8Array): Verdict {
+  receive(from: PeerName, payload: Uint8Array): ValidationResult {
     const { chain, clock } = this.#dependencies
     if (restTimesOf(chain.state()) === undefined) return 'ignore'
     const granted = ({ awakeUntil }: Pulse): number => Math.min(awakeUntil, this.#quietHeight())
@@ -208,7 +208,7 @@ export class Rest {
     this.#pulseDueAt = this.#dependencies.clock.monotonic() + pauseMs
   }
 
-  #self(): Self | undefined {
+  #self(): OwnSeat | undefined {
     const { chain, journal } = this.#dependencies
     const isLocked = journal.height() >= MAX_HEIGHT
     if (!this.#isAllowed || this.#isStopped || isLocked) return undefined

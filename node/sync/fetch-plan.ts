@@ -50,8 +50,8 @@ export function planFetches(view: FetchView): readonly FetchRange[] {
   const free = [...view.free]
   const ranges: FetchRange[] = []
   const give = (from: number, to: number): number | undefined => {
-    const place = free.findIndex(({ height }) => height >= from)
-    const [chosen] = place < 0 ? [] : free.splice(place, 1)
+    const index = free.findIndex(({ height }) => height >= from)
+    const [chosen] = index < 0 ? [] : free.splice(index, 1)
     if (chosen === undefined) return undefined
     const end = Math.min(to, chosen.height + 1)
     ranges.push({ peer: chosen.peer, from, to: end })

@@ -12,7 +12,7 @@
  *
  * The node stops reading an answer after `BLOCKS_TIMEOUT_MS`, so that a slow peer cannot hold on to a range.
  */
-import { type Refusal, type Result, refuse } from '../../core/base/index.ts'
+import { type CodedError, type Result, refuse } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import {
   decodeCertifiedBlock,
@@ -23,13 +23,13 @@ import {
 import {
   commitFetched,
   commitProven,
-  type ImportOptions,
+  type BlockImportOptions,
   type ProvenBlock,
   proveBlock,
 } from '../chain/block-import.ts'
-import type { CommonParts } from '../chain/chain.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
 import { sleep, type Timer } from '../clock.ts'
-import { linkedTo } from '../linked.ts'
+import { linkAbort } from '../linked.ts'
 import { type FetchRange, planFetches } from './fetch-plan.ts'
 import {
   BLOCKS_TIMEOUT_MS,
@@ -42,10 +42,10 @@ import {
   SYNC_PROGRESS_MS,
   SYNC_RANGE_BYTES,
 } from './limits.ts'
-import type { Standings } from './standings.ts'
+import type { PeerHeights } from './standings.ts'
 
-export interface FetchingDependencies extends Omit<CommonParts, 'onFailure'> {
-  readonly standings: Standings
+export interface BlockFetcherDependencies extends Omit<CommonDependencies, 'onFailure'> {
+  readonly standings: PeerHeights
   /** Called when `isBehind` may have changed. */
   readonly onChange: () => void
 }
@@ -57,9 +57,9 @@ interface UnderWay extends FetchRange {
   readonly done: AbortController
 }
 
-export class Fetching {
-  readonly #options: ImportOptions
-  readonly #dependencies: FetchingDependencies
+export class BlockFetcher {
+  readonly #options: BlockImportOptions
+  readonly #dependencies: BlockFetcherDependencies
   readonly #underWay = new Map<PeerName, UnderWay>()
   readonly #arrived = new Map<number, ProvenBlock>()
   #heldBytes = 0
@@ -79,7 +79,7 @@ export class Fetching {
   #news = new AbortController()
   #failure: { readonly error: unknown } | undefined
 
-  constructor(options: ImportOptions, dependencies: FetchingDependencies) {
+  constructor(options: BlockImportOptions, dependencies: BlockFetcherDependencies) {
     this.#options = options
     this.#dependencies = dependencies
   }
@@ -236,7 +236,7 @@ export class Fetching {
   async #receive(range: UnderWay, keep: (block: ProvenBlock) => void, signal?: AbortSignal): Promise<void> {
     const { clock, transport, standings, logger } = this.#dependencies
     const { peer, to, done } = range
-    const ends = linkedTo(done.signal, signal)
+    const ends = linkAbort(done.signal, signal)
     const startTimer = (): Timer => clock.setTimer(BLOCKS_TIMEOUT_MS, ends.abort)
     let timer = startTimer()
     const first = range.from
@@ -282,7 +282,7 @@ export class Fetching {
     if (bytes <= SYNC_RANGE_BYTES - MAX_BLOCK_BYTES) standings.showed(peer, range.from - 1)
   }
 
-  #prove(chunk: Uint8Array, height: number): Result<ProvenBlock, Refusal<string>> {
+  #prove(chunk: Uint8Array, height: number): Result<ProvenBlock, CodedError<string>> {
     const certified = decodeCertifiedBlock(chunk)
     if (!certified.ok) return certified
     const proven = proveBlock(certified.value, this.#options)

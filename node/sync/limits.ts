@@ -1,7 +1,7 @@
 /** Limits and delays for catching up with the chain. */
 import { assert } from '../../core/base/index.ts'
 import { MIB } from '../limits.ts'
-import { MAX_BLOCKS_ANSWER_BYTES } from '../peers/limits.ts'
+import { MAX_BLOCKS_RESPONSE_BYTES } from '../peers/limits.ts'
 
 /**
  * How often peers are asked for their height. If the node misses a gossiped block, it notices within this
@@ -39,7 +39,7 @@ export const SYNC_GRACE_MS = 300
 export const SYNC_BATCH_BLOCKS = 64
 /**
  * Maximum total size of the blocks that the node accepts in one answer. An honest peer has the same limit for
- * sending (`MAX_BLOCKS_ANSWER_BYTES`). If an answer ends at this limit, the node requests the rest of the
+ * sending (`MAX_BLOCKS_RESPONSE_BYTES`). If an answer ends at this limit, the node requests the rest of the
  * range again, from any peer.
  */
 export const SYNC_RANGE_BYTES: number = 16 * MIB
@@ -98,5 +98,5 @@ export const PENALTY_BAD_BLOCK = 100
 
 assert(START_STATUS_INTERVAL_MS < START_WAIT_MS, 'a starting validator asks before it gives up')
 assert(SYNC_BUFFER_BYTES >= SYNC_RANGE_BYTES, 'a range fits the buffer')
-assert(SYNC_RANGE_BYTES >= MAX_BLOCKS_ANSWER_BYTES, 'an honest answer is taken whole')
+assert(SYNC_RANGE_BYTES >= MAX_BLOCKS_RESPONSE_BYTES, 'an honest answer is taken whole')
 assert(SYNC_WINDOW_BLOCKS >= SYNC_BATCH_BLOCKS, 'a range fits the window')

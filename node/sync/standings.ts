@@ -3,12 +3,12 @@
  * height that it claimed. The height is lowered if the peer does not deliver the blocks, so that a false
  * claim cannot keep the node waiting.
  */
-import { RecentMap } from '../../core/base/index.ts'
+import { LruMap } from '../../core/base/index.ts'
 import type { PeerName, Transport } from '../../network/index.ts'
 import type { Clock } from '../clock.ts'
 import { MAX_KNOWN_PEERS, STATUS_SILENCE_MS } from './limits.ts'
 
-interface Standing {
+interface PeerRecord {
   readonly height: number
   /**
    * The peer is not asked for blocks before this time. All times in this record come from the monotonic
@@ -42,12 +42,12 @@ interface Standing {
   readonly skippedAt?: number
 }
 
-const UNKNOWN: Standing = { height: 0, avoidedUntil: 0, askedAt: 0, hasServed: false, silentUntil: 0 }
+const UNKNOWN: PeerRecord = { height: 0, avoidedUntil: 0, askedAt: 0, hasServed: false, silentUntil: 0 }
 
-export class Standings {
+export class PeerHeights {
   readonly #clock: Clock
   readonly #transport: Transport
-  readonly #peers = new RecentMap<Standing>(MAX_KNOWN_PEERS)
+  readonly #peers = new LruMap<PeerRecord>(MAX_KNOWN_PEERS)
 
   constructor(dependencies: { readonly clock: Clock; readonly transport: Transport }) {
     this.#clock = dependencies.clock
@@ -164,11 +164,11 @@ export class Standings {
     return this.#transport.peers().map(({ id }) => id)
   }
 
-  #of(peer: PeerName): Standing {
+  #of(peer: PeerName): PeerRecord {
     return this.#peers.get(peer) ?? UNKNOWN
   }
 
-  #change(peer: PeerName, change: Partial<Standing>): void {
+  #change(peer: PeerName, change: Partial<PeerRecord>): void {
     // Treat a new peer as if it had just been asked, so that known peers are asked for blocks first.
     const before = this.#peers.get(peer) ?? { ...UNKNOWN, askedAt: this.#clock.monotonic() }
     this.#peers.set(peer, { ...before, ...change })

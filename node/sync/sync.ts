@@ -16,19 +16,19 @@
  * other loop. A poll for the peers' status lasts at most `STATUS_TIMEOUT_MS`.
  *
  * A faulty validator could delay another validator's startup by claiming a much greater height and then
- * supplying old blocks slowly (`Fetching.mayBeBehind`). This delay is limited to `BLOCKS_TIMEOUT_MS`. After
+ * supplying old blocks slowly (`BlockFetcher.mayBeBehind`). This delay is limited to `BLOCKS_TIMEOUT_MS`. After
  * that time, a validator votes whenever it has imported all certified blocks that it knows of.
  */
 import { setMaxListeners } from 'node:events'
 import { quorum } from '../../consensus/index.ts'
 import { equalBytes } from '../../core/base/index.ts'
 import { decodeStatus, NetworkError, type PeerName } from '../../network/index.ts'
-import type { AgreementOptions } from '../agreement/validator-sets.ts'
-import type { CommonParts } from '../chain/chain.ts'
+import type { ConsensusOptions } from '../agreement/validator-sets.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
 import { sleep, type Timer } from '../clock.ts'
 import { NodeError } from '../error.ts'
-import { linkedTo } from '../linked.ts'
-import { Fetching } from './fetching.ts'
+import { linkAbort } from '../linked.ts'
+import { BlockFetcher } from './fetching.ts'
 import {
   BLOCKS_TIMEOUT_MS,
   FLOWING_STATUS_INTERVAL_MS,
@@ -43,7 +43,7 @@ import {
   STATUS_TIMEOUT_MS,
   SYNC_GRACE_MS,
 } from './limits.ts'
-import { Standings } from './standings.ts'
+import { PeerHeights } from './standings.ts'
 
 /** The last block that a peer claims to have. */
 export interface PeerHead {
@@ -52,7 +52,7 @@ export interface PeerHead {
 }
 
 /** The callbacks through which sync controls the other parts of the node. */
-export interface SyncListener {
+export interface BlockSyncListener {
   readonly onMayVote: (mayVote: boolean) => void
   /** Whether the node rests. It then asks each peer less often. */
   readonly isResting: () => boolean
@@ -67,13 +67,13 @@ export interface SyncListener {
   readonly onNode: (peer: PeerName, head: PeerHead, signal: AbortSignal) => Promise<void>
 }
 
-export class Sync {
-  readonly #options: AgreementOptions
-  readonly #dependencies: CommonParts
-  readonly #standings: Standings
-  readonly #fetching: Fetching
+export class BlockSync {
+  readonly #options: ConsensusOptions
+  readonly #dependencies: CommonDependencies
+  readonly #standings: PeerHeights
+  readonly #fetching: BlockFetcher
   readonly #stopping = new AbortController()
-  #listener: SyncListener | undefined
+  #listener: BlockSyncListener | undefined
   #startedAt = 0
   /** Number of status polls so far. If there are many peers, each poll asks different peers. */
   #turns = 0
@@ -93,18 +93,18 @@ export class Sync {
   #graceTimer: Timer | undefined
   #loops: readonly Promise<void>[] = []
 
-  constructor(options: AgreementOptions, dependencies: CommonParts) {
+  constructor(options: ConsensusOptions, dependencies: CommonDependencies) {
     this.#options = options
     this.#dependencies = dependencies
-    this.#standings = new Standings(dependencies)
-    this.#fetching = new Fetching(options, {
+    this.#standings = new PeerHeights(dependencies)
+    this.#fetching = new BlockFetcher(options, {
       ...dependencies,
       standings: this.#standings,
       onChange: () => this.#updateCaughtUp(),
     })
   }
 
-  start(listener: SyncListener): void {
+  start(listener: BlockSyncListener): void {
     this.#listener = listener
     // Lift the limit on abort listeners, because each request in progress adds one. The number of requests is
     // bounded by the number of peers.
@@ -305,7 +305,7 @@ export class Sync {
 
   async #askOne(peer: PeerName): Promise<void> {
     const { transport, chain, logger, clock } = this.#dependencies
-    const ends = linkedTo(this.#stopping.signal)
+    const ends = linkAbort(this.#stopping.signal)
     const timer = clock.setTimer(STATUS_TIMEOUT_MS, ends.abort)
     const askedAt = clock.now()
     const { signal } = ends

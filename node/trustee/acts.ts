@@ -6,7 +6,7 @@
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { assert, equalBytes, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
+import { assert, equalBytes, ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
 import { modOrder, type Random } from '../../core/crypto/index.ts'
 import {
   type CeremonyKeys,
@@ -47,10 +47,10 @@ import {
   verifyAuthor,
 } from '../../core/ledger/index.ts'
 import { trusteePublicKey, trusteeSigningKey } from '../keys/trustee-secrets.ts'
-import type { Duty } from './duty.ts'
-import { type AttemptSecrets, attemptSecrets, commitmentOf, type Holder, type NoSecrets } from './secrets.ts'
+import type { TrusteeDuty } from './duty.ts'
+import { type AttemptSecrets, attemptSecrets, commitmentOf, type SecretHolder, type NoSecrets } from './secrets.ts'
 
-export interface Actor extends Holder {
+export interface TrusteeIdentity extends SecretHolder {
   readonly random: Random
   readonly pause: () => Promise<void>
   readonly transaction: (id: Uint8Array) => Promise<Transaction | undefined>
@@ -62,12 +62,12 @@ export interface Actor extends Holder {
  * - `refused`: the trustee must not create the transaction.
  * - a code of {@link NoSecrets}: the trustee lacks the key.
  */
-export type Act = Result<Transaction, ActRefusal>
-export type ActRefusal = Refusal<'later' | 'refused'> | NoSecrets
+export type DutyResult = Result<Transaction, DutyRejection>
+export type DutyRejection = CodedError<'later' | 'refused'> | NoSecrets
 
-export async function act(actor: Actor, duty: Duty, election: ElectionWithCeremony): Promise<Act> {
+export async function performDuty(actor: TrusteeIdentity, duty: TrusteeDuty, election: ElectionWithCeremony): Promise<DutyResult> {
   assert(duty.kind !== 'shuffle', 'a mixer makes the shuffles')
-  const secrets = attemptSecrets(actor, duty.place, election)
+  const secrets = attemptSecrets(actor, duty.index, election)
   if (!secrets.ok) return secrets
   const part = new Part(actor, duty, election, secrets.value)
   switch (duty.kind) {
@@ -88,11 +88,11 @@ export async function act(actor: Actor, duty: Duty, election: ElectionWithCeremo
 
 /** Derives the private key with which this trustee decrypts. */
 export async function decryptionKey(
-  actor: Actor,
-  duty: Duty,
+  actor: TrusteeIdentity,
+  duty: TrusteeDuty,
   election: ElectionWithCeremony,
-): Promise<Result<bigint, ActRefusal>> {
-  const secrets = attemptSecrets(actor, duty.place, election)
+): Promise<Result<bigint, DutyRejection>> {
+  const secrets = attemptSecrets(actor, duty.index, election)
   return secrets.ok ? await new Part(actor, duty, election, secrets.value).decryptionKey() : secrets
 }
 
@@ -110,7 +110,7 @@ interface BadShare {
  * partial decryption.
  */
 class Part {
-  readonly #actor: Actor
+  readonly #actor: TrusteeIdentity
   readonly #place: number
   readonly #record: ElectionWithCeremony['record']
   readonly #ceremony: ElectionWithCeremony['ceremony']
@@ -122,18 +122,18 @@ class Part {
   readonly #secret: readonly bigint[]
 
   constructor(
-    actor: Actor,
-    { place }: Duty,
+    actor: TrusteeIdentity,
+    { index }: TrusteeDuty,
     { record, ceremony }: ElectionWithCeremony,
     secrets: AttemptSecrets,
   ) {
     this.#actor = actor
-    this.#place = place
+    this.#place = index
     this.#record = record
     this.#ceremony = ceremony
     this.#step = { uuid: record.draft.uuid, trustee: trusteePublicKey(actor.seed), attempt: ceremony.attempt }
     this.#keys = secrets.keys
-    this.#single = place < ceremony.mandatory.length ? secrets.secret[0] : undefined
+    this.#single = index < ceremony.mandatory.length ? secrets.secret[0] : undefined
     this.#secret = secrets.secret
   }
 
@@ -174,7 +174,7 @@ class Part {
     return this.#sign({ kind: 'ceremonyDealing', ...this.#step, polynomial: encoded, shares })
   }
 
-  async checkShares(): Promise<Act> {
+  async checkShares(): Promise<DutyResult> {
     const own = await this.#ownShare()
     if (own === undefined) return LATER
     if (typeof own !== 'bigint') return this.#isDealers(own) ? ok(this.#complain(own)) : FORGED
@@ -182,7 +182,7 @@ class Part {
     return ok(this.#sign({ kind: 'ceremonyKey', ...this.#step, key }))
   }
 
-  async decrypt(): Promise<Act> {
+  async decrypt(): Promise<DutyResult> {
     const { draft, tally: encoded } = this.#record
     const election = electionOf(this.#record)
     assert(election !== undefined, 'an election that is being decrypted was opened')
@@ -200,7 +200,7 @@ class Part {
     return ok(this.#sign({ kind: 'partialDecryption', ...body, factorProof }))
   }
 
-  async decryptionKey(): Promise<Result<bigint, ActRefusal>> {
+  async decryptionKey(): Promise<Result<bigint, DutyRejection>> {
     const key = this.#single ?? (await this.#ownShare())
     if (key === undefined) return LATER
     return typeof key === 'bigint'

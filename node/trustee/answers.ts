@@ -15,16 +15,16 @@
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { ok, RecentMap, type Result, reasonOf, refuse, toHex } from '../../core/base/index.ts'
+import { ok, LruMap, type Result, reasonOf, refuse, toHex } from '../../core/base/index.ts'
 import { type ElectionRecord, isDraft, type Transaction } from '../../core/ledger/index.ts'
 import type { Clock } from '../clock.ts'
-import type { CeremonyAnswers, Decryptions } from '../home/trustee-decryptions.ts'
+import type { CeremonyRecord, DecryptionRecords } from '../home/trustee-decryptions.ts'
 import { recordNumber, trusteePublicKey } from '../keys/trustee-secrets.ts'
-import type { Act, Actor, ActRefusal } from './acts.ts'
+import type { DutyResult, TrusteeIdentity, DutyRejection } from './acts.ts'
 import type { TrusteeBoard } from './board.ts'
-import type { Duty } from './duty.ts'
+import type { TrusteeDuty } from './duty.ts'
 import type { DecryptionGate } from './gate.ts'
-import { Lanes } from './lanes.ts'
+import { JobLanes } from './lanes.ts'
 import { MAX_SETTLED_ELECTIONS } from './limits.ts'
 import { attemptSecrets } from './secrets.ts'
 import { draftHash, stepView } from './views.ts'
@@ -32,24 +32,24 @@ import { draftHash, stepView } from './views.ts'
 interface Dependencies {
   readonly clock: Pick<Clock, 'now'>
   readonly board: Pick<TrusteeBoard, 'isExecuted'>
-  readonly decryptions: Decryptions
+  readonly decryptions: DecryptionRecords
   readonly gate: Pick<DecryptionGate, 'allowsEarlierSecrets'>
 }
 
-type Admitted = Result<void, ActRefusal>
+type Admitted = Result<void, DutyRejection>
 
-export class Answers {
-  readonly #actor: Actor
+export class DkgGuard {
+  readonly #actor: TrusteeIdentity
   readonly #dependencies: Dependencies
   readonly #publicKey: Uint8Array
   /** The hashes of the drafts whose ceremony is recorded as finished. */
-  readonly #ended = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
+  readonly #ended = new LruMap<true>(MAX_SETTLED_ELECTIONS)
   /** The hashes of the finished ceremonies in which this trustee's published keys match its seed. */
-  readonly #own = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
+  readonly #own = new LruMap<true>(MAX_SETTLED_ELECTIONS)
   /** Serialises access to each record file, so that reading and rewriting a file is atomic. */
-  readonly #files = new Lanes()
+  readonly #files = new JobLanes()
 
-  constructor(actor: Actor, dependencies: Dependencies) {
+  constructor(actor: TrusteeIdentity, dependencies: Dependencies) {
     this.#actor = actor
     this.#dependencies = dependencies
     this.#publicKey = trusteePublicKey(actor.seed)
@@ -69,9 +69,9 @@ export class Answers {
   }
 
   /** Refuses a shuffle or decryption unless the trustee's key was made for the draft in `election`. */
-  async admit(place: number, election: ElectionWithCeremony): Promise<Admitted> {
+  async admit(index: number, election: ElectionWithCeremony): Promise<Admitted> {
     const view = stepView(this.#actor.networkId, 'decryption', election)
-    const secrets = this.#own.has(view) ? undefined : attemptSecrets(this.#actor, place, election)
+    const secrets = this.#own.has(view) ? undefined : attemptSecrets(this.#actor, index, election)
     if (secrets?.ok === false) return secrets
     this.#own.set(view, true)
     return await this.note(election.record)
@@ -81,17 +81,17 @@ export class Answers {
    * Records the trustee's transaction for a step of a key ceremony, and returns the transaction if it may be
    * sent. Returns undefined if the trustee needs the operator's permission first.
    */
-  async release(duty: Duty, election: ElectionWithCeremony, answer: Transaction): Promise<Act | undefined> {
+  async release(duty: TrusteeDuty, election: ElectionWithCeremony, answer: Transaction): Promise<DutyResult | undefined> {
     const { record, ceremony } = election
     const isComplaint = answer.kind === 'ceremonyComplaint'
     if (isComplaint && this.#dependencies.clock.now() >= record.draft.opensAt)
       return refuse('refused', 'a share is bad, but the election has opened by the clock of this machine')
     const view = stepView(this.#actor.networkId, duty.kind, election)
     const mayReveal = isComplaint || answer.kind === 'ceremonyDealing'
-    const secrets = mayReveal ? attemptSecrets(this.#actor, duty.place, election) : undefined
+    const secrets = mayReveal ? attemptSecrets(this.#actor, duty.index, election) : undefined
     const isEarlier = secrets?.ok === true && secrets.value.isEarlier[isComplaint ? 'keys' : 'secret']
     const recorded = await this.#change(record, async (known) => {
-      const next = withAnswer(known, ceremony.attempt, duty.kind, view)
+      const next = withStep(known, ceremony.attempt, duty.kind, view)
       return next.ok && isEarlier ? await this.#withEarlierSecrets(record, view, next.value) : next
     })
     if (recorded.ok) return ok(answer)
@@ -101,8 +101,8 @@ export class Answers {
   async #withEarlierSecrets(
     record: ElectionRecord,
     view: string,
-    next: CeremonyAnswers,
-  ): Promise<Result<CeremonyAnswers, ActRefusal>> {
+    next: CeremonyRecord,
+  ): Promise<Result<CeremonyRecord, DutyRejection>> {
     const { board, decryptions, gate } = this.#dependencies
     if ((await decryptions.recorded({ ...next, kind: 'tally' })) !== undefined) return ENDED
     const isOwnChain = board.isExecuted === true && (await decryptions.restoredAt()) === undefined
@@ -116,8 +116,8 @@ export class Answers {
   async #change(
     record: ElectionRecord,
     change: (
-      known: CeremonyAnswers,
-    ) => Result<CeremonyAnswers, ActRefusal> | Promise<Result<CeremonyAnswers, ActRefusal>>,
+      known: CeremonyRecord,
+    ) => Result<CeremonyRecord, DutyRejection> | Promise<Result<CeremonyRecord, DutyRejection>>,
   ): Promise<Admitted> {
     const { decryptions } = this.#dependencies
     const { networkId, seed } = this.#actor
@@ -143,12 +143,12 @@ export class Answers {
   }
 }
 
-function withAnswer(
-  known: CeremonyAnswers,
+function withStep(
+  known: CeremonyRecord,
   attempt: number,
-  step: Duty['kind'],
+  step: TrusteeDuty['kind'],
   view: string,
-): Result<CeremonyAnswers, ActRefusal> {
+): Result<CeremonyRecord, DutyRejection> {
   if (known.isEnded) return ENDED
   if (attempt < known.attempt)
     return refuse('refused', `it has answered attempt ${known.attempt}, and is shown attempt ${attempt}`)

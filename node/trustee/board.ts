@@ -3,7 +3,7 @@
  * inside a daemon uses the daemon's chain, and a standalone trustee asks peers.
  */
 
-import type { CheckOptions, ElectionWithCeremony, TallyCheck } from '../../client/index.ts'
+import type { TallyCheckOptions, ElectionWithCeremony, TallyCheck } from '../../client/index.ts'
 import { ok, refuse } from '../../core/base/index.ts'
 import { exchangeUuid } from '../../core/election/internal.ts'
 import {
@@ -25,8 +25,8 @@ import {
 import type { SubmitOutcome } from '../../network/index.ts'
 import type { BallotArchive } from '../chain/ballot-archive.ts'
 import type { Chain } from '../chain/chain.ts'
-import type { Reviewer } from '../chain/reviewer.ts'
-import type { Pool } from '../pool/pool.ts'
+import type { CountReviewer } from '../chain/reviewer.ts'
+import type { Mempool } from '../pool/pool.ts'
 
 /**
  * A batch of tickets that the trustees must decrypt (`core/ledger/tickets/ticket-batches.ts`), together with
@@ -44,11 +44,11 @@ export interface OpenBatch {
 }
 
 /** Whether the live copies have the blocks that a decryption rests on, or how long they have lacked them. */
-export type Copied = 'yes' | 'soon' | 'overdue'
+export type CopyStatus = 'yes' | 'soon' | 'overdue'
 
 export interface TrusteeBoard {
   /** Tells whether the data with this name would outlive this machine's disk. Default: `yes`. */
-  copied?(name: string): Copied
+  copied?(name: string): CopyStatus
   /** Returns the finalised elections in which this trustee may have a duty. */
   elections(): Promise<readonly ElectionWithCeremony[]>
   /**
@@ -73,7 +73,7 @@ export interface TrusteeBoard {
    * Checks on this machine that the certified tally of a closed election matches the election's valid
    * ballots, and that each shuffle is a valid shuffle of the previous one's output.
    */
-  checkTally(election: ElectionWithCeremony, options: CheckOptions): Promise<TallyCheck>
+  checkTally(election: ElectionWithCeremony, options: TallyCheckOptions): Promise<TallyCheck>
   /** Returns a finalised transaction, checked against its id, or undefined if it is not available now. */
   transaction(id: Uint8Array): Promise<Transaction | undefined>
   submit(bytes: Uint8Array): Promise<SubmitOutcome>
@@ -95,10 +95,10 @@ export function createChainBoard({
   reviewer,
 }: {
   readonly chain: Chain
-  readonly pool: Pool
+  readonly pool: Mempool
   readonly ballots: BallotArchive
   /** Without it, the trustee takes no part in a count that validators review. */
-  readonly reviewer?: Pick<Reviewer, 'rows'>
+  readonly reviewer?: Pick<CountReviewer, 'rows'>
 }): TrusteeBoard {
   const areVerified = (): boolean => chain.proofsVerifiedTo() >= chain.state().head.height
   const withStatus = (statuses: readonly ElectionStatus[]): readonly ElectionWithCeremony[] => {

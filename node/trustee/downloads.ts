@@ -4,17 +4,17 @@
  */
 import { toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
-import type { Actor } from './acts.ts'
+import type { TrusteeIdentity } from './acts.ts'
 
-export class Downloads {
-  readonly #actor: Actor
+export class DownloadCache {
+  readonly #actor: TrusteeIdentity
   /**
    * The transactions downloaded so far for each duty that must be retried. Indexed first by the duty's key,
    * then by transaction id.
    */
   readonly #interrupted = new Map<string, Map<string, Transaction>>()
 
-  constructor(actor: Actor) {
+  constructor(actor: TrusteeIdentity) {
     this.#actor = actor
   }
 
@@ -22,10 +22,10 @@ export class Downloads {
    * Runs `work` for a duty. If a transaction is unavailable, the transactions that `work` did download are
    * kept for the next attempt.
    */
-  attempt<T>(key: string, work: (actor: Actor) => Promise<T>): Promise<T> {
+  attempt<T>(key: string, work: (actor: TrusteeIdentity) => Promise<T>): Promise<T> {
     const known = this.#interrupted.get(key) ?? new Map<string, Transaction>()
     this.#interrupted.delete(key)
-    const transaction: Actor['transaction'] = async (id) => {
+    const transaction: TrusteeIdentity['transaction'] = async (id) => {
       const read = known.get(toHex(id)) ?? (await this.#actor.transaction(id))
       if (read === undefined) this.#interrupted.set(key, known)
       else known.set(toHex(id), read)

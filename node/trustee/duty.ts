@@ -15,10 +15,10 @@ import {
   trusteePlace,
 } from '../../core/ledger/index.ts'
 
-export interface Duty {
+export interface TrusteeDuty {
   readonly kind: 'key' | 'certificate' | 'commitment' | 'dealing' | 'share' | 'shuffle' | 'decryption'
   /** The trustee's index among the trustees of the election's draft. */
-  readonly place: number
+  readonly index: number
   /**
    * Present if the election's ballots are shuffled before decryption. `shuffles` is the number of shuffles so
    * far. `before` describes the parts of this trustee's shuffle or decryption that are already final.
@@ -26,7 +26,7 @@ export interface Duty {
   readonly mixing?: { readonly shuffles: number; readonly before: Publication | undefined }
 }
 
-const DUTY_OF: Readonly<Record<Exclude<CeremonyStep, 'done'>, Duty['kind']>> = {
+const DUTY_OF: Readonly<Record<Exclude<CeremonyStep, 'done'>, TrusteeDuty['kind']>> = {
   certificates: 'certificate',
   commitments: 'commitment',
   dealings: 'dealing',
@@ -37,11 +37,11 @@ const DUTY_OF: Readonly<Record<Exclude<CeremonyStep, 'done'>, Duty['kind']>> = {
 }
 
 /** Returns the current duty of the trustee with this key, or undefined if it has none. */
-export function dutyOf(election: ElectionWithCeremony, publicKey: Uint8Array): Duty | undefined {
+export function dutyOf(election: ElectionWithCeremony, publicKey: Uint8Array): TrusteeDuty | undefined {
   const duty = owedDutyOf(election, publicKey)
   if (duty?.mixing === undefined) return duty
   const { record, ceremony } = election
-  const owner = ownerOf(record.draft, ceremony, duty.place)!
+  const owner = ownerOf(record.draft, ceremony, duty.index)!
   if (awaitsFindings(record, owner)) return undefined
   return duty.kind !== 'shuffle' || record.mixing?.turn === owner ? duty : undefined
 }
@@ -53,29 +53,29 @@ export function dutyOf(election: ElectionWithCeremony, publicKey: Uint8Array): D
 export function owedDutyOf(
   { record, ceremony }: ElectionWithCeremony,
   publicKey: Uint8Array,
-): Duty | undefined {
+): TrusteeDuty | undefined {
   const { draft } = record
-  const place = trusteePlace(draft, publicKey)
-  if (place === undefined) return undefined
-  if (isDraft(record) && ceremony.step !== 'done' && awaitedPlaces(ceremony).includes(place)) {
-    const isKey = ceremony.step === 'dealings' && place < draft.mandatoryTrustees.length
-    return { kind: isKey ? 'key' : DUTY_OF[ceremony.step], place }
+  const index = trusteePlace(draft, publicKey)
+  if (index === undefined) return undefined
+  if (isDraft(record) && ceremony.step !== 'done' && awaitedPlaces(ceremony).includes(index)) {
+    const isKey = ceremony.step === 'dealings' && index < draft.mandatoryTrustees.length
+    return { kind: isKey ? 'key' : DUTY_OF[ceremony.step], index }
   }
   // The state has only one tally for an election. It covers all finalised ballots and was computed when the
   // election closed (T22).
-  const owner = statusOf(record) === 'decrypting' ? ownerOf(draft, ceremony, place) : undefined
+  const owner = statusOf(record) === 'decrypting' ? ownerOf(draft, ceremony, index) : undefined
   if (owner === undefined) return undefined
   const isNeeded = neededOwners(record, ceremony).includes(owner)
-  if (record.mixing === undefined) return isNeeded ? { kind: 'decryption', place } : undefined
+  if (record.mixing === undefined) return isNeeded ? { kind: 'decryption', index } : undefined
   const { turn, shuffles, publications } = record.mixing
   const mixing = { shuffles: shuffles.length, before: publications.find((one) => one.owner === owner) }
-  if (turn === 0) return isNeeded ? { kind: 'decryption', place, mixing } : undefined
+  if (turn === 0) return isNeeded ? { kind: 'decryption', index, mixing } : undefined
   const mayShuffle = turn === owner || shuffles.every((one) => one.owner !== owner)
-  return mayShuffle ? { kind: 'shuffle', place, mixing } : undefined
+  return mayShuffle ? { kind: 'shuffle', index, mixing } : undefined
 }
 
 /** Whether the work for this duty is final, and waits for the validators' findings. */
-export function isSentForReview({ record, ceremony }: ElectionWithCeremony, { place }: Duty): boolean {
-  const owner = ownerOf(record.draft, ceremony, place)
+export function isSentForReview({ record, ceremony }: ElectionWithCeremony, { index }: TrusteeDuty): boolean {
+  const owner = ownerOf(record.draft, ceremony, index)
   return record.review?.waiting.some((work) => work.owner === owner) === true
 }

@@ -16,7 +16,7 @@
  * - Another administrator's election can slow the answers to 30 voters a second (by calculation), or far
  *   fewer.
  */
-import { RecentMap, Turns, toHex } from '../../core/base/index.ts'
+import { LruMap, Mutex, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { encodeAnyBallot } from '../../core/election/index.ts'
 import { openReturnShare, proveShare } from '../../core/election/return-codes/index.ts'
@@ -33,7 +33,7 @@ import {
 } from '../../core/ledger/index.ts'
 import { type EnvelopesRequest, NetworkError } from '../../network/index.ts'
 import type { BallotArchive } from '../chain/ballot-archive.ts'
-import type { Chain, Committed } from '../chain/chain.ts'
+import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { MonthKey } from '../keys/trustee-months.ts'
 import { trusteePublicKey } from '../keys/trustee-secrets.ts'
 import type { Logger } from '../log.ts'
@@ -73,11 +73,11 @@ interface Latest {
 
 type Seal = () => Promise<Uint8Array>
 
-export class EnvelopeAnswers {
+export class EnvelopeHandler {
   readonly #options: Options
   readonly #dependencies: EnvelopesDependencies
   /** By uuid. `none` if this trustee has no valid share. */
-  readonly #members = new RecentMap<Member | 'none'>(limits.MAX_KNOWN_SHARES)
+  readonly #members = new LruMap<Member | 'none'>(limits.MAX_KNOWN_SHARES)
   /** The latest ballots by administrator and id, oldest first. */
   readonly #latest = new Map<string, Map<string, Latest>>()
   /** The requests for the latest ballots. The queue's hosts are the administrators. */
@@ -89,7 +89,7 @@ export class EnvelopeAnswers {
   })
   /** The host of each request that waits for an older ballot. */
   readonly #olderHosts: string[] = []
-  readonly #older = new Turns()
+  readonly #older = new Mutex()
 
   constructor(options: Options, dependencies: EnvelopesDependencies) {
     this.#options = options
@@ -97,7 +97,7 @@ export class EnvelopeAnswers {
   }
 
   /** Notes a block's ballots as the latest ones. */
-  afterCommit({ block, state }: Committed): void {
+  afterCommit({ block, state }: CommittedBlock): void {
     for (const { transaction, id } of block.transactions) {
       const record = transaction.kind === 'ballot' && electionRecord(state, transaction.ballot.uuid)
       if (!record || record.returnKey === undefined) continue
@@ -111,9 +111,9 @@ export class EnvelopeAnswers {
       count > limits.MAX_LATEST_BALLOTS;
       count--
     ) {
-      const most = all.reduce((a, b) => (b.size > a.size ? b : a))
-      const [oldest] = most.keys()
-      most.delete(oldest!)
+      const largest = all.reduce((a, b) => (b.size > a.size ? b : a))
+      const [oldest] = largest.keys()
+      largest.delete(oldest!)
     }
   }
 
@@ -130,15 +130,15 @@ export class EnvelopeAnswers {
     const { chain, ballots, sealer } = this.#dependencies
     let state = chain.state()
     const record = electionRecord(state, uuid)
-    if (record?.returnKey === undefined) throw refusal('this node knows no key of return codes for it')
-    if (isVoid(record)) throw refusal('the election is cancelled or abandoned')
+    if (record?.returnKey === undefined) throw rejection('this node knows no key of return codes for it')
+    if (isVoid(record)) throw rejection('the election is cancelled or abandoned')
     const member = this.#members.get(uuid) ?? this.#findMember(record) ?? 'none'
     this.#members.set(uuid, member)
-    if (member === 'none') throw refusal('this node has no share of the key of the return codes')
+    if (member === 'none') throw rejection('this node has no share of the key of the return codes')
     if (credential === undefined) return member.proof
     if (isEvicted(state, uuid)) state = (await chain.snapshot(uuid, host)).state()
     const id = ballotThatCounts(state, uuid, credential)
-    if (id === undefined) throw refusal('no ballot of this credential counts')
+    if (id === undefined) throw rejection('no ballot of this credential counts')
     const seal: Seal = async () => {
       const { networkId } = this.#options
       const election = beleniosElection(state, uuid)!.json
@@ -177,7 +177,7 @@ export class EnvelopeAnswers {
     if (hosts.length >= limits.MAX_OLDER_REQUESTS || own >= limits.MAX_OLDER_HOST_REQUESTS) throw busy()
     hosts.push(host)
     try {
-      return await this.#older.take(() => (signal.aborted ? Promise.reject(busy()) : seal()))
+      return await this.#older.runExclusive(() => (signal.aborted ? Promise.reject(busy()) : seal()))
     } finally {
       hosts.splice(hosts.indexOf(host), 1)
     }
@@ -189,11 +189,11 @@ export class EnvelopeAnswers {
     const { chain, random, logger } = this.#dependencies
     const { uuid } = record.draft
     const ceremony = electionCeremony(chain.state(), uuid)!
-    const place = seed && trusteePlace(record.draft, trusteePublicKey(seed))
-    const number = place === undefined ? undefined : memberNumber(ceremony, place)
-    if (seed === undefined || place === undefined || number === undefined) return undefined
+    const index = seed && trusteePlace(record.draft, trusteePublicKey(seed))
+    const number = index === undefined ? undefined : memberNumber(ceremony, index)
+    if (seed === undefined || index === undefined || number === undefined) return undefined
     const at = { networkId, uuid, index: number + 1 }
-    const secrets = attemptSecrets({ networkId, seed, months }, place, { record, ceremony })
+    const secrets = attemptSecrets({ networkId, seed, months }, index, { record, ceremony })
     const share = secrets.ok ? openReturnShare(record.returnKey!, at, secrets.value.keys.decryption) : secrets
     if (share.ok) return { index: at.index, share: share.value, proof: proveShare(at, share.value, random) }
     const { code, detail: reason } = share.error
@@ -204,10 +204,10 @@ export class EnvelopeAnswers {
   }
 }
 
-function refusal(reason: string): NetworkError {
+function rejection(reason: string): NetworkError {
   return new NetworkError('refused', reason)
 }
 
 function busy(): NetworkError {
-  return refusal('busy: too many requests for envelopes, try again later')
+  return rejection('busy: too many requests for envelopes, try again later')
 }

@@ -45,14 +45,14 @@ import {
 } from '../../core/ledger/index.ts'
 import type { Clock, Timer } from '../clock.ts'
 import type {
-  Decryption,
-  Decryptions,
+  RecordedDecryption,
+  DecryptionRecords,
   TicketDecryption,
   WaitingDecryption,
 } from '../home/trustee-decryptions.ts'
 import type { Logger } from '../log.ts'
 import type { OpenBatch, TrusteeBoard } from './board.ts'
-import { Lanes } from './lanes.ts'
+import { JobLanes } from './lanes.ts'
 import { TRUSTEE_RETRY_MS } from './limits.ts'
 import { TallyChecks } from './tally-checks.ts'
 
@@ -65,7 +65,7 @@ interface Options {
 interface Dependencies {
   readonly clock: Clock
   readonly board: Pick<TrusteeBoard, 'checkTally' | 'isExecuted' | 'copied'>
-  readonly decryptions: Decryptions
+  readonly decryptions: DecryptionRecords
   readonly logger: Logger
   /** Called when something other than a new block may have made a decryption possible. */
   readonly onChange: () => void
@@ -83,7 +83,7 @@ export class DecryptionGate {
   readonly #found = new Map<string, WaitingDecryption[]>()
   readonly #waiting = new Map<string, readonly WaitingDecryption[]>()
   /** Serialises access to each record file, so that reading and rewriting a file is atomic. */
-  readonly #files = new Lanes()
+  readonly #files = new JobLanes()
   #shown: string | undefined
   #isStopped = false
   /** A timer that fires when the closing time of an election may have passed on this machine's clock. */
@@ -258,7 +258,7 @@ export class DecryptionGate {
     return false
   }
 
-  #decryptionOf({ record }: ElectionWithCeremony, mixed: FlatRows): Decryption {
+  #decryptionOf({ record }: ElectionWithCeremony, mixed: FlatRows): RecordedDecryption {
     const { draft, tally: encoded, voted } = record
     const { networkId, publicKey } = this.#options
     assert(encoded !== undefined, 'an election that is being decrypted has a tally')
@@ -276,14 +276,14 @@ export class DecryptionGate {
     }
   }
 
-  #isSame(known: Decryption, { election, hash }: Decryption): boolean {
+  #isSame(known: RecordedDecryption, { election, hash }: RecordedDecryption): boolean {
     if (known.hash === hash) return true
     const fields = { decrypted: known.hash, decryptedAt: known.at, refused: hash }
     this.#tell(election, 'error', 'trustee: refuses to decrypt a second tally of an election', fields)
     return false
   }
 
-  async #isAllowed({ record }: ElectionWithCeremony, decryption: Decryption): Promise<boolean> {
+  async #isAllowed({ record }: ElectionWithCeremony, decryption: RecordedDecryption): Promise<boolean> {
     const { draft } = record
     const { decryptions } = this.#dependencies
     const isShortened = closingOf(record) < draft.closesAt || record.course?.openedAt !== undefined

@@ -9,7 +9,7 @@
  */
 import { MAX_TRUSTEE_LANES } from './limits.ts'
 
-export class Lanes {
+export class JobLanes {
   /** For each busy lane, a promise that resolves when its last job ends. */
   readonly #ends = new Map<string, Promise<void>>()
   /** One callback for each lane that waits for its turn. Calling it starts the lane's next job. */

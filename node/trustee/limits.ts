@@ -37,7 +37,7 @@ export const MAX_NEW_READS = 32
  * Maximum number of requests for one transaction before the trustee gives up and retries later. Each request
  * goes to two peers, and nearly all peers have the transaction.
  */
-export const MAX_TRANSACTION_QUESTIONS = 4
+export const MAX_TRANSACTION_REQUESTS = 4
 /**
  * Maximum number of ticket exchanges (docs/guides/exchange.md) that a standalone trustee caches while it
  * decrypts their tickets. This is enough for a few large elections.

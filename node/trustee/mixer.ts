@@ -5,7 +5,7 @@
  */
 import { once } from 'node:events'
 import type { Worker } from 'node:worker_threads'
-import type { CheckShuffle } from '../../client/index.ts'
+import type { ShuffleVerifier } from '../../client/index.ts'
 import { CIPHERTEXT_BYTES, flatRows, type MixJob } from '../../core/ledger/index.ts'
 import { collectGarbageBefore } from '../garbage.ts'
 import { startThread } from '../thread.ts'
@@ -60,6 +60,6 @@ function inSharedMemory(bytes: Uint8Array): Uint8Array {
 }
 
 /** Returns a function that verifies shuffles with the given mixer. */
-export function shuffleCheck(mixer: Mixer): CheckShuffle {
+export function shuffleCheck(mixer: Mixer): ShuffleVerifier {
   return ({ json }, rows, shuffle, signal) => mixer({ kind: 'check', election: json, rows, shuffle }, signal)
 }

@@ -36,9 +36,9 @@ import {
 import { PIECES_AT_ONCE } from '../chain/limits.ts'
 import type { Clock } from '../clock.ts'
 import type { Logger } from '../log.ts'
-import { type Actor, type ActRefusal, decryptionKey } from './acts.ts'
-import type { Duty } from './duty.ts'
-import { Lanes } from './lanes.ts'
+import { type TrusteeIdentity, type DutyRejection, decryptionKey } from './acts.ts'
+import type { TrusteeDuty } from './duty.ts'
+import { JobLanes } from './lanes.ts'
 import { TRUSTEE_RETRY_MS } from './limits.ts'
 import type { Mixer } from './mixer.ts'
 
@@ -71,7 +71,7 @@ export class Publications {
   readonly #publicKey: Uint8Array
   readonly #dependencies: Dependencies
   readonly #works = new Map<string, Work>()
-  readonly #lanes = new Lanes()
+  readonly #lanes = new JobLanes()
 
   constructor(publicKey: Uint8Array, dependencies: Dependencies) {
     this.#publicKey = publicKey
@@ -164,11 +164,11 @@ export class Publications {
 
 /** Creates the mixer's job that shuffles or decrypts these ciphertexts. */
 export async function mixingJob(
-  actor: Actor,
-  duty: Duty,
+  actor: TrusteeIdentity,
+  duty: TrusteeDuty,
   election: ElectionWithCeremony,
   rows: FlatRows,
-): Promise<Result<MixJob, ActRefusal>> {
+): Promise<Result<MixJob, DutyRejection>> {
   const { record } = election
   const json = electionOf(record)?.json
   assert(json !== undefined && record.tally !== undefined, 'a closed election was opened and has a tally')

@@ -1,6 +1,6 @@
 /** Seals the envelopes of return codes on a thread of its own, so that agreement never waits for them. */
 import type { Worker } from 'node:worker_threads'
-import { RecentMap, unwrap } from '../../core/base/index.ts'
+import { LruMap, unwrap } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { decodeBallot, type Election, parseElection } from '../../core/election/index.ts'
 import { sealEnvelopes } from '../../core/election/return-codes/index.ts'
@@ -26,7 +26,7 @@ export interface Sealer {
 
 /** Returns a function that runs jobs. It caches elections, because their keys have tables of multiples. */
 export function sealingWith(random: Random): (job: SealJob) => Uint8Array {
-  const elections = new RecentMap<Election>(MAX_SEALER_ELECTIONS)
+  const elections = new LruMap<Election>(MAX_SEALER_ELECTIONS)
   return ({ networkId, election: json, ballot, index, share }) => {
     const election = elections.get(json) ?? unwrap(parseElection(json))
     elections.set(json, election)

@@ -4,7 +4,7 @@
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { concat, equalBytes, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
+import { concat, equalBytes, ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
 import { encodePoint, GENERATOR, multiplySecret, POINT_BYTES } from '../../core/crypto/index.ts'
 import {
   type CeremonyKeys,
@@ -15,10 +15,10 @@ import {
 import { commitmentTo } from '../../core/ledger/index.ts'
 import { keyOfMonth, monthOf, monthText, type TrusteeKeys } from '../keys/trustee-months.ts'
 import {
-  type CeremonyPlace,
+  type CeremonyKeyContext,
   ceremonyPolynomial,
   ceremonySeed,
-  type DealingPlace,
+  type DealingKeyContext,
   mandatoryPrivateKey,
   trusteePublicKey,
 } from '../keys/trustee-secrets.ts'
@@ -37,7 +37,7 @@ export interface AttemptSecrets {
   readonly isEarlier: { readonly keys: boolean; readonly secret: boolean }
 }
 
-export interface Holder extends TrusteeKeys {
+export interface SecretHolder extends TrusteeKeys {
   readonly networkId: Uint8Array
 }
 
@@ -47,20 +47,20 @@ export interface Holder extends TrusteeKeys {
  * - `too-far`: the election closes too far in the future for a month key.
  * - `other-seed`: its published keys do not match the keys of its home, so an operator must step in.
  */
-export type NoSecrets = Refusal<'forgotten' | 'too-far' | 'other-seed'>
+export type NoSecrets = CodedError<'forgotten' | 'too-far' | 'other-seed'>
 
-export function ceremonyPlace(
+export function ceremonyKeyContext(
   networkId: Uint8Array,
   { record, ceremony }: ElectionWithCeremony,
-): CeremonyPlace {
+): CeremonyKeyContext {
   return { draftHash: draftHash(networkId, record), members: ceremony.members.map(({ place }) => place) }
 }
 
-export function dealingPlace(networkId: Uint8Array, election: ElectionWithCeremony): DealingPlace {
+export function dealingKeyContext(networkId: Uint8Array, election: ElectionWithCeremony): DealingKeyContext {
   const memberKeys = election.ceremony.members.flatMap(
     ({ certificate }) => certificate?.subarray(0, 2 * POINT_BYTES) ?? [],
   )
-  return { ...ceremonyPlace(networkId, election), memberKeys }
+  return { ...ceremonyKeyContext(networkId, election), memberKeys }
 }
 
 /** Whether the trustee with the index `place` has a certificate, commitment or key in the current attempt. */
@@ -77,7 +77,7 @@ export function hasPublished({ ceremony }: ElectionWithCeremony, place: number):
  * begins each attempt with that key, and never falls back to the seed.
  */
 export function attemptSecrets(
-  holder: Holder,
+  holder: SecretHolder,
   place: number,
   election: ElectionWithCeremony,
 ): Result<AttemptSecrets, NoSecrets> {
@@ -112,7 +112,7 @@ const OLD_BACKUP =
  * new elections never use the old derivation.
  */
 function secretsFrom(
-  holder: Holder,
+  holder: SecretHolder,
   { source, root }: { readonly source: AttemptSecrets['source']; readonly root: Uint8Array },
   place: number,
   election: ElectionWithCeremony,
@@ -124,7 +124,7 @@ function secretsFrom(
   const single = ceremony.mandatory[place]
   const member = ceremony.members.find((one) => one.place === place)
   const commitment = (single ?? member)?.commitment
-  const [bound, earlier] = [ceremonyPlace(networkId, election), { networkId, uuid }]
+  const [bound, earlier] = [ceremonyKeyContext(networkId, election), { networkId, uuid }]
   const keys = fitting(
     (isEarlier) => ceremonyKeys(ceremonySeed(root, isEarlier ? earlier : bound, attempt)),
     ({ signing, decryption }) => beginsWithKeys(member?.certificate, [signing, decryption]),
@@ -134,7 +134,7 @@ function secretsFrom(
     single === undefined
       ? ceremonyPolynomial(
           root,
-          isEarlier ? earlier : dealingPlace(networkId, election),
+          isEarlier ? earlier : dealingKeyContext(networkId, election),
           attempt,
           trusteeThreshold,
         )
@@ -158,7 +158,7 @@ function secretsFrom(
  * Returns the hash with which a trustee commits to its public key or public polynomial before revealing it.
  */
 export function commitmentOf(
-  { networkId, seed }: Holder,
+  { networkId, seed }: SecretHolder,
   { record, ceremony: { attempt } }: ElectionWithCeremony,
   secret: readonly bigint[],
 ): Uint8Array {

@@ -9,7 +9,7 @@ import type { FlatRows } from '../../core/ledger/index.ts'
 import type { Clock } from '../clock.ts'
 import type { Logger } from '../log.ts'
 import type { TrusteeBoard } from './board.ts'
-import { Lanes } from './lanes.ts'
+import { JobLanes } from './lanes.ts'
 import { RECOUNT_PROGRESS_MS, TRUSTEE_RETRY_MS } from './limits.ts'
 import { tallyView } from './views.ts'
 
@@ -36,7 +36,7 @@ export class TallyChecks {
   /** The checks, keyed by election uuid. */
   readonly #checks = new Map<string, Check>()
   /** Runs each administrator's checks one at a time, because a check may have to verify 100,000 ballots. */
-  readonly #lanes = new Lanes()
+  readonly #lanes = new JobLanes()
   #isStopped = false
 
   constructor(networkId: Uint8Array, dependencies: Dependencies) {

@@ -5,43 +5,43 @@ import { ok, toHex } from '../../core/base/index.ts'
 import { isDraft, isPaused, ownerOf, signTransaction, statusOf, withStep } from '../../core/ledger/index.ts'
 import { trusteeSigningKey } from '../keys/trustee-secrets.ts'
 import type { Logger } from '../log.ts'
-import { type Act, type Actor, act } from './acts.ts'
-import type { Answers } from './answers.ts'
+import { type DutyResult, type TrusteeIdentity, performDuty } from './acts.ts'
+import type { DkgGuard } from './answers.ts'
 import type { OpenBatch, TrusteeBoard } from './board.ts'
-import { type Duty, dutyOf, isSentForReview, owedDutyOf } from './duty.ts'
+import { type TrusteeDuty, dutyOf, isSentForReview, owedDutyOf } from './duty.ts'
 import type { DecryptionGate } from './gate.ts'
 import { mixingJob, type Publications } from './publications.ts'
 import type { TicketOpener } from './tickets.ts'
 import { hashOf, workView } from './views.ts'
 
 /** A duty for which the trustee submits one transaction. */
-export interface Task {
+export interface TrusteeTask {
   /** Identifies the task: a hash of all data that its transaction depends on. */
   readonly key: string
   readonly administrator: string
   /** Fields for the log. */
   readonly fields: { readonly election: string; readonly [name: string]: unknown }
-  readonly create: (actor: Actor, logger: Logger) => Promise<Act | undefined>
+  readonly create: (actor: TrusteeIdentity, logger: Logger) => Promise<DutyResult | undefined>
 }
 
 interface Dependencies {
   readonly board: TrusteeBoard
   readonly gate: DecryptionGate
-  readonly answers: Answers
+  readonly answers: DkgGuard
   readonly publications: Publications
   readonly tickets: TicketOpener
 }
 
-export class Tasks {
-  readonly #actor: Actor
+export class TrusteeTasks {
+  readonly #actor: TrusteeIdentity
   readonly #publicKey: Uint8Array
   readonly #board: TrusteeBoard
   readonly #gate: DecryptionGate
-  readonly #answers: Answers
+  readonly #answers: DkgGuard
   readonly #publications: Publications
   readonly #tickets: TicketOpener
 
-  constructor(actor: Actor, publicKey: Uint8Array, dependencies: Dependencies) {
+  constructor(actor: TrusteeIdentity, publicKey: Uint8Array, dependencies: Dependencies) {
     this.#actor = actor
     this.#publicKey = publicKey
     this.#board = dependencies.board
@@ -52,7 +52,7 @@ export class Tasks {
   }
 
   /** Reads the elections and batches of tickets, and returns a task for each current duty. */
-  async read(): Promise<Task[]> {
+  async read(): Promise<TrusteeTask[]> {
     const board = this.#board
     const elections = await board.elections()
     for (const record of board.resting?.() ?? []) await this.#answers.note(record)
@@ -80,7 +80,7 @@ export class Tasks {
     this.#publications.keep(new Set(unsent.map(({ election, duty }) => workView(networkId, duty, election))))
   }
 
-  #tasksOf(election: ElectionWithCeremony): readonly Task[] {
+  #tasksOf(election: ElectionWithCeremony): readonly TrusteeTask[] {
     const duty = dutyOf(election, this.#publicKey)
     if (duty === undefined) return []
     const { record, ceremony } = election
@@ -92,9 +92,9 @@ export class Tasks {
     const key = hashOf(
       work,
       mixing?.before?.digest,
-      mixing && (record.safeguards?.mixingSteps[duty.place] ?? 0),
+      mixing && (record.safeguards?.mixingSteps[duty.index] ?? 0),
     )
-    const task: Task = {
+    const task: TrusteeTask = {
       key,
       administrator: toHex(record.administrator),
       fields: { election: record.draft.uuid, duty: kind, attempt: ceremony.attempt },
@@ -103,12 +103,12 @@ export class Tasks {
     }
     const pieces = this.#publications.pieces(work, record)
     // A pause forbids only a new announcement. The pieces of the latest one are still due.
-    const mustWait = mixing !== undefined && isPaused(record, ownerOf(record.draft, ceremony, duty.place)!)
+    const mustWait = mixing !== undefined && isPaused(record, ownerOf(record.draft, ceremony, duty.index)!)
     if (pieces === undefined) return mustWait ? [] : [task]
     return pieces.map((piece) => ({ ...task, key: hashOf(key, piece.index), create: async () => ok(piece) }))
   }
 
-  #ticketTaskOf(open: OpenBatch): Task | undefined {
+  #ticketTaskOf(open: OpenBatch): TrusteeTask | undefined {
     const duty = this.#tickets.dutyOf(open)
     if (duty === undefined) return undefined
     return {
@@ -120,8 +120,8 @@ export class Tasks {
   }
 
   /** Creates the transaction for a step of a key ceremony. Returns undefined if the trustee has to wait. */
-  async #answer(actor: Actor, duty: Duty, election: ElectionWithCeremony): Promise<Act | undefined> {
-    const made = await act(actor, duty, election)
+  async #answer(actor: TrusteeIdentity, duty: TrusteeDuty, election: ElectionWithCeremony): Promise<DutyResult | undefined> {
+    const made = await performDuty(actor, duty, election)
     return made.ok ? await this.#answers.release(duty, election, made.value) : made
   }
 
@@ -130,19 +130,19 @@ export class Tasks {
    * trustee has to wait.
    */
   async #count(
-    actor: Actor,
+    actor: TrusteeIdentity,
     work: string,
-    duty: Duty,
+    duty: TrusteeDuty,
     election: ElectionWithCeremony,
     logger: Logger,
-  ): Promise<Act | undefined> {
-    const admitted = await this.#answers.admit(duty.place, election)
+  ): Promise<DutyResult | undefined> {
+    const admitted = await this.#answers.admit(duty.index, election)
     if (!admitted.ok) return admitted
     if (this.#publications.isRunning(work)) return undefined
     const gate = this.#gate
     const rows = duty.kind === 'shuffle' ? gate.checkedRows(election) : await gate.rowsToDecrypt(election)
     if (rows === undefined) return undefined
-    if (duty.mixing === undefined) return await act(actor, duty, election)
+    if (duty.mixing === undefined) return await performDuty(actor, duty, election)
     const isReviewed = election.record.review !== undefined
     if (!this.#publications.has(work)) {
       const job = await mixingJob(actor, duty, election, rows)

@@ -45,8 +45,8 @@ import {
 } from '../../core/ledger/index.ts'
 import type { Clock } from '../clock.ts'
 import { trusteeSigningKey } from '../keys/trustee-secrets.ts'
-import { type Act, type Actor, type ActRefusal, decryptionKey } from './acts.ts'
-import type { Answers } from './answers.ts'
+import { type DutyResult, type TrusteeIdentity, type DutyRejection, decryptionKey } from './acts.ts'
+import type { DkgGuard } from './answers.ts'
 import type { OpenBatch } from './board.ts'
 import { type DecryptionGate, successorsOf } from './gate.ts'
 import type { Mixer } from './mixer.ts'
@@ -55,7 +55,7 @@ import { draftHash, hashOf, stepView } from './views.ts'
 interface Dependencies {
   readonly clock: Pick<Clock, 'now'>
   readonly gate: Pick<DecryptionGate, 'allowsTickets' | 'recordTickets'>
-  readonly answers: Pick<Answers, 'admit' | 'note'>
+  readonly answers: Pick<DkgGuard, 'admit' | 'note'>
   readonly mixer: Mixer
 }
 
@@ -64,17 +64,17 @@ export interface TicketDuty {
   readonly kind: 'ticket-shuffle' | 'ticket-decryption'
   /** Identifies this step of this batch: a hash of all data that the trustee's decision depends on. */
   readonly key: string
-  readonly place: number
+  readonly index: number
   readonly owner: number
 }
 
 export class TicketOpener {
-  readonly #actor: Actor
+  readonly #actor: TrusteeIdentity
   readonly #publicKey: Uint8Array
   readonly #dependencies: Dependencies
   readonly #stopped = new AbortController()
 
-  constructor(actor: Actor, publicKey: Uint8Array, dependencies: Dependencies) {
+  constructor(actor: TrusteeIdentity, publicKey: Uint8Array, dependencies: Dependencies) {
     this.#actor = actor
     this.#publicKey = publicKey
     this.#dependencies = dependencies
@@ -87,10 +87,10 @@ export class TicketOpener {
   /** Returns this trustee's current duty for a batch, or undefined if it has none. */
   dutyOf({ election, batch, exchange, isCounting }: OpenBatch): TicketDuty | undefined {
     const { record, ceremony } = exchange
-    const place = trusteePlace(record.draft, this.#publicKey)
-    const owner = place === undefined ? undefined : ownerOf(record.draft, ceremony, place)
+    const index = trusteePlace(record.draft, this.#publicKey)
+    const owner = index === undefined ? undefined : ownerOf(record.draft, ceremony, index)
     const { step, owners } = awaitedFor(batch, exchange)
-    if (place === undefined || owner === undefined || !owners.includes(owner)) return undefined
+    if (index === undefined || owner === undefined || !owners.includes(owner)) return undefined
     const { networkId } = this.#actor
     const key = hashOf(
       [draftHash(networkId, election), stepView(networkId, 'decryption', exchange), record.electionHash],
@@ -99,17 +99,17 @@ export class TicketOpener {
       batch.shuffles.map(({ transaction }) => transaction),
       batch.decryptions.map((one) => [one.owner, one.factors]),
     )
-    return { kind: `ticket-${step}`, key, place, owner }
+    return { kind: `ticket-${step}`, key, index, owner }
   }
 
   /**
    * Creates the trustee's next transaction for a batch. Returns undefined if the trustee must wait for the
    * operator's permission.
    */
-  async act(actor: Actor, duty: TicketDuty, open: OpenBatch): Promise<Act | undefined> {
+  async act(actor: TrusteeIdentity, duty: TicketDuty, open: OpenBatch): Promise<DutyResult | undefined> {
     try {
       const { answers } = this.#dependencies
-      const admitted = await answers.admit(duty.place, open.exchange)
+      const admitted = await answers.admit(duty.index, open.exchange)
       if (!admitted.ok) return admitted
       // Also compare the election's draft with the recorded draft, because the draft names the registrars who
       // must sign the tickets.
@@ -136,7 +136,7 @@ export class TicketOpener {
   }
 
   /** Checks a batch against the signed transactions of registrars, voters and trustees, and records it. */
-  async #prove(actor: Actor, open: OpenBatch): Promise<Result<void, ActRefusal>> {
+  async #prove(actor: TrusteeIdentity, open: OpenBatch): Promise<Result<void, DutyRejection>> {
     const { election, batch, exchange } = open
     if (!open.isCounting)
       return refuse('refused', `batch ${batch.number} of tickets is of an exchange that does not count`)
@@ -161,8 +161,8 @@ export class TicketOpener {
     if (lists === undefined || cast === undefined || shuffles === undefined)
       return refuse('later', 'a list, ballot or shuffle of the tickets cannot be read yet')
     const ballots = cast.map(({ ballot }): AnyBallot => ballot)
-    const place = { networkId: this.#actor.networkId, election, exchange }
-    const proven = provenCiphertexts(place, { tickets: batch.tickets, lists, ballots, shuffles })
+    const index = { networkId: this.#actor.networkId, election, exchange }
+    const proven = provenCiphertexts(index, { tickets: batch.tickets, lists, ballots, shuffles })
     if (!proven.ok) return refuse('refused', `batch ${batch.number} of tickets: ${proven.error.detail}`)
     if (!equalBytes(proven.value, batch.ciphertexts))
       return refuse('refused', `batch ${batch.number} of tickets has other ciphertexts than were shuffled`)
@@ -185,9 +185,9 @@ export class TicketOpener {
     })
   }
 
-  async #decrypt(actor: Actor, { place, owner }: TicketDuty, open: OpenBatch): Promise<Act> {
+  async #decrypt(actor: TrusteeIdentity, { index, owner }: TicketDuty, open: OpenBatch): Promise<DutyResult> {
     const { batch, exchange } = open
-    const key = await decryptionKey(actor, { kind: 'decryption', place }, exchange)
+    const key = await decryptionKey(actor, { kind: 'decryption', index }, exchange)
     if (!key.ok) return key
     const decryption = await this.#dependencies.mixer(
       { kind: 'ticket-decryption', ...jobOf(open), key: toBigEndian(key.value, 32) },

@@ -10,24 +10,24 @@
  * step, and accepts only one draft for each election (`answers.ts`). Each administrator's elections have
  * their own queue of work (`lanes.ts`), and the trustee keeps polling for new duties while that work runs.
  */
-import { AssertionFailure, refuse, Turns, toHex } from '../../core/base/index.ts'
+import { AssertionFailure, refuse, Mutex, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { encodeTransaction, transactionId } from '../../core/ledger/index.ts'
 import type { Clock, Timer } from '../clock.ts'
-import type { Decryptions } from '../home/trustee-decryptions.ts'
+import type { DecryptionRecords } from '../home/trustee-decryptions.ts'
 import type { TrusteeKeys } from '../keys/trustee-months.ts'
 import { trusteePublicKey } from '../keys/trustee-secrets.ts'
 import type { Logger } from '../log.ts'
-import type { Actor } from './acts.ts'
-import { Answers } from './answers.ts'
+import type { TrusteeIdentity } from './acts.ts'
+import { DkgGuard } from './answers.ts'
 import type { TrusteeBoard } from './board.ts'
-import { Downloads } from './downloads.ts'
+import { DownloadCache } from './downloads.ts'
 import { DecryptionGate } from './gate.ts'
-import { Lanes } from './lanes.ts'
+import { JobLanes } from './lanes.ts'
 import { MAX_ACTS_PER_ADMINISTRATOR, TRUSTEE_RETRY_MS } from './limits.ts'
 import { type Mixer, mixOnThread } from './mixer.ts'
 import { Publications } from './publications.ts'
-import { type Task, Tasks } from './tasks.ts'
+import { type TrusteeTask, TrusteeTasks } from './tasks.ts'
 import { TicketOpener } from './tickets.ts'
 
 interface Options extends TrusteeKeys {
@@ -40,7 +40,7 @@ export interface TrusteeDependencies {
   readonly clock: Clock
   readonly random: Random
   readonly board: TrusteeBoard
-  readonly decryptions: Decryptions
+  readonly decryptions: DecryptionRecords
   readonly logger: Logger
   /** Shuffles and decrypts ballots. By default, a worker thread does this work. */
   readonly mixer?: Mixer
@@ -56,26 +56,26 @@ interface Offered {
 
 export class Trustee {
   readonly #dependencies: TrusteeDependencies
-  readonly #actor: Actor
+  readonly #actor: TrusteeIdentity
   readonly #gate: DecryptionGate
-  readonly #tasks: Tasks
+  readonly #tasks: TrusteeTasks
   readonly #publications: Publications
   readonly #tickets: TicketOpener
-  readonly #downloads: Downloads
+  readonly #downloads: DownloadCache
   /** The submitted transactions that are not final yet, by task key. A retry submits the same bytes. */
   readonly #offered = new Map<string, Offered>()
   readonly #refused = new Map<string, number>()
-  readonly #lanes = new Lanes()
+  readonly #lanes = new JobLanes()
   /** The keys of all tasks that the latest read of the duties found. */
   #present: ReadonlySet<string> = new Set()
   /**
    * The work, keyed by administrator. `#due` holds the tasks that the latest read found and that have not
    * started yet. `#passes` holds a promise for the current pass through the administrator's tasks.
    */
-  #due = new Map<string, Task[]>()
+  #due = new Map<string, TrusteeTask[]>()
   readonly #passes = new Map<string, Promise<void>>()
   #timer: Timer | undefined
-  readonly #looks = new Turns()
+  readonly #looks = new Mutex()
   #isAllowed = true
   #isLooking = false
   #isStopped = false
@@ -84,17 +84,17 @@ export class Trustee {
     const { random, clock, board, mixer = mixOnThread } = dependencies
     const publicKey = trusteePublicKey(seed)
     this.#dependencies = dependencies
-    const transaction: Actor['transaction'] = (id) => board.transaction(id)
+    const transaction: TrusteeIdentity['transaction'] = (id) => board.transaction(id)
     this.#actor = { networkId, seed, months, random, transaction, pause: () => clock.pause() }
-    this.#downloads = new Downloads(this.#actor)
+    this.#downloads = new DownloadCache(this.#actor)
     const onChange = (): void => this.look()
     this.#gate = new DecryptionGate({ networkId, publicKey, minVoters }, { ...dependencies, onChange })
     this.#publications = new Publications(publicKey, { mixer, clock, onChange })
     const gate = this.#gate
-    const answers = new Answers(this.#actor, { ...dependencies, gate })
+    const answers = new DkgGuard(this.#actor, { ...dependencies, gate })
     this.#tickets = new TicketOpener(this.#actor, publicKey, { ...dependencies, mixer, gate, answers })
     const parts = { board, gate, answers, publications: this.#publications, tickets: this.#tickets }
-    this.#tasks = new Tasks(this.#actor, publicKey, parts)
+    this.#tasks = new TrusteeTasks(this.#actor, publicKey, parts)
   }
 
   /**
@@ -111,7 +111,7 @@ export class Trustee {
     this.#timer?.cancel()
     this.#tickets.stop()
     await this.#gate.stop()
-    await this.#looks.ended()
+    await this.#looks.waitForUnlock()
     await Promise.all(this.#passes.values())
     await this.#publications.stop()
   }
@@ -132,7 +132,7 @@ export class Trustee {
   look(): void {
     if (this.#isLooking || !this.#isActive()) return
     this.#isLooking = true
-    void this.#looks.take(async () => {
+    void this.#looks.runExclusive(async () => {
       this.#isLooking = false
       try {
         await this.#assign()
@@ -188,8 +188,8 @@ export class Trustee {
    * Makes one pass over the duties in an administrator's elections. Submits at most
    * `MAX_ACTS_PER_ADMINISTRATOR` transactions.
    */
-  async #pass(administrator: string, tasks: Task[]): Promise<void> {
-    const since = ({ key }: Task): number => this.#offered.get(key)?.at ?? this.#refused.get(key) ?? -1
+  async #pass(administrator: string, tasks: TrusteeTask[]): Promise<void> {
+    const since = ({ key }: TrusteeTask): number => this.#offered.get(key)?.at ?? this.#refused.get(key) ?? -1
     let acts = 0
     this.#gate.begin(administrator)
     for (const task of tasks.sort((a, b) => since(a) - since(b))) {
@@ -204,7 +204,7 @@ export class Trustee {
    * Submits the transaction for a duty, unless an earlier submission may still succeed. Returns whether the
    * transaction was submitted.
    */
-  async #offer({ key, fields, create }: Task): Promise<boolean> {
+  async #offer({ key, fields, create }: TrusteeTask): Promise<boolean> {
     const { clock, board } = this.#dependencies
     if (!this.#isActive() || !this.#present.has(key)) return false
     const known = this.#offered.get(key)
@@ -224,7 +224,7 @@ export class Trustee {
     return true
   }
 
-  async #make(key: string, logger: Logger, create: Task['create']): Promise<Offered | undefined> {
+  async #make(key: string, logger: Logger, create: TrusteeTask['create']): Promise<Offered | undefined> {
     const { clock } = this.#dependencies
     if (clock.monotonic() < (this.#refused.get(key) ?? 0)) return undefined
     const attempt = this.#downloads.attempt(key, (actor) => create(actor, logger))

@@ -5,7 +5,7 @@
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { concat, remembered, toHex } from '../../core/base/index.ts'
+import { concat, memoize, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import {
   applies,
@@ -16,13 +16,13 @@ import {
   isDraft,
   ownerOf,
 } from '../../core/ledger/index.ts'
-import type { Duty } from './duty.ts'
+import type { TrusteeDuty } from './duty.ts'
 
 /**
  * Caches each draft's hash by network and administrator, because drafts are large and their hashes are needed
  * after every block.
  */
-const hashesOf = remembered((_: ElectionDraft) => new Map<string, Uint8Array>())
+const hashesOf = memoize((_: ElectionDraft) => new Map<string, Uint8Array>())
 
 /**
  * Returns the SHA-256 of the network id and of the transaction that submitted the draft. The transaction's
@@ -59,7 +59,7 @@ function plain(value: Value): unknown {
  * The data of the duty's own step is left out, because other trustees are still adding to it while this
  * trustee acts.
  */
-const stepsOf = remembered(({ attempt, members, mandatory }: Ceremony): Record<Duty['kind'], string> => {
+const stepsOf = memoize(({ attempt, members, mandatory }: Ceremony): Record<TrusteeDuty['kind'], string> => {
   const certificate = hashOf(
     attempt,
     mandatory.length,
@@ -84,7 +84,7 @@ const stepsOf = remembered(({ attempt, members, mandatory }: Ceremony): Record<D
 /** Hashes the draft and all steps of the ceremony that come before a duty. */
 export function stepView(
   networkId: Uint8Array,
-  kind: Duty['kind'],
+  kind: TrusteeDuty['kind'],
   { record, ceremony }: ElectionWithCeremony,
 ): string {
   return hashOf(draftHash(networkId, record), stepsOf(ceremony)[kind])
@@ -118,7 +118,7 @@ export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony)
  */
 export function workView(
   networkId: Uint8Array,
-  { kind, place }: Duty,
+  { kind, index: place }: TrusteeDuty,
   election: ElectionWithCeremony,
 ): string {
   const { record, ceremony } = election
@@ -133,4 +133,4 @@ export function workView(
   return hashOf(kind, tallyView(networkId, election), fault?.times, needsProof)
 }
 
-const tallyHash = remembered((tally: Uint8Array) => sha256(tally))
+const tallyHash = memoize((tally: Uint8Array) => sha256(tally))

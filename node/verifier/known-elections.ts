@@ -14,7 +14,7 @@ import { MAX_WORKER_ELECTIONS_BYTES } from './limits.ts'
 const ELECTION_BYTES = 16 * 1024
 const ANSWER_BYTES = 8 * 1024
 
-export class KnownElections<V> {
+export class VerifierElectionCache<V> {
   readonly #capacity: number
   readonly #entries = new Map<string, { readonly value: V; readonly bytes: number }>()
   #bytes = 0

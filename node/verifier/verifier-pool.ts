@@ -16,12 +16,12 @@
  */
 import type { Worker } from 'node:worker_threads'
 import { assert, concatAll, equalBytes, ok, toHex } from '../../core/base/index.ts'
-import type { AnyElection, BallotOutcome, BallotRefusal, Replacement } from '../../core/election/index.ts'
+import type { AnyElection, BallotOutcome, BallotRefusal, BallotReplacement } from '../../core/election/index.ts'
 import { NodeError } from '../error.ts'
 import type { Logger } from '../log.ts'
 import { type Meter, NO_METER } from '../meter.ts'
 import { startThread } from '../thread.ts'
-import { KnownElections } from './known-elections.ts'
+import { VerifierElectionCache } from './known-elections.ts'
 import {
   ACCELERATED_BATCH_BYTES,
   CROWD_GAP_MS,
@@ -36,8 +36,8 @@ import {
   WORKER_BATCHES,
   WORKER_YOUNG_MIB,
 } from './limits.ts'
-import type { BallotJob, BallotVerifier, Urgency } from './verifier.ts'
-import type { Batch, BatchElection, Verdicts } from './verifier-worker.ts'
+import type { BallotJob, BallotVerifier, VerificationPriority } from './verifier.ts'
+import type { VerifierBatch, BatchElection, BatchResults } from './verifier-worker.ts'
 
 export interface VerifierPoolOptions {
   readonly threads: number
@@ -49,7 +49,7 @@ export interface VerifierPoolOptions {
   readonly program?: URL
 }
 
-type Verdict = BallotOutcome | 'busy'
+type BallotResult = BallotOutcome | 'busy'
 
 /** A call to `verify` that is waiting for its results. */
 interface Call {
@@ -63,10 +63,10 @@ interface Call {
  * One request for a ballot's result: the call to `verify`, and the ballot's index in that call. `earlier`
  * links to the previous request for the same ballot.
  */
-interface Asker {
+interface Caller {
   readonly call: Call
   readonly index: number
-  readonly earlier: Asker | undefined
+  readonly earlier: Caller | undefined
   /**
    * Whether the accelerator that this call passed is the one that the thread checks. Two calls can pass
    * different accelerators for the same ballot.
@@ -77,10 +77,10 @@ interface Asker {
 /** A ballot that is queued or being verified. */
 interface Item {
   readonly job: BallotJob
-  urgency: Urgency
+  urgency: VerificationPriority
   isUnderWay: boolean
   tries: number
-  asker: Asker
+  asker: Caller
   /** When the ballot's verification was first requested, by the monotonic clock. */
   readonly since: number
 }
@@ -88,14 +88,14 @@ interface Item {
 interface Thread {
   readonly worker: Worker
   /** The elections that the thread has cached, so that their JSON need not be sent again. */
-  readonly known: KnownElections<true>
+  readonly known: VerifierElectionCache<true>
   /** The thread's batches by number, in the order in which it processes them. */
   readonly batches: Map<number, readonly Item[]>
   since: number
 }
 
 const NO_ACCELERATOR = new Uint8Array()
-const URGENCIES: readonly Urgency[] = ['urgent', 'normal', 'background']
+const URGENCIES: readonly VerificationPriority[] = ['urgent', 'normal', 'background']
 
 /** Starts the threads and returns the verifier at once. Ballots wait until a thread is ready. */
 export function createVerifierPool(options: VerifierPoolOptions): BallotVerifier {
@@ -108,7 +108,7 @@ class VerifierPool implements BallotVerifier {
   readonly #meter: Meter
   readonly #threads = new Set<Thread>()
   /** The waiting ballots by urgency, in order of arrival. */
-  readonly #queues: Readonly<Record<Urgency, Item[]>> = { urgent: [], normal: [], background: [] }
+  readonly #queues: Readonly<Record<VerificationPriority, Item[]>> = { urgent: [], normal: [], background: [] }
   /** The ballots that are queued or being verified, by id. */
   readonly #items = new Map<string, Item>()
   #waiting: (() => void)[] = []
@@ -132,7 +132,7 @@ class VerifierPool implements BallotVerifier {
     for (let count = 0; count < options.threads; count++) this.#start()
   }
 
-  verify(jobs: readonly BallotJob[], urgency: Urgency): Promise<readonly BallotOutcome[] | 'busy'> {
+  verify(jobs: readonly BallotJob[], urgency: VerificationPriority): Promise<readonly BallotOutcome[] | 'busy'> {
     const isFull = urgency !== 'urgent' && this.#queues[urgency].length + jobs.length > this.#maxJobs
     if (isFull) this.#meter.turnedAway(jobs.length)
     if (this.#isStopped || isFull) return Promise.resolve('busy')
@@ -161,7 +161,7 @@ class VerifierPool implements BallotVerifier {
     const items = [...this.#items.values()]
     for (const queue of Object.values(this.#queues)) queue.length = 0
     this.#items.clear()
-    for (const item of items) answer(item, 'busy')
+    for (const item of items) deliverResult(item, 'busy')
     this.#tellWaiting()
   }
 
@@ -176,7 +176,7 @@ class VerifierPool implements BallotVerifier {
     for (const tell of waiting) tell()
   }
 
-  #enqueueAll(jobs: readonly BallotJob[], urgency: Urgency, call: Call): void {
+  #enqueueAll(jobs: readonly BallotJob[], urgency: VerificationPriority, call: Call): void {
     const since = performance.now()
     for (const [index, job] of jobs.entries()) this.#enqueue(job, urgency, since, call, index)
     // Separate voters come a few at a time. If they keep coming, wait a moment, because a batch costs less.
@@ -193,12 +193,12 @@ class VerifierPool implements BallotVerifier {
       }, VERIFIER_GATHER_MS)
   }
 
-  #enqueue(job: BallotJob, urgency: Urgency, since: number, call: Call, index: number): void {
+  #enqueue(job: BallotJob, urgency: VerificationPriority, since: number, call: Call, index: number): void {
     const known = this.#items.get(job.id)
     const isChecked =
       known === undefined ||
       equalBytes(known.job.accelerator ?? NO_ACCELERATOR, job.accelerator ?? NO_ACCELERATOR)
-    const asker: Asker = { call, index, earlier: known?.asker, isChecked }
+    const asker: Caller = { call, index, earlier: known?.asker, isChecked }
     if (known === undefined) {
       const item: Item = { job, urgency, isUnderWay: false, tries: 0, asker, since }
       this.#items.set(job.id, item)
@@ -261,10 +261,10 @@ class VerifierPool implements BallotVerifier {
     for (const { job } of items) parts.push(job.encoded, job.accelerator ?? NO_ACCELERATOR)
     const bytes = concatAll(parts)
     const lengths = parts.map(({ length }) => length)
-    const replacements = new Map<number, Replacement>()
+    const replacements = new Map<number, BallotReplacement>()
     for (const [index, { job }] of items.entries())
       if (job.replacement) replacements.set(index, job.replacement)
-    const batch: Batch = {
+    const batch: VerifierBatch = {
       number,
       elections,
       bytes,
@@ -281,14 +281,14 @@ class VerifierPool implements BallotVerifier {
     const worker = startThread(this.#options.program ?? 'verifier-worker', import.meta.url, undefined, {
       resourceLimits: { maxYoungGenerationSizeMb: WORKER_YOUNG_MIB },
     })
-    const thread: Thread = { worker, known: new KnownElections(), batches: new Map(), since: 0 }
+    const thread: Thread = { worker, known: new VerifierElectionCache(), batches: new Map(), since: 0 }
     this.#threads.add(thread)
-    worker.on('message', (verdicts: Verdicts) => this.#take(thread, verdicts))
+    worker.on('message', (results: BatchResults) => this.#take(thread, results))
     worker.on('error', (error) => this.#replace(thread, error.message))
     worker.on('exit', (code) => this.#replace(thread, `it ended with code ${code}`))
   }
 
-  #take(thread: Thread, { number, faults, accelerators, made }: Verdicts): void {
+  #take(thread: Thread, { number, faults, accelerators, made }: BatchResults): void {
     const items = thread.batches.get(number)
     if (items === undefined) return
     assert(items.length === faults.length, 'a verdict comes for each ballot')
@@ -303,7 +303,7 @@ class VerifierPool implements BallotVerifier {
     thread.since = now
     for (const [index, item] of items.entries()) {
       this.#items.delete(item.job.id)
-      answer(item, outcomeOf(faults[index] ?? null, accelerators[index] ?? 'none', made[index] ?? null))
+      deliverResult(item, outcomeOf(faults[index] ?? null, accelerators[index] ?? 'none', made[index] ?? null))
     }
     this.#dispatch()
   }
@@ -324,7 +324,7 @@ class VerifierPool implements BallotVerifier {
     this.#dispatch()
   }
 
-  #putBack(urgency: Urgency, items: readonly Item[]): void {
+  #putBack(urgency: VerificationPriority, items: readonly Item[]): void {
     const again: Item[] = []
     for (const item of items.filter((one) => one.urgency === urgency)) {
       item.tries++
@@ -334,15 +334,15 @@ class VerifierPool implements BallotVerifier {
         continue
       }
       this.#items.delete(item.job.id)
-      answer(item, 'busy')
+      deliverResult(item, 'busy')
     }
     this.#queues[urgency].unshift(...again)
   }
 }
 
 /** Gives a ballot's result to all calls that asked for it. */
-function answer(item: Item, verdict: Verdict): void {
-  for (let asker: Asker | undefined = item.asker; asker !== undefined; asker = asker.earlier) {
+function deliverResult(item: Item, verdict: BallotResult): void {
+  for (let asker: Caller | undefined = item.asker; asker !== undefined; asker = asker.earlier) {
     const { call, index, isChecked } = asker
     if (verdict === 'busy') call.isBusy = true
     else call.given[index] = isChecked ? verdict : { ...verdict, accelerator: 'none' }

@@ -11,7 +11,7 @@ import type {
   AnyElection,
   BallotOutcome,
   BallotRefusal,
-  Replacement,
+  BallotReplacement,
   SentBallot,
 } from '../../core/election/index.ts'
 import {
@@ -24,7 +24,7 @@ import {
   verifySentBallots,
 } from '../../core/election/index.ts'
 import { systemRandom } from '../random.ts'
-import { KnownElections } from './known-elections.ts'
+import { VerifierElectionCache } from './known-elections.ts'
 import { WORKER_NICENESS } from './limits.ts'
 
 /** An election that occurs in a batch, and the number of the batch's ballots that belong to it. */
@@ -36,7 +36,7 @@ export interface BatchElection {
   readonly ballots: number
 }
 
-export interface Batch {
+export interface VerifierBatch {
   readonly number: number
   /** The elections, in the order in which their ballots appear in `bytes`. */
   readonly elections: readonly BatchElection[]
@@ -52,11 +52,11 @@ export interface Batch {
    */
   readonly wanted: readonly boolean[]
   /** The replacements of those ballots that have one, by the ballot's index. */
-  readonly replacements: ReadonlyMap<number, Replacement>
+  readonly replacements: ReadonlyMap<number, BallotReplacement>
 }
 
 /** The results for a batch, one list entry for each ballot. `faults` has null for a valid ballot. */
-export interface Verdicts {
+export interface BatchResults {
   readonly number: number
   readonly faults: readonly (BallotRefusal | null)[]
   readonly accelerators: readonly BallotOutcome['accelerator'][]
@@ -67,10 +67,10 @@ export interface Verdicts {
 if (process.platform === 'linux') setPriority(Math.min(getPriority() + WORKER_NICENESS, 19))
 
 const TOOLS = { withBatch: arithmetic().withBatch, random: systemRandom }
-const known = new KnownElections<AnyElection>()
+const known = new VerifierElectionCache<AnyElection>()
 
-parentPort?.on('message', (batch: Batch) => {
-  parentPort?.postMessage(verdictsOf(batch))
+parentPort?.on('message', (batch: VerifierBatch) => {
+  parentPort?.postMessage(verifyBatch(batch))
 })
 
 function electionOf({ hash, json }: BatchElection): AnyElection {
@@ -82,7 +82,7 @@ function electionOf({ hash, json }: BatchElection): AnyElection {
   return parsed
 }
 
-function verdictsOf({ number, elections, bytes, lengths, wanted, replacements }: Batch): Verdicts {
+function verifyBatch({ number, elections, bytes, lengths, wanted, replacements }: VerifierBatch): BatchResults {
   const electionOfEach = elections.flatMap((one) => Array<AnyElection>(one.ballots).fill(electionOf(one)))
   let at = 0
   const sent: AnySentBallot[] = []

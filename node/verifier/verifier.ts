@@ -4,7 +4,7 @@
  * no access to the ledger's state.
  */
 import { assert } from '../../core/base/index.ts'
-import type { AnyBallot, AnyElection, BallotOutcome, Replacement } from '../../core/election/index.ts'
+import type { AnyBallot, AnyElection, BallotOutcome, BallotReplacement } from '../../core/election/index.ts'
 import { type Decoded, encodedBallot } from '../../core/ledger/index.ts'
 
 export interface BallotJob {
@@ -13,7 +13,7 @@ export interface BallotJob {
   /** The ballot in compact form. */
   readonly encoded: Uint8Array
   /** Must be verified, too, because the transaction's id covers it. */
-  readonly replacement?: Replacement | undefined
+  readonly replacement?: BallotReplacement | undefined
   /** The transaction's id in hexadecimal. */
   readonly id: string
   readonly accelerator?: Uint8Array | undefined
@@ -41,14 +41,14 @@ export function ballotJob(
  * waiting for them. `background` jobs go last, but still get a small share of the threads' time even if
  * `normal` jobs keep arriving.
  */
-export type Urgency = 'urgent' | 'normal' | 'background'
+export type VerificationPriority = 'urgent' | 'normal' | 'background'
 
 export interface BallotVerifier {
   /**
    * Verifies ballots, and returns the outcomes in the order of the jobs. Returns `busy` without verifying
    * anything if the queue has no space for all jobs.
    */
-  verify(jobs: readonly BallotJob[], urgency: Urgency): Promise<readonly BallotOutcome[] | 'busy'>
+  verify(jobs: readonly BallotJob[], urgency: VerificationPriority): Promise<readonly BallotOutcome[] | 'busy'>
   /** Returns the number of ballots that are queued or being verified, not counting `background` jobs. */
   pending(): number
   /** Resolves when the `normal` queue is less than half full. Await it before submitting many ballots. */

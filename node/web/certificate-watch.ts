@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { ok, type Result } from '../../core/base/index.ts'
 import {
-  type CertificateFault,
+  type CertificateError,
   type CertificateSettings,
   type DatedCertificate,
   readCertificate,
@@ -11,7 +11,7 @@ import {
 import { CERTIFICATE_LOOK_MS, CERTIFICATE_WARNING_MS } from './limits.ts'
 
 /** A TLS certificate that is reloaded when its files change. */
-export interface KeptCertificate {
+export interface WatchedCertificate {
   readonly current: DatedCertificate
   /** Calls back with each new certificate. */
   onRenewal(use: (certificate: DatedCertificate) => void): void
@@ -27,7 +27,7 @@ export interface CertificateLog {
    * Called once if the certificate's files have changed and are now unusable. The old certificate stays in
    * use.
    */
-  refused(fault: CertificateFault): void
+  refused(fault: CertificateError): void
   renewed(expires: Date): void
 }
 
@@ -40,7 +40,7 @@ export async function watchCertificate(
   settings: CertificateSettings,
   log: CertificateLog,
   everyMs: number = CERTIFICATE_LOOK_MS,
-): Promise<Result<KeptCertificate | undefined, CertificateFault>> {
+): Promise<Result<WatchedCertificate | undefined, CertificateError>> {
   const read = await readCertificate(directory, settings)
   if (!read.ok) return read
   if (read.value === undefined) return ok(undefined)

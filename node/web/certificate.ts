@@ -4,15 +4,15 @@ import { readFile } from 'node:fs/promises'
 import { isIP } from 'node:net'
 import { resolve } from 'node:path'
 import { createSecureContext } from 'node:tls'
-import { ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
-import type { Notes } from '../home/notes.ts'
+import { ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import type { HomeNotes } from '../home/notes.ts'
 import type { ClosedPort } from './closed-port.ts'
 import { type AcmeSettings, hostOf, type PagesSettings } from './settings.ts'
 
 export type CertificateSettings = Pick<PagesSettings, 'certificate' | 'key' | 'address'>
 
 /** A certificate with its chain, and its private key, both in PEM. */
-export interface Certificate {
+export interface TlsCertificate {
   readonly cert: Buffer
   readonly key: Buffer
   /** When the certificate expires, in milliseconds since 1970. */
@@ -20,12 +20,12 @@ export interface Certificate {
 }
 
 /** A certificate and the beginning of its lifetime, in milliseconds since 1970. */
-export interface DatedCertificate extends Certificate {
+export interface DatedCertificate extends TlsCertificate {
   readonly beginsAt: number
 }
 
 /** What the source of a certificate reports after each change. */
-export interface CertificateState extends Pick<Notes['certificate'], 'problem'> {
+export interface CertificateState extends Pick<HomeNotes['certificate'], 'problem'> {
   /** Has the port for ACME while it cannot be opened. */
   readonly closedPorts?: readonly ClosedPort[]
   readonly current?: DatedCertificate | undefined
@@ -37,7 +37,7 @@ export interface CertificateState extends Pick<Notes['certificate'], 'problem'> 
  * Why a TLS certificate or its key is unusable. `code` is the setting that points to the faulty file, and
  * `detail` says what to do.
  */
-export type CertificateFault = Refusal<'certificate' | 'key'>
+export type CertificateError = CodedError<'certificate' | 'key'>
 
 /**
  * Reads and checks the certificate and key that the settings specify. Relative paths are resolved against
@@ -48,10 +48,10 @@ export async function readCertificate(
   directory: string,
   { certificate, key, address }: CertificateSettings,
   now: number = Date.now(),
-): Promise<Result<DatedCertificate | undefined, CertificateFault>> {
+): Promise<Result<DatedCertificate | undefined, CertificateError>> {
   if (certificate === undefined || key === undefined || address === undefined) return ok(undefined)
   const paths = { certificate: resolve(directory, certificate), key: resolve(directory, key) }
-  const refused = (setting: CertificateFault['code'], reason: string): Result<never, CertificateFault> =>
+  const refused = (setting: CertificateError['code'], reason: string): Result<never, CertificateError> =>
     refuse(setting, `${paths[setting]} ${reason}`)
   const contents: Record<string, Buffer> = {}
   for (const setting of ['certificate', 'key'] as const) {
@@ -91,7 +91,7 @@ export async function readCertificate(
 export async function loadRoots(
   directory: string,
   { trust }: AcmeSettings,
-): Promise<Result<Buffer | undefined, Refusal<'trust'>>> {
+): Promise<Result<Buffer | undefined, CodedError<'trust'>>> {
   if (trust === undefined) return ok(undefined)
   const path = resolve(directory, trust)
   try {

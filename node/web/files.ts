@@ -9,17 +9,17 @@ import { readdir, readFile } from 'node:fs/promises'
 import { extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { checkpointFile, NO_CHANGES } from '../../client/index.ts'
-import { CHECKPOINT_FILE, SITE_FILE, type Site } from '../../client/site.ts'
+import { CHECKPOINT_FILE, SITE_FILE, type SiteSettings } from '../../client/site.ts'
 import { equalBytes, fromUtf8, utf8 } from '../../core/base/index.ts'
 import { networkIdOf } from '../../core/ledger/index.ts'
-import { cachingOf, type Headers, siteHeaders } from './headers.ts'
+import { cachingOf, type HttpHeaders, siteHeaders } from './headers.ts'
 
 /** The name under which the site serves the genesis file. */
 export const GENESIS_FILE = 'genesis.json'
 
 /** The data from which a site's files are made. */
 export interface SiteOptions {
-  readonly site: Site
+  readonly site: SiteSettings
   /** The bytes of the genesis file. */
   readonly genesis: Uint8Array
   /** The bytes of the checkpoint, if the validators have changed. Otherwise the site has an empty one. */
@@ -35,7 +35,7 @@ export interface SiteFile {
   readonly name: string
   readonly content: Uint8Array
   /** The headers that a server must send with the file, apart from transfer headers such as its length. */
-  readonly headers: Headers
+  readonly headers: HttpHeaders
   /** A weak entity tag (RFC 9110, 8.8.3). It is weak because compressed and uncompressed content share it. */
   readonly etag: string
   /**
@@ -84,7 +84,7 @@ export async function siteFiles(options: SiteOptions): Promise<ReadonlyMap<strin
 
 /** Returns `site.json`, with the genesis file if it fits, and if its text gives the same bytes again. */
 function siteFile({ site, genesis, checkpoint }: SiteOptions): Uint8Array {
-  const settings: Site = { ...site, hasCheckpoint: checkpoint && true }
+  const settings: SiteSettings = { ...site, hasCheckpoint: checkpoint && true }
   const text = fromUtf8(genesis) ?? ''
   const whole = utf8(JSON.stringify({ ...settings, genesis: text }))
   const fits = whole.length <= SITE_WITH_GENESIS_BYTES_MAX && equalBytes(utf8(text), genesis)

@@ -3,13 +3,13 @@
  * Every server that hosts the pages must send these headers, whether it is a node or serves a static site
  * from `psephos pages export`.
  */
-import type { Site } from '../../client/site.ts'
+import type { SiteSettings } from '../../client/site.ts'
 
 /** HTTP headers, keyed by lower-case name. */
-export type Headers = Readonly<Record<string, string>>
+export type HttpHeaders = Readonly<Record<string, string>>
 
 export interface HeaderOptions {
-  readonly site: Site
+  readonly site: SiteSettings
   /** The public address of the pages. */
   readonly address?: string | undefined
   /** Names of the Trusted Types policies that the scripts create. */
@@ -41,7 +41,7 @@ const DENIED: readonly string[] = [
 ]
 
 /** Returns the headers that a site sends with every response. */
-export function siteHeaders({ site, address, trustedTypes = [], styles = [] }: HeaderOptions): Headers {
+export function siteHeaders({ site, address, trustedTypes = [], styles = [] }: HeaderOptions): HttpHeaders {
   return {
     'content-security-policy': contentPolicy(
       [...site.hosts, ...(site.enrolment ?? [])],
@@ -103,7 +103,7 @@ function hasOwnHost(address: string | undefined): boolean {
 }
 
 /** The headers of data responses, as opposed to the pages' files. Scripts on any site may read the data. */
-export const ANSWER_HEADERS: Headers = {
+export const DATA_HEADERS: HttpHeaders = {
   'access-control-allow-origin': '*',
   'content-security-policy': "default-src 'none'; frame-ancestors 'none'",
   'cross-origin-resource-policy': 'cross-origin',

@@ -1,20 +1,20 @@
 /** Serves the web pages, and answers the queries of browsers and other software. */
 
-export { CHECKPOINT_FILE, parseSite, SITE_FILE, type Site } from '../../client/site.ts'
+export { CHECKPOINT_FILE, parseSite, SITE_FILE, type SiteSettings } from '../../client/site.ts'
 export { guardHttp, hostOfIp } from '../../network/index.ts'
-export { type CertificateFault, loadRoots, readCertificate } from './certificate.ts'
-export { type KeptCertificate, watchCertificate } from './certificate-watch.ts'
+export { type CertificateError, loadRoots, readCertificate } from './certificate.ts'
+export { type WatchedCertificate, watchCertificate } from './certificate-watch.ts'
 export { GENESIS_FILE, type SiteFile, type SiteOptions, siteFiles } from './files.ts'
-export type { Headers } from './headers.ts'
+export type { HttpHeaders } from './headers.ts'
 export { type HttpAddress, httpSockets, parseHttpListen } from './listen.ts'
-export { RequestQueue, Room } from './request-queue.ts'
+export { RequestQueue, MemoryQuota } from './request-queue.ts'
 export { type RunningWeb, startWeb, type WebOptions } from './server.ts'
 export {
   type AcmeSettings,
-  challengePlace,
+  challengeAddress,
   hostOf,
   LETS_ENCRYPT,
   PAGES_SETTINGS,
   type PagesSettings,
-  pagesFaults,
+  pagesSettingErrors,
 } from './settings.ts'

@@ -110,7 +110,7 @@ export const MAX_UNREAD_HOST_BYTES: number = MAX_UNREAD_BYTES / 4
  * Answers up to this size do not count towards the limits on unread bytes, so they are never refused. The
  * memory that they use is still bounded, by the limits on connections and parallel requests.
  */
-export const SMALL_ANSWER_BYTES: number = 64 * 1024
+export const SMALL_RESPONSE_BYTES: number = 64 * 1024
 
 // ---- queries to the node --------------------------------------------------------------------------------------------
 /** Maximum bytes of requests that the node has not answered yet. */
@@ -139,7 +139,7 @@ export const MAX_HELD_HOST_BYTES: number = MAX_HELD_BYTES / 4
  *   `long` must let more than sixteen queries through, or the node would never learn that other clients are
  *   waiting.
  */
-export const QUESTION_LINES = {
+export const RPC_QUEUES = {
   short: { atOnce: 8, atOncePerHost: 4, waiting: 4096, waitingPerHost: 2048 },
   /**
    * The queue for the queries that the server itself makes to answer requests to `api/`. If these queries
@@ -216,6 +216,6 @@ export const CERTIFICATE_LOOK_MS = 60_000
 export const CERTIFICATE_WARNING_MS: number = 14 * 24 * 3_600_000
 
 assert(
-  API_QUEUES.blocks.atOnce + API_QUEUES.ballots.atOnce < QUESTION_LINES.own.atOnce,
+  API_QUEUES.blocks.atOnce + API_QUEUES.ballots.atOnce < RPC_QUEUES.own.atOnce,
   'results keep a slot of their own',
 )

@@ -21,11 +21,11 @@ export function parseHttpListen(text: string): HttpAddress | undefined {
 }
 
 /**
- * Returns the sockets that a server occupies if it listens on `place` (HOST:PORT). Returns two for
- * `localhost`, and none if `place` is absent or malformed.
+ * Returns the sockets that a server occupies if it listens on `listenAddress` (HOST:PORT). Returns two for
+ * `localhost`, and none if `listenAddress` is absent or malformed.
  */
-export function httpSockets(place: string | undefined): readonly Socket[] {
-  const address = place === undefined ? undefined : parseHttpListen(place)
+export function httpSockets(listenAddress: string | undefined): readonly Socket[] {
+  const address = listenAddress === undefined ? undefined : parseHttpListen(listenAddress)
   if (address === undefined) return []
   const { host, port } = address
   // Unlike libp2p, an HTTP server that listens on `::` also listens on all IPv4 addresses.

@@ -7,7 +7,7 @@ import { createServer as createTlsServer, type Server as TlsServer } from 'node:
 import type { AddressInfo, Socket } from 'node:net'
 import type { SecureContextOptions, TLSSocket } from 'node:tls'
 import { guardRequests } from '../../network/index.ts'
-import type { Certificate } from './certificate.ts'
+import type { TlsCertificate } from './certificate.ts'
 import type { CallHandler, CallWire } from './connections/call.ts'
 import type { WebConnection } from './connections/connection.ts'
 import { Http2Control } from './connections/http2.ts'
@@ -22,30 +22,30 @@ import {
 } from './limits.ts'
 import { parseHttpListen } from './listen.ts'
 
-export interface Listener {
+export interface WebListener {
   readonly port: number
   /** Counts the open connections. */
   readonly connections: () => number
   /** Counts the connections that were closed for lack of room since the last call. */
   readonly takeRefused: () => number
   /** Switches to another TLS certificate for new connections. */
-  readonly renew: (certificate: Certificate) => void
+  readonly renew: (certificate: TlsCertificate) => void
   /** Closes all connections. */
   readonly close: () => Promise<void>
 }
 
 /**
- * Listens at `place` (HOST:PORT), with TLS if there is a certificate. While the certificate is `awaited`, all
+ * Listens at `address` (HOST:PORT), with TLS if there is a certificate. While the certificate is `awaited`, all
  * handshakes fail. Rejects with the system's error if it cannot listen.
  */
 export async function listen(
-  place: string,
-  certificate: Certificate | 'awaited' | undefined,
+  address: string,
+  certificate: TlsCertificate | 'awaited' | undefined,
   handler: CallHandler,
   changes: Partial<ConnectionLimits> = {},
-): Promise<Listener> {
+): Promise<WebListener> {
   const limits = { ...CONNECTION_LIMITS, ...changes }
-  const { host, port } = parseHttpListen(place)!
+  const { host, port } = parseHttpListen(address)!
   const options = {
     maxHeaderSize: MAX_HEADER_BYTES,
     headersTimeout: Math.min(limits.headersMs, limits.requestMs),
@@ -100,7 +100,7 @@ export async function listen(
   }
 }
 
-function contextOf({ cert, key }: Certificate): SecureContextOptions {
+function contextOf({ cert, key }: TlsCertificate): SecureContextOptions {
   return { cert, key }
 }
 

@@ -4,10 +4,10 @@
 
 import type { ClosedPort } from './closed-port.ts'
 import type { PagesSettings } from './settings.ts'
-import type { Piece, Question } from './thread-bridge.ts'
+import type { BridgeResponse, BridgeRequest } from './thread-bridge.ts'
 
 /** The options with which the web server's thread is started. */
-export interface ThreadOptions {
+export interface WebThreadOptions {
   /** The node's home directory. Relative paths in the settings are resolved against it. */
   readonly directory: string
   readonly settings: PagesSettings
@@ -23,7 +23,7 @@ export interface ThreadOptions {
 }
 
 /** The measurements that the web server's thread reports for the metrics. */
-export interface Figures {
+export interface WebMeasurements {
   /** The number of requests since the last report, under keys of the form "KIND OUTCOME". */
   readonly requests: readonly (readonly [string, number])[]
   /** Number of queries that are waiting for the node. */
@@ -39,27 +39,27 @@ export interface Figures {
 }
 
 /** The levels at which the web server's thread may log. */
-export type Level = 'error' | 'warn' | 'info'
-export type Log = (level: Level, message: string, fields: Readonly<Record<string, unknown>>) => void
+export type ThreadLogLevel = 'error' | 'warn' | 'info'
+export type ThreadLog = (level: ThreadLogLevel, message: string, fields: Readonly<Record<string, unknown>>) => void
 
 /** The parts of a site that follow the validators. */
-export interface OfValidators extends Pick<ThreadOptions, 'checkpoint'> {
+export interface OfValidators extends Pick<WebThreadOptions, 'checkpoint'> {
   /** The other nodes that the pages ask. */
   readonly hosts: readonly string[]
 }
 
 /** Messages from the node to the thread. `block` says that a further block is final. */
-export type ToThread = Piece | { readonly kind: 'block' } | ({ readonly kind: 'validators' } & OfValidators)
+export type ToThread = BridgeResponse | { readonly kind: 'block' } | ({ readonly kind: 'validators' } & OfValidators)
 
 /** Messages from the thread to the node. */
 export type ToNode =
-  | Question
+  | BridgeRequest
   | { readonly kind: 'ready'; readonly port: number }
   | { readonly kind: 'refused'; readonly reason: string }
   | {
       readonly kind: 'log'
-      readonly level: Level
+      readonly level: ThreadLogLevel
       readonly message: string
       readonly fields: Readonly<Record<string, unknown>>
     }
-  | { readonly kind: 'figures'; readonly figures: Figures }
+  | { readonly kind: 'figures'; readonly figures: WebMeasurements }

@@ -1,12 +1,12 @@
 /** Metrics of the web pages. They count requests, and say nothing about who asked (T38). */
 import { Counter, Gauge, type Registry } from 'prom-client'
-import type { Figures } from './messages.ts'
+import type { WebMeasurements } from './messages.ts'
 
 /**
  * Creates the metrics in a registry. Returns a function that updates them from a report by the web server's
  * thread.
  */
-export function createFigures(registry: Registry): (figures: Figures) => void {
+export function createWebMetrics(registry: Registry): (figures: WebMeasurements) => void {
   const registers = [registry]
   const requests = new Counter({
     name: 'psephos_pages_requests_total',

@@ -2,17 +2,17 @@
 import { GATHER_MS } from './limits.ts'
 
 /** Sends a batch, and transfers the buffers. */
-export type Post<T> = (messages: readonly T[], buffers: readonly ArrayBuffer[]) => void
+export type PostBatch<T> = (messages: readonly T[], buffers: readonly ArrayBuffer[]) => void
 
-export class Outbox<T> {
-  readonly #post: Post<T>
+export class ThreadOutbox<T> {
+  readonly #post: PostBatch<T>
   #messages: T[] = []
   #buffers: ArrayBuffer[] = []
   #isDue = false
   /** Runs for `GATHER_MS` after a batch with a message that could wait. */
   #pause: NodeJS.Timeout | undefined
 
-  constructor(post: Post<T>) {
+  constructor(post: PostBatch<T>) {
     this.#post = post
   }
 

@@ -2,17 +2,17 @@
  * Keeps the certificate of the pages, which comes from the operator's files or by ACME. A missing or unusable
  * certificate closes the pages, but never stops the node. The home's note `certificate` tells the operator.
  */
-import { reasonOf, Turns } from '../../core/base/index.ts'
+import { reasonOf, Mutex } from '../../core/base/index.ts'
 import { type Clock, sleep } from '../clock.ts'
 import { saveNote } from '../home/notes.ts'
-import { Renewal } from './acme/renewal.ts'
-import type { Certificate, CertificateFault, CertificateState, DatedCertificate } from './certificate.ts'
+import { CertificateRenewal } from './acme/renewal.ts'
+import type { TlsCertificate, CertificateError, CertificateState, DatedCertificate } from './certificate.ts'
 import { type CertificateLog, watchCertificate } from './certificate-watch.ts'
 import { CERTIFICATE_LOOK_MS } from './limits.ts'
-import type { Log, ThreadOptions } from './messages.ts'
+import type { ThreadLog, WebThreadOptions } from './messages.ts'
 import type { PagesSettings } from './settings.ts'
 
-export interface CertificateOptions extends Pick<ThreadOptions, 'socketShare'> {
+export interface CertificateOptions extends Pick<WebThreadOptions, 'socketShare'> {
   readonly home: string
   readonly settings: PagesSettings
   /** How often the operator's files are checked. */
@@ -21,9 +21,9 @@ export interface CertificateOptions extends Pick<ThreadOptions, 'socketShare'> {
 
 interface Dependencies {
   readonly clock: Clock
-  readonly log: Log
+  readonly log: ThreadLog
   /** Serves a certificate from now on. */
-  readonly use: (certificate: Certificate) => void
+  readonly use: (certificate: TlsCertificate) => void
   readonly signal?: AbortSignal
 }
 
@@ -39,7 +39,7 @@ export function keepCertificate(
 ): Promise<() => CertificateState> {
   const { home, settings, socketShare } = options
   const { log, use, signal } = dependencies
-  const saves = new Turns()
+  const saves = new Mutex()
   let latest: CertificateState = {}
   return new Promise((resolve) => {
     const report: Report = (state) => {
@@ -48,14 +48,14 @@ export function keepCertificate(
       latest = state
       const served = current && { beginsAt: current.beginsAt, expiresAt: current.expiresAt }
       void saves
-        .take(() => saveNote(home, 'certificate', { served, problem }))
+        .runExclusive(() => saveNote(home, 'certificate', { served, problem }))
         .catch((error) => log('warn', "cannot save the certificate's state", { reason: reasonOf(error) }))
         .then(() => resolve(() => latest))
     }
     const { acme, address } = settings
     if (acme === undefined) void followFiles(options, dependencies, report)
     else
-      void new Renewal({ ...settings, home, address: address!, acme, socketShare }, dependencies).run(
+      void new CertificateRenewal({ ...settings, home, address: address!, acme, socketShare }, dependencies).run(
         report,
         signal,
       )
@@ -69,7 +69,7 @@ async function followFiles(
   report: Report,
 ): Promise<void> {
   let current: DatedCertificate | undefined
-  const refused = ({ code, detail }: CertificateFault): void => {
+  const refused = ({ code, detail }: CertificateError): void => {
     const message = current
       ? 'the new certificate of the pages cannot be used, the old one stays'
       : 'the pages have no usable certificate; the node goes on'

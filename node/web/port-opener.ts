@@ -4,18 +4,18 @@ import { type Clock, sleep } from '../clock.ts'
 import { type ClosedPort, closedPortText } from './closed-port.ts'
 import { PORT_RETRY_MS } from './limits.ts'
 import { parseHttpListen } from './listen.ts'
-import type { Log } from './messages.ts'
+import type { ThreadLog } from './messages.ts'
 
 type Setting = ClosedPort['setting']
 
 export class PortOpener {
   readonly #clock: Clock
-  readonly #log: Log
+  readonly #log: ThreadLog
   readonly #closed = new Map<Setting, ClosedPort>()
   readonly #stopping = new AbortController()
   readonly #retries: Promise<void>[] = []
 
-  constructor({ clock, log }: { readonly clock: Clock; readonly log: Log }) {
+  constructor({ clock, log }: { readonly clock: Clock; readonly log: ThreadLog }) {
     this.#clock = clock
     this.#log = log
   }
@@ -25,10 +25,10 @@ export class PortOpener {
     return [...this.#closed.values()]
   }
 
-  /** Calls `listen` until it succeeds at `place` (HOST:PORT). Resolves after the first attempt. */
-  async open(setting: Setting, place: string, listen: () => Promise<void>): Promise<void> {
+  /** Calls `listen` until it succeeds at `address` (HOST:PORT). Resolves after the first attempt. */
+  async open(setting: Setting, address: string, listen: () => Promise<void>): Promise<void> {
     const { signal } = this.#stopping
-    const { port } = parseHttpListen(place)!
+    const { port } = parseHttpListen(address)!
     const attempt = async (): Promise<void> => {
       try {
         await listen()

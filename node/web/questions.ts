@@ -1,43 +1,43 @@
 /**
- * Answers the queries (`Question`) that clients send over HTTP (`network/http/`). If many clients send the
+ * Answers the queries (`RpcRequest`) that clients send over HTTP (`network/http/`). If many clients send the
  * same query at once, the node is asked only once. Short queries, ballots, envelopes and queries with long
  * answers wait in separate queues, so that no kind delays another.
  */
 
 import { toHex } from '../../core/base/index.ts'
 import {
-  ANSWER_TYPE,
-  type Answerer,
-  answerBody,
+  RESPONSE_TYPE,
+  type HttpResponder,
+  responseBody,
   encodeIds,
   MAX_HOLD_MS,
   NetworkError,
   PROTOCOL_LIMITS,
   type Protocol,
-  type WholeAnswer,
+  type WholeResponse,
   wholeBody,
 } from '../../network/index.ts'
 import type { HttpCall } from './connections/call.ts'
-import { ANSWER_HEADERS } from './headers.ts'
+import { DATA_HEADERS } from './headers.ts'
 import {
   MAX_HELD_BYTES,
   MAX_HELD_HOST_BYTES,
   MAX_SHARED_BYTES,
-  QUESTION_LINES,
+  RPC_QUEUES,
   READING_MS,
   RETRY_AFTER_S,
   SHARED_MS,
 } from './limits.ts'
 import { receiveRequest } from './request-body.ts'
-import { type Leave, RequestQueue, Room } from './request-queue.ts'
-import { SharedAnswers } from './shared-answers.ts'
-import type { Asker } from './thread-bridge.ts'
-import { UnreadAnswers } from './unread.ts'
+import { type ReleaseSlot, RequestQueue, MemoryQuota } from './request-queue.ts'
+import { ResponseCache } from './shared-answers.ts'
+import type { BridgeClient } from './thread-bridge.ts'
+import { UnreadResponses } from './unread.ts'
 
 /** How a request ended, for metrics. */
-export type Outcome = 'done' | 'busy' | 'invalid' | 'failed'
+export type RpcOutcome = 'done' | 'busy' | 'invalid' | 'failed'
 
-type LineName = keyof typeof QUESTION_LINES
+type QueueName = keyof typeof RPC_QUEUES
 
 /**
  * The protocols whose answers all clients share until the next block. The `acts` protocol, which lists
@@ -49,7 +49,7 @@ const SHARED: ReadonlySet<Protocol> = new Set<Protocol>([
 ])
 const LONG: ReadonlySet<Protocol> = new Set<Protocol>(['archive', 'blocks', 'left-out', 'transactions'])
 /** The queue of each protocol with short answers, if it is not `short`. */
-const LINES: Readonly<Partial<Record<Protocol, LineName>>> = {
+const LINES: Readonly<Partial<Record<Protocol, QueueName>>> = {
   voter: 'voters',
   ballot: 'boards',
   growth: 'boards',
@@ -59,28 +59,28 @@ const LINES: Readonly<Partial<Record<Protocol, LineName>>> = {
   watch: 'watch',
 }
 const ONE_ID_BYTES = encodeIds([new Uint8Array(32)]).length
-const HEADERS = { ...ANSWER_HEADERS, 'content-type': ANSWER_TYPE, 'cache-control': 'no-store, no-transform' }
+const HEADERS = { ...DATA_HEADERS, 'content-type': RESPONSE_TYPE, 'cache-control': 'no-store, no-transform' }
 /** The client name under which the server asks the node for an answer that all clients will share. */
 const EVERYBODY = 'everybody'
 
-export class Questions {
+export class WebRpc {
   /** Limits the bytes of responses that clients have not read yet, including files and `api/` responses. */
-  readonly unread: UnreadAnswers = new UnreadAnswers()
-  readonly #asker: Asker
-  readonly #lines: Readonly<Record<LineName, RequestQueue>> = {
-    short: new RequestQueue(QUESTION_LINES.short),
-    voters: new RequestQueue(QUESTION_LINES.voters),
-    boards: new RequestQueue(QUESTION_LINES.boards),
-    ballots: new RequestQueue(QUESTION_LINES.ballots),
-    envelopes: new RequestQueue(QUESTION_LINES.envelopes),
-    watch: new RequestQueue(QUESTION_LINES.watch),
-    own: new RequestQueue(QUESTION_LINES.own),
-    long: new RequestQueue(QUESTION_LINES.long),
+  readonly unread: UnreadResponses = new UnreadResponses()
+  readonly #asker: BridgeClient
+  readonly #lines: Readonly<Record<QueueName, RequestQueue>> = {
+    short: new RequestQueue(RPC_QUEUES.short),
+    voters: new RequestQueue(RPC_QUEUES.voters),
+    boards: new RequestQueue(RPC_QUEUES.boards),
+    ballots: new RequestQueue(RPC_QUEUES.ballots),
+    envelopes: new RequestQueue(RPC_QUEUES.envelopes),
+    watch: new RequestQueue(RPC_QUEUES.watch),
+    own: new RequestQueue(RPC_QUEUES.own),
+    long: new RequestQueue(RPC_QUEUES.long),
   }
-  readonly #room = new Room(MAX_HELD_BYTES, MAX_HELD_HOST_BYTES)
-  readonly #shared = new SharedAnswers<Uint8Array>(SHARED_MS, MAX_SHARED_BYTES, ({ length }) => length)
+  readonly #room = new MemoryQuota(MAX_HELD_BYTES, MAX_HELD_HOST_BYTES)
+  readonly #shared = new ResponseCache<Uint8Array>(SHARED_MS, MAX_SHARED_BYTES, ({ length }) => length)
 
-  constructor(asker: Asker) {
+  constructor(asker: BridgeClient) {
     this.#asker = asker
   }
 
@@ -95,7 +95,7 @@ export class Questions {
   }
 
   /** Answers a request. `host` is a pseudonym of the client's address. */
-  async serve(protocol: Protocol, host: string, call: HttpCall): Promise<Outcome> {
+  async serve(protocol: Protocol, host: string, call: HttpCall): Promise<RpcOutcome> {
     if (call.method !== 'POST') {
       call.send(405, { ...HEADERS, allow: 'POST' })
       return 'invalid'
@@ -126,41 +126,41 @@ export class Questions {
   }
 
   /** Sends a query to the node on the server's own behalf, for `api/`. These queries have their own queue. */
-  readonly ask: Answerer = (...question) => this.#askAlone(...question)
+  readonly ask: HttpResponder = (...query) => this.#askAlone(...query)
 
-  async *#askAlone(...question: Parameters<Answerer>): AsyncGenerator<Uint8Array> {
-    const leave = await this.#lines.own.enter(question[1], question[3])
+  async *#askAlone(...query: Parameters<HttpResponder>): AsyncGenerator<Uint8Array> {
+    const leave = await this.#lines.own.enter(query[1], query[3])
     if (leave === undefined) throw new NetworkError('refused', 'busy: too many others ask this node')
     try {
-      yield* this.#asker.ask(...question)
+      yield* this.#asker.ask(...query)
     } finally {
       leave()
     }
   }
 
   /** Sends the answer, or refuses if the queue is too long or clients have left too many bytes unread. */
-  async #answer(question: Question): Promise<Outcome> {
-    const { protocol, host, call } = question
-    if (LONG.has(protocol) && !isForOneTransaction(question)) return this.#stream(question)
-    const answer = await this.#whole(question)
-    if (answer === undefined || !this.unread.admit(host, answer.length, call)) return refuseBusy(call)
-    call.send(200, HEADERS, answer)
+  async #answer(query: RpcRequest): Promise<RpcOutcome> {
+    const { protocol, host, call } = query
+    if (LONG.has(protocol) && !isForOneTransaction(query)) return this.#stream(query)
+    const response = await this.#whole(query)
+    if (response === undefined || !this.unread.admit(host, response.length, call)) return refuseBusy(call)
+    call.send(200, HEADERS, response)
     return 'done'
   }
 
-  #stream(question: Question): Promise<Outcome> {
-    const { protocol, call } = question
+  #stream(query: RpcRequest): Promise<RpcOutcome> {
+    const { protocol, call } = query
     // Ignore failures here, because the node's thread logs them.
-    return this.serveLong(question, (ask, signal) =>
-      call.stream(HEADERS, answerBody(protocol, ask, { signal, onFailure: () => undefined })),
+    return this.serveLong(query, (ask, signal) =>
+      call.stream(HEADERS, responseBody(protocol, ask, { signal, onFailure: () => undefined })),
     )
   }
 
   /** Waits in the queue for long answers, and then lets `send` ask the node. Its signal aborts with the call. */
   async serveLong(
-    { protocol, host, body, call }: Question,
+    { protocol, host, body, call }: RpcRequest,
     send: (ask: (signal: AbortSignal) => AsyncIterable<Uint8Array>, signal: AbortSignal) => Promise<void>,
-  ): Promise<Outcome> {
+  ): Promise<RpcOutcome> {
     const signal = signalOf(call)
     const leave = await this.#lines.long.enter(host, signal, call.abort)
     if (leave === undefined) return refuseBusy(call)
@@ -177,29 +177,29 @@ export class Questions {
   }
 
   /** Returns the whole answer in frames, ready to send, or undefined if the queue is too long. */
-  async #whole(question: Question): Promise<Uint8Array | undefined> {
-    const { protocol, host, body, call } = question
+  async #whole(query: RpcRequest): Promise<Uint8Array | undefined> {
+    const { protocol, host, body, call } = query
     const key =
-      SHARED.has(protocol) || isForOneTransaction(question) ? `${protocol} ${toHex(body)}` : undefined
+      SHARED.has(protocol) || isForOneTransaction(query) ? `${protocol} ${toHex(body)}` : undefined
     const known = key === undefined ? undefined : this.#shared.known(key)
     if (known !== undefined) return known
-    const leave = await this.#enter(question)
+    const leave = await this.#enter(query)
     if (leave === undefined) return undefined
     try {
-      const shared = key && (await this.#shared.get(key, () => this.#unlessRefused(question)))
+      const shared = key && (await this.#shared.get(key, () => this.#unlessRefused(query)))
       if (shared || call.isClosed) return shared || undefined
-      const { answer, cancel } = this.#asker.askWhole(protocol, host, body)
+      const { answer: response, cancel } = this.#asker.askWhole(protocol, host, body)
       call.onClose(cancel)
       call.hasBallot = LINES[protocol] === 'ballots'
       call.endsVisit = protocol === 'cast'
-      return bodyOf(protocol, await answer)
+      return bodyOf(protocol, await response)
     } finally {
       call.hasBallot = false
       leave()
     }
   }
 
-  #enter({ protocol, host, call }: Question): Leave | Promise<Leave | undefined> {
+  #enter({ protocol, host, call }: RpcRequest): ReleaseSlot | Promise<ReleaseSlot | undefined> {
     const name = LINES[protocol] ?? 'short'
     // The sender controls how long these take. So the queue may cancel them to make room for another host.
     const end = name === 'ballots' || name === 'watch' ? call.abort : undefined
@@ -210,15 +210,15 @@ export class Questions {
    * Asks for an answer that all clients share, so the query goes on if this client leaves. A refusal is not
    * shared, because it may be untrue a moment later.
    */
-  async #unlessRefused(question: Question): Promise<Uint8Array | undefined> {
-    const { protocol, body } = question
-    const answer = await this.#asker.askWhole(protocol, EVERYBODY, body).answer
-    const isMissing = isForOneTransaction(question) && answer.chunks.length === 0
-    return answer.error === undefined && !isMissing ? bodyOf(protocol, answer) : undefined
+  async #unlessRefused(query: RpcRequest): Promise<Uint8Array | undefined> {
+    const { protocol, body } = query
+    const response = await this.#asker.askWhole(protocol, EVERYBODY, body).answer
+    const isMissing = isForOneTransaction(query) && response.chunks.length === 0
+    return response.error === undefined && !isMissing ? bodyOf(protocol, response) : undefined
   }
 }
 
-interface Question {
+interface RpcRequest {
   readonly protocol: Protocol
   readonly host: string
   readonly body: Uint8Array
@@ -226,12 +226,12 @@ interface Question {
 }
 
 /** Whether a query names one transaction. Its answer is shared, because all voters load the same files. */
-function isForOneTransaction({ protocol, body }: Question): boolean {
+function isForOneTransaction({ protocol, body }: RpcRequest): boolean {
   return protocol === 'transactions' && body.length === ONE_ID_BYTES
 }
 
-function bodyOf(protocol: Protocol, answer: WholeAnswer): Uint8Array {
-  return Buffer.concat(wholeBody(protocol, answer))
+function bodyOf(protocol: Protocol, response: WholeResponse): Uint8Array {
+  return Buffer.concat(wholeBody(protocol, response))
 }
 
 /** Returns a signal that aborts when the call closes. Signals are costly, so only waiting queries have one. */
@@ -242,13 +242,13 @@ function signalOf(call: HttpCall): AbortSignal {
 }
 
 /** Tells a client to try again later. The client library of psephos then asks another node. */
-export function refuseBusy(call: HttpCall): Outcome {
+export function refuseBusy(call: HttpCall): RpcOutcome {
   call.send(503, { ...HEADERS, 'retry-after': String(RETRY_AFTER_S) })
   return 'busy'
 }
 
 /** Waits for the work on a call, but refuses the call as busy if its answer has not begun in time. */
-export async function withinHold(call: HttpCall, work: Promise<Outcome>): Promise<Outcome> {
+export async function withinHold(call: HttpCall, work: Promise<RpcOutcome>): Promise<RpcOutcome> {
   let isLate = false
   const timer = setTimeout(() => {
     isLate = !call.hasAnswer

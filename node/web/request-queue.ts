@@ -4,7 +4,7 @@
  * browser can ask another node.
  */
 import { assert } from '../../core/base/index.ts'
-import { Holders } from '../../network/index.ts'
+import { RequestSlots } from '../../network/index.ts'
 import { PATIENCE_MS } from './limits.ts'
 
 export interface QueueLimits {
@@ -17,22 +17,22 @@ export interface QueueLimits {
 }
 
 /** Frees a query's slot for the next query. */
-export type Leave = () => void
+export type ReleaseSlot = () => void
 
-type Turn = (hasPlace: boolean) => void
+type Waiter = (hasPlace: boolean) => void
 
 /** A queue that admits a limited number of queries at once. */
 export class RequestQueue {
   readonly #limits: QueueLimits
   readonly #patienceMs: number
   /** The waiting queries of each host. The most recently served host is at the end of the map. */
-  readonly #hosts = new Map<string, Set<Turn>>()
+  readonly #hosts = new Map<string, Set<Waiter>>()
   /** For each host, the number of queries that are being answered. */
   readonly #served = new Map<string, number>()
   /** All waiting queries, the newest last. */
-  readonly #waiting = new Holders()
+  readonly #waiting = new RequestSlots()
   /** The running queries that may be cancelled to make room for another host's query. */
-  readonly #endable = new Holders()
+  readonly #endable = new RequestSlots()
   #answered = 0
 
   constructor(limits: QueueLimits, patienceMs: number = PATIENCE_MS) {
@@ -47,7 +47,7 @@ export class RequestQueue {
   }
 
   /** Like {@link enter}, if a slot is free or can be made free. Otherwise returns undefined, and does not wait. */
-  enterNow(host: string, end?: () => void): Leave | undefined {
+  enterNow(host: string, end?: () => void): ReleaseSlot | undefined {
     const isWithinShare = (this.#served.get(host) ?? 0) < this.#limits.atOncePerHost
     const hasPlace = this.#hasPlace(host) || (isWithinShare && this.#endable.displace(host) !== undefined)
     return hasPlace ? this.#place(host, end) : undefined
@@ -61,28 +61,28 @@ export class RequestQueue {
    * Pass `end` if the client controls how long the answer takes. The queue may then call `end` to cancel the
    * query and give its slot to another host.
    */
-  enter(host: string, signal?: AbortSignal, end?: () => void): Promise<Leave | undefined> {
+  enter(host: string, signal?: AbortSignal, end?: () => void): Promise<ReleaseSlot | undefined> {
     const { waiting, waitingPerHost } = this.#limits
-    const ofHost = this.#hosts.get(host) ?? new Set<Turn>()
+    const ofHost = this.#hosts.get(host) ?? new Set<Waiter>()
     if (signal?.aborted) return Promise.resolve(undefined)
     const leave = this.enterNow(host, end)
     if (leave !== undefined) return Promise.resolve(leave)
     if (ofHost.size >= waitingPerHost) return Promise.resolve(undefined)
     if (this.length >= waiting && !this.#waiting.displace(host)) return Promise.resolve(undefined)
     return new Promise((resolve) => {
-      const giveUp = (): void => turn(false)
+      const giveUp = (): void => waiter(false)
       const holder = { host, end: giveUp }
       const timer = setTimeout(giveUp, this.#patienceMs)
-      const turn: Turn = (hasPlace) => {
+      const waiter: Waiter = (hasPlace) => {
         clearTimeout(timer)
         signal?.removeEventListener('abort', giveUp)
-        ofHost.delete(turn)
+        ofHost.delete(waiter)
         if (ofHost.size === 0) this.#hosts.delete(host)
         this.#waiting.delete(holder)
         resolve(hasPlace ? this.#place(host, end) : undefined)
       }
       signal?.addEventListener('abort', giveUp, { once: true })
-      this.#hosts.set(host, ofHost.add(turn))
+      this.#hosts.set(host, ofHost.add(waiter))
       this.#waiting.add(holder)
     })
   }
@@ -92,7 +92,7 @@ export class RequestQueue {
     return this.#answered < atOnce && (this.#served.get(host) ?? 0) < atOncePerHost
   }
 
-  #place(host: string, end: (() => void) | undefined): Leave {
+  #place(host: string, end: (() => void) | undefined): ReleaseSlot {
     this.#answered++
     this.#served.set(host, (this.#served.get(host) ?? 0) + 1)
     let isLeft = false
@@ -124,8 +124,8 @@ export class RequestQueue {
       // Move the host to the end of the map, so that hosts take turns.
       this.#hosts.delete(host)
       this.#hosts.set(host, turns)
-      const [turn] = turns
-      turn?.(true)
+      const [waiter] = turns
+      waiter?.(true)
       return
     }
   }
@@ -133,19 +133,19 @@ export class RequestQueue {
 
 /** The requests of one client host that are held in memory, oldest first, each with its size in bytes. */
 interface Share {
-  readonly requests: Map<Held, number>
+  readonly requests: Map<HeldBytes, number>
   bytes: number
 }
 
-/** A request or response whose bytes count towards a `Room`. */
-export interface Held {
+/** A request or response whose bytes count towards a `MemoryQuota`. */
+export interface HeldBytes {
   readonly host: string
   /** Cancels the request. Called when another client host needs the memory. */
   readonly end: () => void
 }
 
 /** Limits the bytes of requests in memory, in total and for each client host. */
-export class Room {
+export class MemoryQuota {
   readonly #most: number
   readonly #mostPerHost: number
   readonly #hosts = new Map<string, Share>()
@@ -162,8 +162,8 @@ export class Room {
    * - The requesting host would exceed its limit.
    * - Too few bytes are free, and the requesting host would use at least as many bytes as any other host.
    */
-  take(request: Held, bytes: number): boolean {
-    const share = this.#hosts.get(request.host) ?? { requests: new Map<Held, number>(), bytes: 0 }
+  take(request: HeldBytes, bytes: number): boolean {
+    const share = this.#hosts.get(request.host) ?? { requests: new Map<HeldBytes, number>(), bytes: 0 }
     if (share.bytes + bytes > this.#mostPerHost) return false
     while (this.#bytes + bytes > this.#most) {
       let largest = share
@@ -181,7 +181,7 @@ export class Room {
   }
 
   /** Frees all bytes that a request has reserved. */
-  give(request: Held): void {
+  give(request: HeldBytes): void {
     const share = this.#hosts.get(request.host)
     const bytes = share?.requests.get(request)
     if (share === undefined || bytes === undefined) return

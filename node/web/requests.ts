@@ -8,13 +8,13 @@ import { hostOfIp, WEB_PROTOCOLS, webPath } from '../../network/index.ts'
 import type { Api } from './api/addresses.ts'
 import { sendArchive } from './api/download.ts'
 import type { CallConnection, CallHandler, HttpCall } from './connections/call.ts'
-import type { Headers } from './headers.ts'
-import { type Outcome, type Questions, refuseBusy, withinHold } from './questions.ts'
+import type { HttpHeaders } from './headers.ts'
+import { type RpcOutcome, type WebRpc, refuseBusy, withinHold } from './questions.ts'
 import { type ReadyFile, sendFile } from './static.ts'
 import { translationsAt } from './translations.ts'
 
 /** The kinds of requests, for metrics. */
-export type RequestKind = 'file' | 'question' | 'api'
+export type WebRequestKind = 'file' | 'question' | 'api'
 
 /** The path prefix of the HTTP API. */
 const API = 'api/'
@@ -23,16 +23,16 @@ const API = 'api/'
 const ENCODED_HASH = /%(?:25)*23/
 
 /** Everything that the server needs to answer requests. */
-export interface Site {
+export interface ServedSite {
   readonly networkId: Uint8Array
   readonly files: ReadonlyMap<string, ReadyFile>
   /** The HTTP headers of responses that are not files of the site, such as errors. */
-  readonly headers: Headers
+  readonly headers: HttpHeaders
   /** The public address of the pages. */
   readonly address?: string | undefined
   /** Whether a proxy is in front of the server and reports the client's address. */
   readonly isProxied: boolean
-  readonly questions: Questions
+  readonly questions: WebRpc
   /** The node's home directory, which holds the translated texts of elections. */
   readonly home: string
   /** Answers requests for URLs below `api/`. */
@@ -42,11 +42,11 @@ export interface Site {
    * IP address.
    */
   readonly secret: string
-  readonly count: (kind: RequestKind, outcome: Outcome) => void
+  readonly count: (kind: WebRequestKind, outcome: RpcOutcome) => void
 }
 
 /** Returns the function that answers all requests. */
-export function createHandler(site: Site): CallHandler {
+export function createHandler(site: ServedSite): CallHandler {
   const { networkId, address, count } = site
   const protocols = new Map(WEB_PROTOCOLS.map((protocol) => [webPath(networkId, protocol), protocol]))
   const base = address === undefined ? '/' : new URL(address).pathname.replace(/\/*$/, '/')
@@ -80,7 +80,7 @@ function pathBelow(base: string, url: string): string {
   return path.startsWith(base) ? path.slice(base.length) : path.replace(/^\//, '')
 }
 
-async function serveFile(site: Site, path: string, call: HttpCall): Promise<Outcome> {
+async function serveFile(site: ServedSite, path: string, call: HttpCall): Promise<RpcOutcome> {
   const { files, headers, home, api, questions } = site
   const isRead = call.method === 'GET' || call.method === 'HEAD'
   const file = files.get(path === '' ? 'index.html' : path) ?? (await translationsAt(home, path, headers))
@@ -106,7 +106,7 @@ async function serveFile(site: Site, path: string, call: HttpCall): Promise<Outc
 const names = new WeakMap<CallConnection, { readonly host: string; readonly name: string }>()
 
 /** Returns a pseudonym for the client's IP address. The pseudonym does not reveal the address. */
-function nameOf({ secret, isProxied }: Site, call: HttpCall): string {
+function nameOf({ secret, isProxied }: ServedSite, call: HttpCall): string {
   const host = (isProxied ? forwardedHost(call) : undefined) ?? call.connection.host
   const known = names.get(call.connection)
   if (known?.host === host) return known.name

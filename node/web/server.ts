@@ -4,20 +4,20 @@
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Registry } from 'prom-client'
-import type { Answerer } from '../../network/index.ts'
+import type { HttpResponder } from '../../network/index.ts'
 import type { startThread } from '../thread.ts'
 import type { ClosedPort } from './closed-port.ts'
 import { RESTART_MAX_MS, RESTART_MS, THREAD_OLD_MIB, THREAD_YOUNG_MIB } from './limits.ts'
 import { parseHttpListen } from './listen.ts'
-import type { Figures, Level, OfValidators, ThreadOptions, ToNode, ToThread } from './messages.ts'
-import { Outbox } from './outbox.ts'
-import { answerThread } from './thread-bridge.ts'
+import type { WebMeasurements, ThreadLogLevel, OfValidators, WebThreadOptions, ToNode, ToThread } from './messages.ts'
+import { ThreadOutbox } from './outbox.ts'
+import { createBridgeServer } from './thread-bridge.ts'
 
-export interface WebOptions extends ThreadOptions {
+export interface WebOptions extends WebThreadOptions {
   /** Answers queries about the chain. */
-  readonly answer: Answerer
+  readonly answer: HttpResponder
   readonly logger: Readonly<
-    Record<Level, (message: string, fields?: Readonly<Record<string, unknown>>) => void>
+    Record<ThreadLogLevel, (message: string, fields?: Readonly<Record<string, unknown>>) => void>
   >
   /** Starts a thread (`node/thread.ts`). */
   readonly startThread: typeof startThread
@@ -46,10 +46,10 @@ export interface RunningWeb {
 export async function startWeb(options: WebOptions): Promise<RunningWeb> {
   const { settings, logger, registry } = options
   // Load the metrics on demand, because commands import this module only to read the pages' settings.
-  const updateMetrics = registry && (await import('./metrics.ts')).createFigures(registry)
-  let latest: Figures | undefined
+  const updateMetrics = registry && (await import('./metrics.ts')).createWebMetrics(registry)
+  let latest: WebMeasurements | undefined
   let refused = 0
-  const figures = (reported: Figures): void => {
+  const figures = (reported: WebMeasurements): void => {
     latest = reported
     refused += reported.refused
     updateMetrics?.(reported)
@@ -123,17 +123,17 @@ interface Thread {
 async function serve(
   options: WebOptions,
   listen: string,
-  figures: (figures: Figures) => void,
+  figures: (figures: WebMeasurements) => void,
 ): Promise<Thread> {
   const { startThread, answer, logger, directory, networkId, genesis, checkpoint, pages, socketShare } =
     options
   const settings = { ...options.settings, listen }
-  const data: ThreadOptions = { directory, networkId, genesis, checkpoint, pages, socketShare, settings }
+  const data: WebThreadOptions = { directory, networkId, genesis, checkpoint, pages, socketShare, settings }
   const worker = startThread('web-worker', import.meta.url, data, {
     resourceLimits: { maxYoungGenerationSizeMb: THREAD_YOUNG_MIB, maxOldGenerationSizeMb: THREAD_OLD_MIB },
   })
-  const outbox = new Outbox<ToThread>((messages, buffers) => worker.postMessage(messages, buffers))
-  const questions = answerThread(outbox, answer, (protocol, error) =>
+  const outbox = new ThreadOutbox<ToThread>((messages, buffers) => worker.postMessage(messages, buffers))
+  const questions = createBridgeServer(outbox, answer, (protocol, error) =>
     logger.error('a question of a web page failed', { protocol, reason: String(error) }),
   )
   let failure = new Error('the thread of the web pages ended')

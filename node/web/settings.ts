@@ -1,7 +1,7 @@
 /** The settings under `pages:` in `node.yaml`. docs/guides/pages.md explains them to operators. */
 import { isIP } from 'node:net'
 import * as z from 'zod'
-import type { Office } from '../../client/site.ts'
+import type { SiteOffice } from '../../client/site.ts'
 import { webAddress } from '../../network/index.ts'
 import { MAX_DESKS, MAX_HOSTS, MAX_TEXT_LENGTH } from './limits.ts'
 import { parseHttpListen } from './listen.ts'
@@ -27,7 +27,7 @@ export interface PagesSettings {
   readonly acme?: AcmeSettings | undefined
   readonly hosts?: readonly string[] | undefined
   readonly enrolment?: readonly string[] | undefined
-  readonly office?: Office | undefined
+  readonly office?: SiteOffice | undefined
 }
 
 const TEXT = z.string().trim().min(1).max(MAX_TEXT_LENGTH)
@@ -100,12 +100,12 @@ export function hostOf(address: string): string {
 }
 
 /** Returns where the node answers ACME challenges, as HOST:PORT, or undefined without `acme`. */
-export function challengePlace({ listen, acme }: PagesSettings): string | undefined {
+export function challengeAddress({ listen, acme }: PagesSettings): string | undefined {
   return acme && (acme.listen ?? listen.replace(/\d+$/, '80'))
 }
 
 /** Finds settings that contradict each other. Yields a setting's path and advice for each conflict. */
-export function* pagesFaults({
+export function* pagesSettingErrors({
   listen,
   address,
   certificate,

@@ -12,7 +12,7 @@ interface Shared<T> {
 }
 
 /** Recent answers, by query. */
-export class SharedAnswers<T> {
+export class ResponseCache<T> {
   readonly #answers = new Map<string, Shared<T>>()
   readonly #ms: number
   readonly #maxBytes: number
@@ -30,8 +30,8 @@ export class SharedAnswers<T> {
   }
 
   /** Returns the cached answer to a query, or undefined if there is none or it is still being loaded. */
-  known(question: string): T | undefined {
-    return this.#answers.get(question)?.found
+  known(query: string): T | undefined {
+    return this.#answers.get(query)?.found
   }
 
   /** Forgets all answers, including those that are still being loaded. */
@@ -42,19 +42,19 @@ export class SharedAnswers<T> {
   }
 
   /** Returns the cached answer, or else calls `load`. If `load` resolves to undefined, nothing is cached. */
-  get(question: string, load: () => Promise<T | undefined>): Promise<T | undefined> {
-    const known = this.#answers.get(question)
+  get(query: string, load: () => Promise<T | undefined>): Promise<T | undefined> {
+    const known = this.#answers.get(query)
     if (known !== undefined) return known.answer
     const forget = (): void => {
-      if (this.#answers.get(question) !== shared) return
-      this.#answers.delete(question)
+      if (this.#answers.get(query) !== shared) return
+      this.#answers.delete(query)
       this.#bytes -= shared.bytes
     }
     const answer = load().then(
       (found) => {
-        const bytes = found === undefined ? Number.POSITIVE_INFINITY : question.length + this.#bytesOf(found)
+        const bytes = found === undefined ? Number.POSITIVE_INFINITY : query.length + this.#bytesOf(found)
         if (this.#bytes + bytes > this.#maxBytes) forget()
-        else if (this.#answers.get(question) === shared) {
+        else if (this.#answers.get(query) === shared) {
           shared.bytes = bytes
           shared.found = found
           this.#bytes += bytes
@@ -68,7 +68,7 @@ export class SharedAnswers<T> {
       },
     )
     const shared: Shared<T> = { answer, bytes: 0 }
-    this.#answers.set(question, shared)
+    this.#answers.set(query, shared)
     return answer
   }
 }

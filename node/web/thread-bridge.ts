@@ -6,17 +6,17 @@
  */
 import { assert, concatAll } from '../../core/base/index.ts'
 import {
-  type Answerer,
+  type HttpResponder,
   NetworkError,
   PROTOCOL_LIMITS,
   type Protocol,
-  type WholeAnswer,
+  type WholeResponse,
 } from '../../network/index.ts'
 import { CROSSING_BYTES } from './limits.ts'
-import type { Outbox } from './outbox.ts'
+import type { ThreadOutbox } from './outbox.ts'
 
 /** A message from the thread: a query, a request for the answer's next piece, or a cancellation. */
-export type Question =
+export type BridgeRequest =
   | {
       readonly kind: 'ask'
       readonly id: number
@@ -28,7 +28,7 @@ export type Question =
   | { readonly kind: 'more' | 'cancel'; readonly id: number }
 
 /** A message from the node: chunks of an answer, concatenated in `bytes`. */
-export interface Piece {
+export interface BridgeResponse {
   readonly kind: 'piece'
   readonly id: number
   readonly bytes: Uint8Array
@@ -48,25 +48,25 @@ interface Running {
 }
 
 /** The node's end of the bridge to one web thread. */
-export interface Answering {
+export interface BridgeServer {
   /** Handles a message from the web thread. */
-  readonly take: (question: Question) => void
+  readonly take: (question: BridgeRequest) => void
   /** Cancels all running answers. Call it when the web thread has ended. */
   readonly stop: () => void
 }
 
 /** Creates the node's end of the bridge. `onFailure` is called for internal errors of the node. */
-export function answerThread(
-  outbox: Pick<Outbox<Piece>, 'send'>,
-  answer: Answerer,
+export function createBridgeServer(
+  outbox: Pick<ThreadOutbox<BridgeResponse>, 'send'>,
+  answer: HttpResponder,
   onFailure: (protocol: Protocol, error: unknown) => void,
-): Answering {
+): BridgeServer {
   const running = new Map<number, Running>()
   const sendMore = async (id: number): Promise<void> => {
     const one = running.get(id)
     if (one === undefined) return
     const found: Uint8Array[] = []
-    let [bytes, end]: [number, Piece['end']] = [0, undefined]
+    let [bytes, end]: [number, BridgeResponse['end']] = [0, undefined]
     try {
       while (bytes < CROSSING_BYTES && end === undefined) {
         const next = await one.chunks.next()
@@ -89,7 +89,7 @@ export function answerThread(
     one?.stop.abort()
     void one?.chunks.return?.().catch(() => undefined)
   }
-  const take = (question: Question): void => {
+  const take = (question: BridgeRequest): void => {
     const { id } = question
     if (question.kind === 'ask') {
       const { protocol, from, body } = question
@@ -108,23 +108,23 @@ export function answerThread(
 }
 
 /** Calls `answer` inside a generator, so that a synchronous exception becomes a rejected promise. */
-async function* answered(answer: Answerer, ...question: Parameters<Answerer>): AsyncGenerator<Uint8Array> {
+async function* answered(answer: HttpResponder, ...question: Parameters<HttpResponder>): AsyncGenerator<Uint8Array> {
   yield* answer(...question)
 }
 
 /** The web thread's end of the bridge. */
-export interface Asker {
+export interface BridgeClient {
   /** Asks the node. The answer fails with a `NetworkError` if the node refuses. */
-  readonly ask: Answerer
+  readonly ask: HttpResponder
   /** Asks the node for an answer that is kept in memory. This costs much less than `ask`. */
-  readonly askWhole: (protocol: Protocol, from: string, request: Uint8Array) => Asked
+  readonly askWhole: (protocol: Protocol, from: string, request: Uint8Array) => BridgeCall
   /** Handles a piece of an answer from the node. */
-  readonly take: (piece: Piece) => void
+  readonly take: (piece: BridgeResponse) => void
 }
 
-export interface Asked {
+export interface BridgeCall {
   /** Never rejects. */
-  readonly answer: Promise<WholeAnswer>
+  readonly answer: Promise<WholeResponse>
   /** Ends the query, unless it has ended. The answer then has an error. */
   readonly cancel: () => void
 }
@@ -134,9 +134,9 @@ const GATHERED: ReadonlySet<Protocol> = new Set<Protocol>(['voter', 'cast', 'wat
 const CANCELLED = new NetworkError('aborted', 'the client has left')
 
 /** Creates the web thread's end of the bridge. */
-export function createAsker(outbox: Pick<Outbox<Question>, 'send' | 'gather'>): Asker {
+export function createBridgeClient(outbox: Pick<ThreadOutbox<BridgeRequest>, 'send' | 'gather'>): BridgeClient {
   /** For each running query, the function that takes its next piece, or undefined if it is cancelled. */
-  const running = new Map<number, (piece: Piece | undefined) => void>()
+  const running = new Map<number, (piece: BridgeResponse | undefined) => void>()
   let count = 0
   const begin = (protocol: Protocol, from: string, request: Uint8Array): number => {
     const [id, body] = [count++, new Uint8Array(request)]
@@ -151,7 +151,7 @@ export function createAsker(outbox: Pick<Outbox<Question>, 'send' | 'gather'>): 
     take(undefined)
   }
   async function* ask(
-    ...[protocol, from, request, signal]: Parameters<Answerer>
+    ...[protocol, from, request, signal]: Parameters<HttpResponder>
   ): AsyncGenerator<Uint8Array> {
     signal.throwIfAborted()
     const id = begin(protocol, from, request)
@@ -159,7 +159,7 @@ export function createAsker(outbox: Pick<Outbox<Question>, 'send' | 'gather'>): 
     signal.addEventListener('abort', giveUp, { once: true })
     try {
       for (;;) {
-        const piece = await new Promise<Piece | undefined>((resolve) => running.set(id, resolve))
+        const piece = await new Promise<BridgeResponse | undefined>((resolve) => running.set(id, resolve))
         if (piece === undefined) throw signal.reason
         yield* chunksIn(piece)
         if (piece.end === 'done') return
@@ -172,12 +172,12 @@ export function createAsker(outbox: Pick<Outbox<Question>, 'send' | 'gather'>): 
       giveUp()
     }
   }
-  const askWhole: Asker['askWhole'] = (protocol, from, request) => {
+  const askWhole: BridgeClient['askWhole'] = (protocol, from, request) => {
     const id = begin(protocol, from, request)
     const limits = PROTOCOL_LIMITS[protocol]
     const chunks: Uint8Array[] = []
     let bytes = 0
-    const answer = new Promise<WholeAnswer>((resolve) =>
+    const answer = new Promise<WholeResponse>((resolve) =>
       running.set(id, (piece) => {
         if (piece === undefined) return resolve({ chunks, error: CANCELLED })
         chunks.push(...chunksIn(piece))
@@ -204,7 +204,7 @@ export function createAsker(outbox: Pick<Outbox<Question>, 'send' | 'gather'>): 
   }
 }
 
-function chunksIn({ bytes, lengths }: Piece): readonly Uint8Array[] {
+function chunksIn({ bytes, lengths }: BridgeResponse): readonly Uint8Array[] {
   let at = 0
   const chunks = lengths.map((length) => {
     at += length

@@ -6,7 +6,7 @@
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { readTranslations, TRANSLATIONS_BYTES_MAX } from '../../client/index.ts'
-import type { Headers } from './headers.ts'
+import type { HttpHeaders } from './headers.ts'
 import type { ReadyFile } from './static.ts'
 
 /** The name of the directory that holds the translations, both in a node's home and in the site's URLs. */
@@ -25,7 +25,7 @@ const verified = new Map<string, Uint8Array>()
 export async function translationsAt(
   home: string,
   path: string,
-  headers: Headers,
+  headers: HttpHeaders,
 ): Promise<ReadyFile | undefined> {
   const [, name] = /^translations\/([0-9a-f]{64}\.json)$/.exec(path) ?? []
   if (name === undefined) return undefined

@@ -1,10 +1,10 @@
 /** Limits the memory used by answers that clients have not finished reading. */
 import type { HttpCall } from './connections/call.ts'
-import { MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES, READING_MS, SMALL_ANSWER_BYTES } from './limits.ts'
-import { Room } from './request-queue.ts'
+import { MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES, READING_MS, SMALL_RESPONSE_BYTES } from './limits.ts'
+import { MemoryQuota } from './request-queue.ts'
 
-export class UnreadAnswers {
-  readonly #room = new Room(MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES)
+export class UnreadResponses {
+  readonly #room = new MemoryQuota(MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES)
 
   /**
    * Counts a large answer's bytes against the memory limits until the response closes, and aborts the response
@@ -13,7 +13,7 @@ export class UnreadAnswers {
    */
   admit(host: string, bytes: number, call: HttpCall): boolean {
     if (call.isClosed) return false
-    if (bytes <= SMALL_ANSWER_BYTES) return true
+    if (bytes <= SMALL_RESPONSE_BYTES) return true
     const held = { host, end: call.abort }
     const counted = Math.min(bytes, MAX_UNREAD_HOST_BYTES)
     if (!this.#room.take(held, counted)) return false

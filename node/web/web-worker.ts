@@ -6,43 +6,43 @@
 import { randomBytes } from 'node:crypto'
 import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
-import { OWN_HOST, type Site } from '../../client/site.ts'
+import { OWN_HOST, type SiteSettings } from '../../client/site.ts'
 import { reasonOf, toHex } from '../../core/base/index.ts'
 import { systemClock } from '../clock.ts'
 import { createApi } from './api/addresses.ts'
-import { openReading } from './api/reading.ts'
-import type { Certificate } from './certificate.ts'
+import { openApiReader } from './api/reading.ts'
+import type { TlsCertificate } from './certificate.ts'
 import type { CallHandler } from './connections/call.ts'
 import { siteFiles } from './files.ts'
 import { siteHeaders } from './headers.ts'
 import { FIGURES_MS, MAX_CONNECTIONS, THREAD_NICENESS } from './limits.ts'
 import { parseHttpListen } from './listen.ts'
-import { type Listener, listen } from './listener.ts'
-import type { Figures, Log, OfValidators, ThreadOptions, ToNode, ToThread } from './messages.ts'
-import { Outbox } from './outbox.ts'
+import { type WebListener, listen } from './listener.ts'
+import type { WebMeasurements, ThreadLog, OfValidators, WebThreadOptions, ToNode, ToThread } from './messages.ts'
+import { ThreadOutbox } from './outbox.ts'
 import { keepCertificate } from './pages-certificate.ts'
 import { PortOpener } from './port-opener.ts'
-import { Questions } from './questions.ts'
-import { createHandler, type Site as Served } from './requests.ts'
+import { WebRpc } from './questions.ts'
+import { createHandler, type ServedSite as Served } from './requests.ts'
 import { readyFiles } from './static.ts'
-import { createAsker } from './thread-bridge.ts'
+import { createBridgeClient } from './thread-bridge.ts'
 
 /** Lowers this thread's priority, but only on Linux. Elsewhere the call would affect the whole process. */
 if (process.platform === 'linux') setPriority(Math.min(getPriority() + THREAD_NICENESS, 19))
 
 const port = parentPort!
-const outbox = new Outbox<ToNode>((messages, buffers) => port.postMessage(messages, [...buffers]))
+const outbox = new ThreadOutbox<ToNode>((messages, buffers) => port.postMessage(messages, [...buffers]))
 const tell = (message: ToNode): void => outbox.send(message)
-const log: Log = (level, message, fields) => tell({ kind: 'log', level, message, fields })
+const log: ThreadLog = (level, message, fields) => tell({ kind: 'log', level, message, fields })
 
-async function start(options: ThreadOptions): Promise<void> {
+async function start(options: WebThreadOptions): Promise<void> {
   const { directory, settings, networkId, genesis, pages } = options
   const { address, acme, hosts = [], office, enrolment } = settings
   const pagesFor = async ({
     hosts: others,
     checkpoint,
   }: OfValidators): Promise<Pick<Served, 'files' | 'headers'>> => {
-    const site: Site = {
+    const site: SiteSettings = {
       network: toHex(networkId),
       hosts: [OWN_HOST, ...others],
       ...(office && { office }),
@@ -51,8 +51,8 @@ async function start(options: ThreadOptions): Promise<void> {
     const files = readyFiles(await siteFiles({ site, genesis, checkpoint, address, directory: pages }))
     return { files, headers: siteHeaders({ site, address }) }
   }
-  const asker = createAsker(outbox)
-  const questions = new Questions(asker)
+  const asker = createBridgeClient(outbox)
+  const questions = new WebRpc(asker)
   const counted = new Map<string, number>()
   const isProxied = settings.certificate === undefined && acme === undefined
   const served: Served = {
@@ -62,7 +62,7 @@ async function start(options: ThreadOptions): Promise<void> {
     isProxied,
     questions,
     home: directory,
-    api: createApi(await openReading({ genesis, networkId }, questions.ask)),
+    api: createApi(await openApiReader({ genesis, networkId }, questions.ask)),
     secret: randomBytes(32).toString('hex'),
     count: (kind, outcome) => {
       const key = `${kind} ${outcome}`
@@ -93,14 +93,14 @@ async function start(options: ThreadOptions): Promise<void> {
 
 /** Opens the ports and keeps the certificate. Resolves after the first attempt at each. */
 async function openPorts(
-  { directory: home, settings, socketShare = 1 }: ThreadOptions,
+  { directory: home, settings, socketShare = 1 }: WebThreadOptions,
   isProxied: boolean,
   handler: CallHandler,
-): Promise<{ readonly port: number; figures(): Omit<Figures, 'requests' | 'waiting'> }> {
+): Promise<{ readonly port: number; figures(): Omit<WebMeasurements, 'requests' | 'waiting'> }> {
   const opener = new PortOpener({ clock: systemClock, log })
-  let listener: Listener | undefined
-  let current: Certificate | undefined
-  const use = (next: Certificate): void => {
+  let listener: WebListener | undefined
+  let current: TlsCertificate | undefined
+  const use = (next: TlsCertificate): void => {
     current = next
     listener?.renew(next)
   }
@@ -124,6 +124,6 @@ async function openPorts(
   }
 }
 
-start(workerData as ThreadOptions).catch((error: unknown) =>
+start(workerData as WebThreadOptions).catch((error: unknown) =>
   tell({ kind: 'refused', reason: reasonOf(error) }),
 )

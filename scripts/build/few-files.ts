@@ -17,7 +17,7 @@ import { directImports } from './direct-imports.ts'
 import { ROOT } from './settings.ts'
 
 /** The modules of a page, by their paths in the project. */
-export interface Stages {
+export interface PageStages {
   /** The module that runs first. */
   readonly first: string
   /** The lazily loaded modules that every visit needs. */
@@ -32,7 +32,7 @@ export const NEXT_STAGE = 'group:next'
 const LATE_IMPORT = /(?<!typeof )\bimport\('(\.[^']+)'(?:, \{ with: \{ type: 'json' \} \})?\)/g
 
 /** Returns the plugin for steps 1 and 2. */
-export function fewFiles({ first, next, texts }: Stages): Plugin {
+export function fewFiles({ first, next, texts }: PageStages): Plugin {
   const groups = new Map(Object.entries({ next, ...texts }))
   const grouped = (path: string, source: string): string =>
     source.replace(LATE_IMPORT, (call, imported: string) => {

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type Manifest, manifestIn, packagesOf } from './packages.ts'
+import { type PackageManifest, manifestIn, packagesOf } from './packages.ts'
 import { ROOT } from './settings.ts'
 
 /** The licences that allow a package to be distributed as part of psephos. */
@@ -75,7 +75,7 @@ export function licencesOf(files: readonly string[]): string {
   return [HEAD, ...parts].join(`\n${'='.repeat(80)}\n\n`)
 }
 
-function textOf(directory: string, manifest: Manifest): string {
+function textOf(directory: string, manifest: PackageManifest): string {
   const { name, license, author } = manifest
   const choice = license
     .replace(/[()]/g, '')

@@ -19,7 +19,7 @@ import {
 } from 'node:fs'
 import { dirname, join, sep } from 'node:path'
 import { LANGUAGES } from '../../apps/locales/index.ts'
-import type { Compiled } from './messages.ts'
+import type { CompiledMessages } from './messages.ts'
 import { ROOT } from './settings.ts'
 
 const SOURCE = 'apps/locales'
@@ -115,7 +115,7 @@ function fileNames(root: string, languages: readonly string[]): readonly string[
 }
 
 /** Returns the source code of the modules for one set of messages, keyed by path. */
-function modulesOf(part: string, { type, code }: Compiled): ReadonlyMap<string, string> {
+function modulesOf(part: string, { type, code }: CompiledMessages): ReadonlyMap<string, string> {
   const modules = new Map<string, string>()
   const others = Object.keys(code).filter((language) => language !== 'en')
   const isOfClient = CLIENT_PARTS.includes(part)

@@ -13,7 +13,7 @@ export interface MessageFile {
 }
 
 /** The TypeScript type of a set of messages, and the compiled code for each language. */
-export interface Compiled {
+export interface CompiledMessages {
   readonly type: string
   readonly code: Readonly<Record<string, string>>
 }
@@ -42,7 +42,7 @@ const NOTE = '@'
  * top-level keys of a language's files are merged. Throws an error that lists each mistake with its file and
  * key.
  */
-export function compileMessages(files: Readonly<Record<string, readonly MessageFile[]>>): Compiled {
+export function compileMessages(files: Readonly<Record<string, readonly MessageFile[]>>): CompiledMessages {
   const problems: string[] = []
   const complain: Complain = ({ path }, key, problem) => problems.push(`${path}: ${key}: ${problem}`)
   const languages = ['en', ...Object.keys(files).filter((language) => language !== 'en')]
@@ -74,7 +74,7 @@ export function compileMessages(files: Readonly<Record<string, readonly MessageF
 }
 
 /** Compiles a message, a list or a group of messages. `entries` has one entry per language, English first. */
-function compileEntry(entries: readonly Entry[], key: string, complain: Complain): Compiled {
+function compileEntry(entries: readonly Entry[], key: string, complain: Complain): CompiledMessages {
   const kind = kindOf(entries[0]!.value)
   if (kind === undefined) {
     complain(entries[0]!, key, 'this is not a message, a list or a group')
@@ -96,7 +96,7 @@ function compileEntry(entries: readonly Entry[], key: string, complain: Complain
 }
 
 /** Compiles the members of a list or a group, without the brackets. */
-function compileMembers(entries: readonly Entry[], parent: string, complain: Complain): Compiled {
+function compileMembers(entries: readonly Entry[], parent: string, complain: Complain): CompiledMessages {
   const english = entries[0]!.value
   const names = keysOf(english)
   const keyOf = (name: string): string => (parent === '' ? name : `${parent}.${name}`)
@@ -121,7 +121,7 @@ function compileMembers(entries: readonly Entry[], parent: string, complain: Com
   return { type, code }
 }
 
-function compileMessage(entries: readonly Entry[], key: string, complain: Complain): Compiled {
+function compileMessage(entries: readonly Entry[], key: string, complain: Complain): CompiledMessages {
   const code: Record<string, string> = {}
   let english: Uses | undefined
   let englishCases: Cases | undefined

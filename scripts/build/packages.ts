@@ -8,7 +8,7 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { ROOT } from './settings.ts'
 
-export interface Manifest {
+export interface PackageManifest {
   readonly name: string
   readonly version: string
   readonly description: string
@@ -16,7 +16,7 @@ export interface Manifest {
   readonly author?: string | { readonly name: string }
 }
 
-export interface Component {
+export interface BomComponent {
   readonly type: 'application' | 'library' | 'platform'
   readonly name: string
   readonly version: string
@@ -39,19 +39,19 @@ export function packagesOf(files: readonly string[]): readonly string[] {
 }
 
 /** Reads the package.json of a directory, which is relative to the project's root. */
-export function manifestIn(directory: string): Manifest {
-  return JSON.parse(readFileSync(join(ROOT, directory, 'package.json'), 'utf8')) as Manifest
+export function manifestIn(directory: string): PackageManifest {
+  return JSON.parse(readFileSync(join(ROOT, directory, 'package.json'), 'utf8')) as PackageManifest
 }
 
 /** Describes the npm package in a directory. */
-export function componentIn(directory: string): Component {
+export function componentIn(directory: string): BomComponent {
   const { name, version, license } = manifestIn(directory)
   const purl = `pkg:npm/${name.replace('@', '%40')}@${version}`
   return { type: 'library', name, version, purl, licenses: [{ expression: license }] }
 }
 
 /** Returns a bill that names each component once. */
-export function billOf(components: readonly Component[]): string {
+export function billOf(components: readonly BomComponent[]): string {
   const byUrl = new Map(components.map((one) => [one.purl, one]))
   // psephos is not in npm's registry, so it has no package URL.
   const { purl: _, ...psephos } = componentIn('.')

@@ -12,7 +12,7 @@ import { brotliCompress } from 'node:zlib'
 import { build, type Metafile, type Plugin } from 'esbuild'
 import { LANGUAGES } from '../../apps/locales/languages.ts'
 import { WITH_DRAWING_STYLES } from './drawing-styles.ts'
-import { fewFiles, NEXT_STAGE, type Stages, withoutFacades } from './few-files.ts'
+import { fewFiles, NEXT_STAGE, type PageStages, withoutFacades } from './few-files.ts'
 import { LEAN_SSZ } from './lean-ssz.ts'
 import { OPTIONAL_WEBASSEMBLY } from './optional-webassembly.ts'
 import { BROWSER_ALIASES, bundledIn, ROOT } from './settings.ts'
@@ -20,7 +20,7 @@ import { BROWSER_ALIASES, bundledIn, ROOT } from './settings.ts'
 const TARGET = join(ROOT, 'dist/pages')
 
 /** All that a plain vote needs: two scripts, and a third one in a language other than English. */
-const VOTE: Stages = {
+const VOTE: PageStages = {
   first: 'apps/pages/vote/main.ts',
   next: [
     'apps/pages/vote/network.ts',

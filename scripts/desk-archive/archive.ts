@@ -11,10 +11,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Zippable, zipSync } from 'fflate'
 import { ROOT } from '../build/settings.ts'
-import type { System } from './systems.ts'
+import type { TargetSystem } from './systems.ts'
 
 /** The Node.js executable for one operating system, and its licence. */
-export interface Runtime {
+export interface NodeRuntime {
   readonly node: Uint8Array
   readonly licence: Uint8Array
 }
@@ -46,7 +46,7 @@ const UNIX = 3
 const TIME = new Date(2026, 0, 1)
 
 /** Makes the zip file of the clerk's desk for one operating system. */
-export function deskArchive(system: System, { node, licence }: Runtime, level: Level = 6): Uint8Array {
+export function deskArchive(system: TargetSystem, { node, licence }: NodeRuntime, level: Level = 6): Uint8Array {
   const { name, version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as Manifest
   const dist = join(ROOT, 'dist')
   const files = new Map<string, Uint8Array>([
@@ -95,7 +95,7 @@ function inAllLanguages(english: Uint8Array): Uint8Array {
 
 function ofTemplate(
   content: Uint8Array,
-  { template, architecture = '' }: System,
+  { template, architecture = '' }: TargetSystem,
   version: string,
 ): Uint8Array {
   const text = Buffer.from(content)

@@ -8,11 +8,11 @@ import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { unzipSync } from 'fflate'
-import type { Runtime } from './archive.ts'
-import type { System } from './systems.ts'
+import type { NodeRuntime } from './archive.ts'
+import type { TargetSystem } from './systems.ts'
 
 /** Where to download from, and where to keep the files. */
-export interface Source {
+export interface RuntimeSource {
   /** The URL of the folder with the Node.js release, without a slash at its end. */
   readonly release: string
   /** The folder for the downloaded files. */
@@ -32,9 +32,9 @@ const REPORT_BYTES = 10_000_000
  * error that says what to do.
  */
 export async function fetchRuntime(
-  { file, sha256, node }: Pick<System, 'file' | 'sha256' | 'node'>,
-  source: Source,
-): Promise<Runtime> {
+  { file, sha256, node }: Pick<TargetSystem, 'file' | 'sha256' | 'node'>,
+  source: RuntimeSource,
+): Promise<NodeRuntime> {
   const path = join(source.downloads, file)
   if (!existsSync(path)) await download(file, source)
   const hash = createHash('sha256').update(readFileSync(path)).digest('hex')
@@ -51,7 +51,7 @@ export async function fetchRuntime(
 }
 
 /** Downloads a file. The file gets its final name only when it is complete. */
-async function download(file: string, source: Source): Promise<void> {
+async function download(file: string, source: RuntimeSource): Promise<void> {
   const address = `${source.release}/${file}`
   mkdirSync(source.downloads, { recursive: true })
   try {
@@ -69,7 +69,7 @@ async function download(file: string, source: Source): Promise<void> {
 
 async function contentAt(
   address: string,
-  { report, silenceMs = 30_000, bytesMax = 100_000_000 }: Source,
+  { report, silenceMs = 30_000, bytesMax = 100_000_000 }: RuntimeSource,
 ): Promise<Uint8Array> {
   const stop = new AbortController()
   const silence = setTimeout(

@@ -4,7 +4,7 @@
  * https://github.com/nodejs/node#verifying-binaries
  */
 
-export interface System {
+export interface TargetSystem {
   /** The folder with this system's start script and read-me file. */
   readonly template: 'linux' | 'windows' | 'mac'
   /** The folder of the program in the archive. */
@@ -28,7 +28,7 @@ const UNIX = { path: 'bin/node', name: 'node' }
 const IN_APP = 'Open the desk.app/Contents/Resources/program'
 
 /** The supported operating systems, keyed by the name used in the zip file's name. */
-export const SYSTEMS: Readonly<Record<string, System>> = {
+export const SYSTEMS: Readonly<Record<string, TargetSystem>> = {
   linux: {
     template: 'linux',
     program: 'program',

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { API, type Checker, type Symbol as Name, type Type } from 'typescript/unstable/sync'
 import { ROOT } from '../build/settings.ts'
 
-export interface Compiler {
+export interface TypeCompiler {
   readonly checker: Checker
   /** Lists the exports of a source file, whose path is relative to the checkout. */
   exportsOf(file: string): readonly Name[]
@@ -13,7 +13,7 @@ export interface Compiler {
 }
 
 /** Runs the compiler's process until `use` returns. */
-export function withCompiler<T>(use: (compiler: Compiler) => T): T {
+export function withCompiler<T>(use: (compiler: TypeCompiler) => T): T {
   const api = new API({ cwd: ROOT })
   try {
     const [project] = api.updateSnapshot({ openProjects: [join(ROOT, 'tsconfig.json')] }).getProjects()

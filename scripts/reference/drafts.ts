@@ -1,10 +1,10 @@
 /** Generates `draft.schema.json` and `drafts.md` from the types of draft files. */
-import type { Compiler } from './compiler.ts'
+import type { TypeCompiler } from './compiler.ts'
 import { page, paragraph } from './markdown.ts'
-import { definitionSections, editorAdvice, type Schema, valueText } from './schema-tables.ts'
+import { definitionSections, editorAdvice, type JsonSchema, valueText } from './schema-tables.ts'
 import { TypeSchemas } from './type-schemas.ts'
 
-export function draftSchema({ checker, typeOf }: Compiler): Schema {
+export function draftSchema({ checker, typeOf }: TypeCompiler): JsonSchema {
   const schemas = new TypeSchemas({ prefix: '#/definitions/', isClosed: true }, checker)
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
@@ -14,7 +14,7 @@ export function draftSchema({ checker, typeOf }: Compiler): Schema {
   }
 }
 
-export function draftsPage(schema: Schema): string {
+export function draftsPage(schema: JsonSchema): string {
   return page(
     'Draft files',
     paragraph(`A draft file is YAML or JSON with the fields of ${valueText(schema)}. Any other field is an error.

@@ -5,10 +5,10 @@
  */
 import { STATUS } from '../../apps/enrolment/error.ts'
 import { PERSON_BURST, PERSON_PER_HOUR, REFERENCE_MS } from '../../apps/enrolment/limits.ts'
-import type { Compiler } from './compiler.ts'
+import type { TypeCompiler } from './compiler.ts'
 import { code } from './markdown.ts'
-import { type Answer, answer, type Operation, type Paths, query, route, server, TEXT } from './routes.ts'
-import type { Schema } from './schema-tables.ts'
+import { type RouteResponse, response, type RouteOperation, type RoutePaths, query, route, server, TEXT } from './routes.ts'
+import type { JsonSchema } from './schema-tables.ts'
 import type { TypeSchemas } from './type-schemas.ts'
 
 /** The description of the tag `Enrolment`. */
@@ -20,7 +20,7 @@ export const ENROLMENT_TEXT: string = `An enrolment server answers these request
 const MESSAGES = 'client/enrolment/messages.ts'
 const HANDLERS = 'apps/enrolment/serving/enrolment-server.ts'
 const HEADER = { required: true, schema: TEXT } as const
-const REDIRECT: Answer = { description: 'A redirect.', headers: { Location: HEADER } }
+const REDIRECT: RouteResponse = { description: 'A redirect.', headers: { Location: HEADER } }
 const LOG_IN_QUERY = [
   query('nonce', 'required', 'The nonce of the entry: 64 hexadecimal digits in lower case.'),
   query(
@@ -38,19 +38,19 @@ const LOG_IN_QUERY = [
 ]
 
 /** Describes the routes of an enrolment server. */
-export function enrolment({ typeOf }: Compiler, schemas: TypeSchemas): readonly Paths[] {
-  const schemaOf = (file: string, name: string): Schema => schemas.of(typeOf(file, name))
+export function enrolment({ typeOf }: TypeCompiler, schemas: TypeSchemas): readonly RoutePaths[] {
+  const schemaOf = (file: string, name: string): JsonSchema => schemas.of(typeOf(file, name))
   const body = (file: string, name: string): object => ({
     requestBody: { required: true, content: { 'application/json': { schema: schemaOf(file, name) } } },
   })
-  const refusals = (statuses = Object.values(STATUS)): Operation['responses'] =>
+  const refusals = (statuses = Object.values(STATUS)): RouteOperation['responses'] =>
     Object.fromEntries(statuses.map((status) => [status, refusal(status, schemaOf(MESSAGES, 'DeskRefusal'))]))
   return [
     atDesk(
       '/enrolment.json',
       "The election, the end of enrolment, and all the election's enrolment servers.",
       {
-        200: answer('The notice.', schemaOf(MESSAGES, 'DeskNotice')),
+        200: response('The notice.', schemaOf(MESSAGES, 'DeskNotice')),
       },
     ),
     atDesk(
@@ -65,7 +65,7 @@ export function enrolment({ typeOf }: Compiler, schemas: TypeSchemas): readonly 
       `The provider sends the browser here. The server redirects it to the \`return\` address, adding
       \`#log-in-reference=NONCE.REFERENCE\`, \`#log-in=TOKEN\` or \`#log-in-refused=CODE\`.`,
       {
-        200: answer('`/logged-in` ends a trial log-in of `psephos enrolment check --log-in`.', TEXT),
+        200: response('`/logged-in` ends a trial log-in of `psephos enrolment check --log-in`.', TEXT),
         303: REDIRECT,
         ...refusals([401, 503]),
       },
@@ -74,21 +74,21 @@ export function enrolment({ typeOf }: Compiler, schemas: TypeSchemas): readonly 
       '/token',
       `Trades a reference for its token. A reference works once, and expires after ${REFERENCE_MS / 60_000}
       minutes or a restart.`,
-      { 200: answer('The token.', schemaOf(HANDLERS, 'TokenAnswer')), ...refusals([400, 401, 503]) },
+      { 200: response('The token.', schemaOf(HANDLERS, 'TokenAnswer')), ...refusals([400, 401, 503]) },
       body(HANDLERS, 'TokenRequest'),
     ),
     atDesk(
       '/entries',
       `Stores an entry, and returns a signed receipt and the matching voter (\`person\`). A person can hand in
       ${PERSON_BURST} entries at once, and then ${PERSON_PER_HOUR} an hour.`,
-      { 200: answer('The entry is stored.', schemaOf(HANDLERS, 'EntryAnswer')), ...refusals() },
+      { 200: response('The entry is stored.', schemaOf(HANDLERS, 'EntryAnswer')), ...refusals() },
       body(MESSAGES, 'Entry'),
     ),
     atDesk(
       '/standing',
       'Says whether the person who logged in has an entry, and whether that entry came from this log-in.',
       {
-        200: answer('The answer.', schemaOf('client/enrolment/types.ts', 'EnrolmentStanding')),
+        200: response('The answer.', schemaOf('client/enrolment/types.ts', 'EnrolmentStanding')),
         ...refusals(),
       },
       body(MESSAGES, 'Entry'),
@@ -96,12 +96,12 @@ export function enrolment({ typeOf }: Compiler, schemas: TypeSchemas): readonly 
   ]
 }
 
-function atDesk(path: string, description: string, responses: Operation['responses'], more = {}): Paths {
+function atDesk(path: string, description: string, responses: RouteOperation['responses'], more = {}): RoutePaths {
   const servers = server('https://enrol.town.example', 'The address of an enrolment server')
   return route('Enrolment', path, description, responses, { servers, ...more })
 }
 
-function refusal(status: number, schema: Schema): Answer {
+function refusal(status: number, schema: JsonSchema): RouteResponse {
   const codes = Object.entries(STATUS).flatMap(([name, its]) => (its === status ? code(name) : []))
   return {
     description: `The server refuses with ${codes.join(' or ')}.`,

@@ -7,7 +7,7 @@ import { libraryPage } from './library.ts'
 import { limitsPage } from './limits.ts'
 import { metricsPage } from './metrics.ts'
 import { openApi, withOpenEnums } from './openapi.ts'
-import { refusalsPage } from './refusals.ts'
+import { rejectionsPage } from './refusals.ts'
 import { nodeSchema, settingsPage } from './settings.ts'
 
 /** Returns the text of each generated file, by its path in the checkout. */
@@ -30,7 +30,7 @@ export async function referenceFiles(): Promise<ReadonlyMap<string, string>> {
   }
   return new Map(Object.entries(files).map(([name, text]) => [`docs/reference/${name}`, text]))
     .set('docs/specification/limits.md', limitsPage())
-    .set('docs/specification/refusals.md', refusalsPage())
+    .set('docs/specification/refusals.md', rejectionsPage())
 }
 
 function json(value: object): string {

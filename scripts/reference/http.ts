@@ -1,7 +1,7 @@
 /** Generates `http.md`, which shows the OpenAPI document to people. */
 import { code, page, paragraph, table } from './markdown.ts'
 import type { OpenApi } from './openapi.ts'
-import type { Body, Operation } from './routes.ts'
+import type { RouteBody, RouteOperation } from './routes.ts'
 import { definitionSections, valueText } from './schema-tables.ts'
 
 export function httpPage({ info, tags, paths, components }: OpenApi): string {
@@ -46,17 +46,17 @@ export function httpPage({ info, tags, paths, components }: OpenApi): string {
   )
 }
 
-function usualStatus({ responses }: Operation): string {
+function usualStatus({ responses }: RouteOperation): string {
   return '303' in responses ? '303' : '200'
 }
 
 /** Writes the required parameters of a query, such as `?nonce={nonce}`. */
-function queryOf({ parameters }: Operation): string {
+function queryOf({ parameters }: RouteOperation): string {
   const required = parameters.filter((one) => one.in === 'query' && one.required)
   return required.map(({ name }, i) => `${i === 0 ? '?' : '&'}${name}={${name}}`).join('')
 }
 
-function bodyOf({ content = {} }: Body = {}): string {
+function bodyOf({ content = {} }: RouteBody = {}): string {
   return Object.entries(content)
     .map(([type, { schema }]) => (schema?.$ref ? valueText(schema) : code(type)))
     .join(' or ')

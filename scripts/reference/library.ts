@@ -3,10 +3,10 @@ import type { Node } from 'typescript/unstable/ast'
 import * as is from 'typescript/unstable/ast/is'
 import { type Checker, type Symbol as Name, SymbolFlags } from 'typescript/unstable/sync'
 import manifest from '../../package.json' with { type: 'json' }
-import type { Compiler } from './compiler.ts'
+import type { TypeCompiler } from './compiler.ts'
 import { code, fenced, linkTo, page, paragraph } from './markdown.ts'
 
-export function libraryPage(compiler: Compiler): string {
+export function libraryPage(compiler: TypeCompiler): string {
   const entries = Object.entries(manifest.exports).map(([entry, { types }]) => ({
     title: entry.replace('.', manifest.name),
     names: compiler

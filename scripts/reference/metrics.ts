@@ -8,7 +8,7 @@ import { parse } from 'yaml'
 import { enrolmentGauges } from '../../apps/enrolment/serving/metrics.ts'
 import { Instruments } from '../../node/metrics/instruments.ts'
 import { createMetrics, LIBP2P_METRICS } from '../../node/metrics/metrics.ts'
-import { createFigures } from '../../node/web/metrics.ts'
+import { createWebMetrics } from '../../node/web/metrics.ts'
 import { startMetered } from '../../test/support/node/metrics.ts'
 import { aNodeNetwork } from '../../test/support/node/node-network.ts'
 import { ROOT } from '../build/settings.ts'
@@ -67,7 +67,7 @@ export async function metricsPage(): Promise<string> {
 /** Starts a node in memory, because its parts register their metrics when they start. */
 async function nodeRegistry(): Promise<Registry> {
   const [metrics, network] = [createMetrics(), aNodeNetwork(1)]
-  createFigures(metrics.registry)
+  createWebMetrics(metrics.registry)
   await startMetered(network, 0, metrics)
   await network.stopAll()
   return metrics.registry

@@ -5,11 +5,11 @@
 import { CHECKPOINT_FILE, GENESIS_FILE, SITE_FILE } from '../../node/web/index.ts'
 import { API_SECONDS } from '../../node/web/limits.ts'
 import manifest from '../../package.json' with { type: 'json' }
-import type { Compiler } from './compiler.ts'
+import type { TypeCompiler } from './compiler.ts'
 import { ENROLMENT_TEXT, enrolment } from './enrolment-routes.ts'
 import { oneLine } from './markdown.ts'
-import { type Answer, answer, type Paths, query, route, server, type Tag, TEXT } from './routes.ts'
-import type { Schema } from './schema-tables.ts'
+import { type RouteResponse, response, type RoutePaths, query, route, server, type RouteTag, TEXT } from './routes.ts'
+import type { JsonSchema } from './schema-tables.ts'
 import { TypeSchemas } from './type-schemas.ts'
 
 /** The parts of an OpenAPI document that its page and its tests read. */
@@ -17,14 +17,14 @@ export interface OpenApi {
   readonly [other: string]: unknown
   readonly info: { readonly title: string; readonly version: string; readonly description: string }
   readonly tags: readonly { readonly name: string; readonly description: string }[]
-  readonly paths: Paths
+  readonly paths: RoutePaths
   readonly components: {
-    readonly schemas: Readonly<Record<string, Schema>>
+    readonly schemas: Readonly<Record<string, JsonSchema>>
     readonly securitySchemes: object
   }
 }
 
-const TAGS: Readonly<Record<Tag, string>> = {
+const TAGS: Readonly<Record<RouteTag, string>> = {
   Results: `These paths are relative to the address of the pages. Any website may read them.
     A node keeps an answer for ${API_SECONDS} seconds.
     Times that are texts follow ISO 8601. A table begins with a byte order mark, and a cell that a
@@ -40,13 +40,13 @@ const TAGS: Readonly<Record<Tag, string>> = {
   Enrolment: ENROLMENT_TEXT,
 }
 
-const UNCHANGED: Answer = { description: 'The content still has the tag in `If-None-Match`.' }
-const BUSY: Answer = { description: 'The node is busy. Wait as `Retry-After` says, or ask another node.' }
-const BYTES: Schema = { ...TEXT, format: 'binary' }
+const UNCHANGED: RouteResponse = { description: 'The content still has the tag in `If-None-Match`.' }
+const BUSY: RouteResponse = { description: 'The node is busy. Wait as `Retry-After` says, or ask another node.' }
+const BYTES: JsonSchema = { ...TEXT, format: 'binary' }
 const CHAIN_PATHS = /^(?:head|blocks|validators)\b|\/(?:ballots|archive)\b/
 const NOT_READ = 'The method is neither GET nor HEAD.'
 
-export function openApi(compiler: Compiler): OpenApi {
+export function openApi(compiler: TypeCompiler): OpenApi {
   const schemas = new TypeSchemas(
     { prefix: '#/components/schemas/', isClosed: false, hasIntegers: true },
     compiler.checker,
@@ -89,39 +89,39 @@ export function withOpenEnums(document: OpenApi): object {
   })
 }
 
-function results({ typeOf }: Compiler, schemas: TypeSchemas): readonly Paths[] {
+function results({ typeOf }: TypeCompiler, schemas: TypeSchemas): readonly RoutePaths[] {
   const answers = schemas.propertiesOf(typeOf('node/web/api/types.ts', 'ApiAnswers'))
   const failure = schemas.of(typeOf('node/web/api/types.ts', 'ApiFailure'))
   return Object.entries(answers).map(([path, { description = '', ...schema }]) =>
     route(CHAIN_PATHS.test(path) ? 'Chain' : 'Results', `/api/${path}`, description, {
       ...(path.endsWith('.gz')
-        ? { 200: answer('The file.', BYTES, 'application/gzip') }
+        ? { 200: response('The file.', BYTES, 'application/gzip') }
         : {
             200: path.endsWith('.csv')
-              ? answer('The table.', TEXT, 'text/csv')
-              : answer('The answer.', schema),
+              ? response('The table.', TEXT, 'text/csv')
+              : response('The answer.', schema),
             304: UNCHANGED,
           }),
       ...(/\{(?:height|tracker)\}/.test(path) && {
-        400: answer('The height or the tracker is malformed.', failure),
+        400: response('The height or the tracker is malformed.', failure),
       }),
-      404: answer('The node has nothing at this address.', failure),
-      405: answer(NOT_READ, failure),
-      503: answer('The node cannot answer now. If it is overloaded, the body is empty.', failure),
+      404: response('The node has nothing at this address.', failure),
+      405: response(NOT_READ, failure),
+      503: response('The node cannot answer now. If it is overloaded, the body is empty.', failure),
     }),
   )
 }
 
-function health({ typeOf }: Compiler, schemas: TypeSchemas): readonly Paths[] {
+function health({ typeOf }: TypeCompiler, schemas: TypeSchemas): readonly RoutePaths[] {
   const answers = schemas.propertiesOf(typeOf('node/http/types.ts', 'OperatorAnswers'))
-  const failure: Schema = { type: 'object', properties: { error: TEXT }, required: ['error'] }
+  const failure: JsonSchema = { type: 'object', properties: { error: TEXT }, required: ['error'] }
   const verbose = query('verbose', 'optional', 'Adds all checks.')
   return Object.entries(answers).map(([path, { description = '', ...schema }]) => {
     const responses = {
-      200: answer('The answer.', schema),
-      401: answer('The node has `httpTokenFile`, and `Authorization: Bearer` lacks that token.', failure),
-      403: answer('The node has no token, and `Host` is neither localhost nor a loopback address.', failure),
-      ...(path === '/readyz' && { 503: answer('The node is not ready.', schema) }),
+      200: response('The answer.', schema),
+      401: response('The node has `httpTokenFile`, and `Authorization: Bearer` lacks that token.', failure),
+      403: response('The node has no token, and `Host` is neither localhost nor a loopback address.', failure),
+      ...(path === '/readyz' && { 503: response('The node is not ready.', schema) }),
     }
     return route('Health', path, description, responses, {
       servers: server('http://127.0.0.1:9700', 'The address httpListen'),
@@ -131,16 +131,16 @@ function health({ typeOf }: Compiler, schemas: TypeSchemas): readonly Paths[] {
   })
 }
 
-function pages({ typeOf }: Compiler, schemas: TypeSchemas): readonly Paths[] {
-  const file = (path: string, description: string, schema: Schema, type?: string): Paths =>
+function pages({ typeOf }: TypeCompiler, schemas: TypeSchemas): readonly RoutePaths[] {
+  const file = (path: string, description: string, schema: JsonSchema, type?: string): RoutePaths =>
     route('Pages', `/${path}`, description, {
-      200: answer('The file.', schema, type),
+      200: response('The file.', schema, type),
       304: UNCHANGED,
-      404: answer('There is no such file.', TEXT),
-      405: answer(NOT_READ, TEXT),
+      404: response('There is no such file.', TEXT),
+      405: response(NOT_READ, TEXT),
       503: BUSY,
     })
-  const translations: Schema = {
+  const translations: JsonSchema = {
     type: 'object',
     additionalProperties: { type: 'object', additionalProperties: TEXT },
   }
@@ -163,9 +163,9 @@ function pages({ typeOf }: Compiler, schemas: TypeSchemas): readonly Paths[] {
   ]
 }
 
-function others(): readonly Paths[] {
+function others(): readonly RoutePaths[] {
   const content = { 'application/octet-stream': { schema: BYTES } }
-  const form: Schema = { type: 'object', properties: { q: BYTES }, required: ['q'] }
+  const form: JsonSchema = { type: 'object', properties: { q: BYTES }, required: ['q'] }
   return [
     route(
       'Clients',
@@ -175,7 +175,7 @@ function others(): readonly Paths[] {
       {
         200: { description: 'The frames of the answer, or of a refusal.', content },
         400: { description: 'The form is malformed.' },
-        404: answer('The node has another network, or does not know this request.', TEXT),
+        404: response('The node has another network, or does not know this request.', TEXT),
         405: { description: 'The method is not POST.' },
         413: { description: 'The request is too long.' },
         503: BUSY,
@@ -186,7 +186,7 @@ function others(): readonly Paths[] {
       'Certificates',
       '/.well-known/acme-challenge/{token}',
       "Answers a certificate authority's challenge (RFC 8555, section 8.3).",
-      { 200: answer('The key authorization.', TEXT), 404: { description: 'No such challenge is open.' } },
+      { 200: response('The key authorization.', TEXT), 404: { description: 'No such challenge is open.' } },
       { servers: server('http://vote.town.example', 'The address pages.acme.listen') },
     ),
   ]

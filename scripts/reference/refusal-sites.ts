@@ -3,7 +3,7 @@
  * outside comments and assertions, because many rules return a sentence and leave the code to their caller.
  */
 
-export interface RefusalSite {
+export interface RejectionSite {
   /** The top-level declaration that has the place. */
   readonly owner: string
   /** The code, if the place names it. */
@@ -34,8 +34,8 @@ interface Call {
 }
 
 /** Lists the places in the order of the file. */
-export function refusalSites(source: string): readonly RefusalSite[] {
-  const sites: RefusalSite[] = []
+export function rejectionSites(source: string): readonly RejectionSite[] {
+  const sites: RejectionSite[] = []
   const calls: Call[] = []
   let owner = ''
   for (const { 0: token, groups, index } of source.matchAll(TOKEN)) {

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { ROOT } from '../build/settings.ts'
 import { LIMIT_VALUES } from './limits.ts'
 import { code, page, paragraph, table } from './markdown.ts'
-import { refusalSites } from './refusal-sites.ts'
+import { rejectionSites } from './refusal-sites.ts'
 
 // The patterns below match FILE#DECLARATION, and the first match counts.
 
@@ -72,10 +72,10 @@ export function ledgerSources(): ReadonlyMap<string, string> {
 }
 
 /** Returns the page for these sources. */
-export function refusalsPage(sources: ReadonlyMap<string, string> = ledgerSources()): string {
+export function rejectionsPage(sources: ReadonlyMap<string, string> = ledgerSources()): string {
   const rows = SUBJECTS.map((): string[][] => [])
   for (const [file, source] of sources) {
-    for (const site of refusalSites(source)) {
+    for (const site of rejectionSites(source)) {
       const place = `${file}#${site.owner}`
       const detail = withValues(site.detail)
       if (ELSEWHERE.some((one) => one.test(place)) || FRAGMENTS.some((one) => one.test(detail))) continue

@@ -3,17 +3,17 @@ import assert from 'node:assert/strict'
 import { WEB_PROTOCOLS } from '../../network/index.ts'
 import { oneLine } from './markdown.ts'
 import { OPERATIONS } from './operations.ts'
-import type { Schema } from './schema-tables.ts'
+import type { JsonSchema } from './schema-tables.ts'
 
-export type Tag = 'Results' | 'Chain' | 'Health' | 'Pages' | 'Clients' | 'Certificates' | 'Enrolment'
+export type RouteTag = 'Results' | 'Chain' | 'Health' | 'Pages' | 'Clients' | 'Certificates' | 'Enrolment'
 
-export interface Body {
-  readonly content?: Readonly<Record<string, { readonly schema?: Schema }>>
+export interface RouteBody {
+  readonly content?: Readonly<Record<string, { readonly schema?: JsonSchema }>>
 }
 
-export interface Answer extends Body {
+export interface RouteResponse extends RouteBody {
   readonly description: string
-  readonly headers?: Readonly<Record<string, { readonly required: true; readonly schema: Schema }>>
+  readonly headers?: Readonly<Record<string, { readonly required: true; readonly schema: JsonSchema }>>
 }
 
 interface Parameter {
@@ -21,23 +21,23 @@ interface Parameter {
   readonly in: 'path' | 'query'
   readonly required: boolean
   readonly description: string
-  readonly schema: Schema
+  readonly schema: JsonSchema
 }
 
-export interface Operation {
+export interface RouteOperation {
   readonly tags: readonly string[]
   readonly operationId: string
   readonly summary: string
   readonly description: string
   readonly parameters: readonly Parameter[]
-  readonly requestBody?: Body
-  readonly responses: Readonly<Record<string, Answer>>
+  readonly requestBody?: RouteBody
+  readonly responses: Readonly<Record<string, RouteResponse>>
 }
 
-export type Paths = Readonly<Record<string, Readonly<Record<string, Operation>>>>
+export type RoutePaths = Readonly<Record<string, Readonly<Record<string, RouteOperation>>>>
 
-export const TEXT: Schema = { type: 'string' }
-const SCHEMAS: Readonly<Record<string, Schema>> = {
+export const TEXT: JsonSchema = { type: 'string' }
+const SCHEMAS: Readonly<Record<string, JsonSchema>> = {
   protocol: { ...TEXT, enum: WEB_PROTOCOLS },
   height: { type: 'integer', format: 'int64', minimum: 1 },
 }
@@ -56,12 +56,12 @@ const PARAMETERS: Readonly<Record<string, string>> = {
 
 /** Describes one route. It takes POST if `more` has a `requestBody`, and otherwise GET. */
 export function route(
-  tag: Tag,
+  tag: RouteTag,
   path: string,
   description: string,
-  responses: Operation['responses'],
+  responses: RouteOperation['responses'],
   more: object = {},
-): Paths {
+): RoutePaths {
   const parameters = [...path.matchAll(/\{(\w+)\}/g)].map(([, name = '']): Parameter => {
     const schema = SCHEMAS[name] ?? TEXT
     return { name, in: 'path', required: true, description: PARAMETERS[name]!, schema }
@@ -85,13 +85,13 @@ export function query(
   name: string,
   need: 'required' | 'optional',
   description: string,
-  schema: Schema = TEXT,
+  schema: JsonSchema = TEXT,
 ): Parameter {
   return { name, in: 'query', required: need === 'required', description: oneLine(description), schema }
 }
 
 /** Describes an answer with a body. By default, a string is plain text and any other value is JSON. */
-export function answer(description: string, schema: Schema, type?: string): Answer {
+export function response(description: string, schema: JsonSchema, type?: string): RouteResponse {
   return {
     description,
     content: { [type ?? (schema.type === 'string' ? 'text/plain' : 'application/json')]: { schema } },

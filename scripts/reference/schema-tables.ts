@@ -2,7 +2,7 @@
 import { code, linkTo, paragraph, table } from './markdown.ts'
 
 /** The parts of JSON Schema that the reference uses. */
-export interface Schema {
+export interface JsonSchema {
   readonly $schema?: string
   readonly $ref?: string
   readonly title?: string
@@ -14,16 +14,16 @@ export interface Schema {
   readonly default?: unknown
   readonly minimum?: number
   readonly maximum?: number
-  readonly items?: Schema
-  readonly prefixItems?: readonly Schema[]
+  readonly items?: JsonSchema
+  readonly prefixItems?: readonly JsonSchema[]
   readonly minItems?: number
   readonly maxItems?: number
-  readonly properties?: Readonly<Record<string, Schema>>
+  readonly properties?: Readonly<Record<string, JsonSchema>>
   readonly required?: readonly string[]
-  readonly additionalProperties?: Schema | false
-  readonly anyOf?: readonly Schema[]
-  readonly oneOf?: readonly Schema[]
-  readonly definitions?: Readonly<Record<string, Schema>>
+  readonly additionalProperties?: JsonSchema | false
+  readonly anyOf?: readonly JsonSchema[]
+  readonly oneOf?: readonly JsonSchema[]
+  readonly definitions?: Readonly<Record<string, JsonSchema>>
 }
 
 type Row = readonly [field: string, value: string, meaning: string]
@@ -33,12 +33,12 @@ const HEADING = ['field', 'value', 'meaning']
 const MIN_SHARED_ROWS = 8
 
 /** Lists the fields of an object, and those of its unnamed parts. Required fields are bold. */
-export function fieldTable(schema: Schema): string {
+export function fieldTable(schema: JsonSchema): string {
   return table(HEADING, rowsOf(schema, ''))
 }
 
 /** Writes a section for each definition. Fields that an earlier section explains are only named. */
-export function definitionSections(definitions: Readonly<Record<string, Schema>>): readonly string[] {
+export function definitionSections(definitions: Readonly<Record<string, JsonSchema>>): readonly string[] {
   const homes = new Map<string, string>()
   return Object.entries(definitions).flatMap(([name, schema]) => {
     const rows = rowsOf(schema, '')
@@ -61,7 +61,7 @@ export function definitionSections(definitions: Readonly<Record<string, Schema>>
   })
 }
 
-function rowsOf(schema: Schema, path: string): readonly Row[] {
+function rowsOf(schema: JsonSchema, path: string): readonly Row[] {
   if (path !== '' && isPlain(schema)) return []
   const own = Object.entries(schema.properties ?? {}).flatMap(([name, field]): readonly Row[] => {
     const place = path === '' ? name : `${path}.${name}`
@@ -80,19 +80,19 @@ function rowsOf(schema: Schema, path: string): readonly Row[] {
 }
 
 /** Whether no field of an object has a description, so that one cell can list them all. */
-function isPlain({ properties }: Schema): boolean {
+function isPlain({ properties }: JsonSchema): boolean {
   return properties !== undefined && Object.values(properties).every((one) => one.description === undefined)
 }
 
-function nameText(parent: Schema, name: string, shown = name): string {
+function nameText(parent: JsonSchema, name: string, shown = name): string {
   return parent.required?.includes(name) ? `**${code(shown)}**` : code(shown)
 }
 
 /** Says in a few words which values a schema allows. */
-export function valueText(schema: Schema): string {
+export function valueText(schema: JsonSchema): string {
   const { $ref, type = 'anything', items, additionalProperties, minimum, maximum } = schema
   const choices = schema.anyOf ?? schema.oneOf
-  const inner = (one: Schema): string => (one.anyOf ? `(${valueText(one)})` : valueText(one))
+  const inner = (one: JsonSchema): string => (one.anyOf ? `(${valueText(one)})` : valueText(one))
   if ($ref) return linkTo($ref.split('/').at(-1)!)
   if (choices) return [...new Set(choices.map(valueText))].join(' or ')
   if (schema.enum || 'const' in schema) return (schema.enum ?? [schema.const]).map(code).join(', ')

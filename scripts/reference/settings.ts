@@ -4,9 +4,9 @@ import { MAIL } from '../../apps/enrolment/serving/mail-settings.ts'
 import { ENROLMENT_SETTINGS } from '../../apps/enrolment/settings.ts'
 import { NODE_SETTINGS } from '../../node/home/settings.ts'
 import { page, paragraph } from './markdown.ts'
-import { editorAdvice, fieldTable, type Schema } from './schema-tables.ts'
+import { editorAdvice, fieldTable, type JsonSchema } from './schema-tables.ts'
 
-export function nodeSchema(): Schema {
+export function nodeSchema(): JsonSchema {
   return { title: 'The settings of a psephos node', ...schemaOf(NODE_SETTINGS) }
 }
 
@@ -28,7 +28,7 @@ export function settingsPage(): string {
   )
 }
 
-function schemaOf(settings: z.ZodType): Schema {
+function schemaOf(settings: z.ZodType): JsonSchema {
   return z.toJSONSchema(settings, {
     target: 'draft-7',
     io: 'input',
@@ -37,5 +37,5 @@ function schemaOf(settings: z.ZodType): Schema {
       if (settings !== MAIL && (zodSchema as unknown) === MAIL)
         Object.assign(jsonSchema, { $ref: 'Mail', properties: {} })
     },
-  }) as Schema
+  }) as JsonSchema
 }

@@ -14,7 +14,7 @@ import {
   TypeFlags,
 } from 'typescript/unstable/sync'
 import { code, oneLine } from './markdown.ts'
-import type { Schema } from './schema-tables.ts'
+import type { JsonSchema } from './schema-tables.ts'
 
 interface Options {
   /** The beginning of each `$ref`, such as `#/definitions/`. */
@@ -26,11 +26,11 @@ interface Options {
 }
 
 /** Times and weights exceed 32 bits, which some generators assume for an integer without a format. */
-const INTEGER: Schema = { type: 'integer', format: 'int64' }
+const INTEGER: JsonSchema = { type: 'integer', format: 'int64' }
 
 export class TypeSchemas {
   /** The named types that have occurred so far. */
-  readonly definitions: Record<string, Schema> = {}
+  readonly definitions: Record<string, JsonSchema> = {}
   readonly #ids = new Map<string, number>()
   readonly #options: Options
   readonly #checker: Checker
@@ -41,8 +41,8 @@ export class TypeSchemas {
   }
 
   /** Returns the schema of a type. Throws if the type does not say what its JSON holds. */
-  of(type: Type, isWhole: boolean = this.#options.hasIntegers === true): Schema {
-    const of = (part: Type): Schema => this.of(part, isWhole)
+  of(type: Type, isWhole: boolean = this.#options.hasIntegers === true): JsonSchema {
+    const of = (part: Type): JsonSchema => this.of(part, isWhole)
     if (type.flags & TypeFlags.Unknown) return {}
     if (type.flags & TypeFlags.Undefined) return { anyOf: [] }
     if (type.flags & TypeFlags.Null) return { type: 'null' }
@@ -76,7 +76,7 @@ export class TypeSchemas {
   }
 
   /** Returns the schema of each property of a type. */
-  propertiesOf(type: Type, isWhole?: boolean): Record<string, Schema> {
+  propertiesOf(type: Type, isWhole?: boolean): Record<string, JsonSchema> {
     const properties = this.#checker.getPropertiesOfType(type).map((one) => {
       const isFraction = one.getJsDocTags(this.#checker).some(({ name }) => name === 'fraction')
       const schema = {
@@ -89,7 +89,7 @@ export class TypeSchemas {
     return Object.fromEntries(properties.filter(([, { anyOf }]) => anyOf?.length !== 0))
   }
 
-  #object(type: Type, isWhole?: boolean): Schema {
+  #object(type: Type, isWhole?: boolean): JsonSchema {
     const [index] = this.#checker.getIndexInfosOfType(type)
     if (index !== undefined)
       return { type: 'object', additionalProperties: this.of(index.valueType, isWhole) }
@@ -105,7 +105,7 @@ export class TypeSchemas {
     }
   }
 
-  #union(types: readonly Type[], of: (part: Type) => Schema): Schema {
+  #union(types: readonly Type[], of: (part: Type) => JsonSchema): JsonSchema {
     // The compiler sorts by name, but the source has the usual case first.
     const placeOf = (one: Type): number =>
       (one.isClassOrInterface() && one.getSymbol()?.declarations[0]?.index) || 0
@@ -113,7 +113,7 @@ export class TypeSchemas {
       .filter(({ flags }) => !(flags & TypeFlags.Undefined))
       .sort((a, b) => placeOf(a) - placeOf(b))
       .map(of)
-    const literals = ['boolean', 'integer', 'number', 'string'].flatMap((type): Schema[] => {
+    const literals = ['boolean', 'integer', 'number', 'string'].flatMap((type): JsonSchema[] => {
       const values = all.flatMap((one) => (one.type === type && one.enum) || [])
       if (type === 'boolean' && values.length === 2) return [{ type }]
       return values.length === 0 ? [] : [{ type, enum: values }]
@@ -122,7 +122,7 @@ export class TypeSchemas {
     return anyOf.length === 1 ? anyOf[0]! : { anyOf }
   }
 
-  #comment(symbol: Name): Schema {
+  #comment(symbol: Name): JsonSchema {
     const description = oneLine(`${symbol.getDocumentationComment(this.#checker)} ${this.#meanings(symbol)}`)
     return description === '' ? {} : { description }
   }
@@ -140,7 +140,7 @@ export class TypeSchemas {
       .join(' ')
   }
 
-  #limits(symbol: Name): Schema {
+  #limits(symbol: Name): JsonSchema {
     const limits = symbol.getJsDocTags(this.#checker).flatMap(({ name, text }): [string, unknown][] => {
       if (name === 'integer') return [['type', name]]
       return ['minimum', 'minItems'].includes(name) ? [[name, Number(text)]] : []

@@ -20,7 +20,7 @@ import { dirname, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { manifestIn } from '../build/packages.ts'
 import { ROOT } from '../build/settings.ts'
-import type { Runtime } from '../desk-archive/archive.ts'
+import type { NodeRuntime } from '../desk-archive/archive.ts'
 
 const PROGRAM = 'usr/lib/psephos'
 const COMMAND = `#!/bin/sh\nexec /${PROGRAM}/node /${PROGRAM}/dist/program/main.js "$@"\n`
@@ -51,7 +51,7 @@ export function installedPackages(): readonly string[] {
 }
 
 /** Writes the package into `directory`, and returns the file's name. `tarball` is the path of npm's package. */
-export function writeDebianPackage(tarball: string, { node, licence }: Runtime, directory: string): string {
+export function writeDebianPackage(tarball: string, { node, licence }: NodeRuntime, directory: string): string {
   const root = mkdtempSync(join(tmpdir(), 'psephos-debian-'))
   const put = (path: string, content: string | Uint8Array, mode = 0o644): void => {
     mkdirSync(dirname(join(root, path)), { recursive: true })

@@ -3,15 +3,15 @@ import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { BILL, billOf, type Component, componentIn, manifestIn } from '../build/packages.ts'
+import { BILL, billOf, type BomComponent, componentIn, manifestIn } from '../build/packages.ts'
 import { ROOT } from '../build/settings.ts'
-import { deskArchive, type Runtime } from '../desk-archive/archive.ts'
+import { deskArchive, type NodeRuntime } from '../desk-archive/archive.ts'
 import { fetchRuntime } from '../desk-archive/runtime.ts'
 import { RELEASE, SYSTEMS, VERSION } from '../desk-archive/systems.ts'
 import { installedPackages, writeDebianPackage } from './debian.ts'
 
 /** Node.js for each system, by the names of {@link SYSTEMS}. */
-export type Runtimes = ReadonlyMap<string, Runtime>
+export type NodeRuntimes = ReadonlyMap<string, NodeRuntime>
 
 /** Tells the person who waits what happens. */
 export function report(line: string): void {
@@ -22,9 +22,9 @@ export function report(line: string): void {
  * Gets Node.js for each system. A download that fails is reported and left out, and sets the exit code. So a
  * user who is offline sees all missing files in one run.
  */
-export async function fetchRuntimes(names: readonly string[]): Promise<Runtimes> {
+export async function fetchRuntimes(names: readonly string[]): Promise<NodeRuntimes> {
   const source = { release: RELEASE, downloads: join(ROOT, 'archives/downloads'), report }
-  const runtimes = new Map<string, Runtime>()
+  const runtimes = new Map<string, NodeRuntime>()
   for (const name of names) {
     const system = SYSTEMS[name]
     if (system === undefined)
@@ -40,7 +40,7 @@ export async function fetchRuntimes(names: readonly string[]): Promise<Runtimes>
 }
 
 /** Writes all files into `directory`, and returns their checksums. `runtimes` must include `linux`. */
-export function writeRelease(directory: string, runtimes: Runtimes, tell = report): string {
+export function writeRelease(directory: string, runtimes: NodeRuntimes, tell = report): string {
   mkdirSync(directory, { recursive: true })
   tell("Making npm's package")
   const tarball = writeTarball(directory)
@@ -63,7 +63,7 @@ export function writeTarball(directory: string): string {
 }
 
 /** Writes the desk's archive for each runtime, and returns the files' names. */
-export function writeDeskArchives(directory: string, runtimes: Runtimes): readonly string[] {
+export function writeDeskArchives(directory: string, runtimes: NodeRuntimes): readonly string[] {
   mkdirSync(directory, { recursive: true })
   return [...runtimes].map(([name, runtime]) => {
     const file = `psephos-desk-${manifestIn('.').version}-${name}.zip`
@@ -74,8 +74,8 @@ export function writeDeskArchives(directory: string, runtimes: Runtimes): readon
 
 /** Writes the bill of the bundled packages, the installed ones and Node.js, and returns the file's name. */
 function writeWholeBill(directory: string): string {
-  const { components } = JSON.parse(readFileSync(BILL, 'utf8')) as { components: readonly Component[] }
-  const node: Component = {
+  const { components } = JSON.parse(readFileSync(BILL, 'utf8')) as { components: readonly BomComponent[] }
+  const node: BomComponent = {
     type: 'platform',
     name: 'node',
     version: VERSION.slice(1),

@@ -21,10 +21,10 @@ import { assert } from '../../core/base/index.ts'
 import { dataPaths } from '../../node/home/home.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { type AgedNetwork, withAgedNetwork } from './aged-network.ts'
-import { cast, cpuMsOf, type Daemons, residentMemory, withDaemons, withProcesses } from './daemons.ts'
+import { cast, cpuMsOf, type BenchDaemons, residentMemory, withDaemons, withProcesses } from './daemons.ts'
 import { atTheDesk, makeFolder } from './growth/desk.ts'
 import { measured } from './measured.ts'
-import { median, type Options, progress, type Report } from './report.ts'
+import { median, type BenchOptions, progress, type BenchReporter } from './report.ts'
 
 const HALF_YEARS = 20
 const STARTS = 3
@@ -35,7 +35,7 @@ const PAGE_TIMEOUT_MS = 180_000
 
 type Figures = Readonly<Record<string, readonly [value: number, unit: string]>>
 
-export async function run(report: Report, { scale, seconds }: Options, hasBackups = true): Promise<void> {
+export async function run(report: BenchReporter, { scale, seconds }: BenchOptions, hasBackups = true): Promise<void> {
   const young = await withAgedNetwork(0, (network) => measure(network, seconds))
   await withAgedNetwork(Math.ceil((HALF_YEARS * scale) / 100), async (network) => {
     const { old, nodes, directory } = network
@@ -56,7 +56,7 @@ export async function run(report: Report, { scale, seconds }: Options, hasBackup
   })
 }
 
-export function runWithoutBackups(report: Report, options: Options): Promise<void> {
+export function runWithoutBackups(report: BenchReporter, options: BenchOptions): Promise<void> {
   return run(report, options, false)
 }
 
@@ -159,7 +159,7 @@ async function measureDesk({ directory, trust }: AgedNetwork, relays: readonly R
 /** Casts ballots for at least `seconds`, and until each receipt was checked. */
 async function measureReceipts(
   { old, spare }: AgedNetwork,
-  daemons: Daemons,
+  daemons: BenchDaemons,
   seconds: number,
 ): Promise<Figures> {
   const largest = new Set(old.toSorted((a, b) => b.voters - a.voters).slice(0, RECEIPTS))

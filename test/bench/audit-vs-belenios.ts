@@ -16,14 +16,14 @@ import { aQuestion } from '../support/election/builders.ts'
 import { aWholeElection } from '../support/election/whole-election.ts'
 import { beleniosTool } from '../support/programs/belenios-tool.ts'
 import { PSEPHOS } from './daemons.ts'
-import { median, type Options, progress, type Report } from './report.ts'
+import { median, type BenchOptions, progress, type BenchReporter } from './report.ts'
 
 const SIX = [aQuestion({ answers: ['a', 'b', 'c', 'd', 'e', 'f'], min: 1, max: 1 })]
 const ROUNDS = 5
 const ONE_CORE = spawnSync('taskset', ['-c', '0', 'true']).status === 0 ? ['taskset', '-c', '0'] : []
 
 /** Prints `audit.belenios`, `audit.one-core` and `audit.all-cores`, and the last two again with hints. */
-export async function run(report: Report, { ballots }: Options): Promise<void> {
+export async function run(report: BenchReporter, { ballots }: BenchOptions): Promise<void> {
   progress(`making ${ballots} ballots`)
   const { archive, election } = aWholeElection({
     seed: 'bench',

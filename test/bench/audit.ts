@@ -6,10 +6,10 @@
 import { availableParallelism } from 'node:os'
 import { madeArchive } from './made-archive.ts'
 import { measured } from './measured.ts'
-import type { Options, Report } from './report.ts'
+import type { BenchOptions, BenchReporter } from './report.ts'
 
 /** Prints `audit.hints`, `audit.exact` and `audit.memory`. */
-export async function run(report: Report, { ballots }: Options): Promise<void> {
+export async function run(report: BenchReporter, { ballots }: BenchOptions): Promise<void> {
   const { archive, hints } = await madeArchive(ballots)
   const fast = await measured(['audit', archive, '--hints', hints])
   const exact = await measured(['audit', archive])

@@ -11,8 +11,8 @@ import { findChromium, startChromium } from '../browser/chromium.ts'
 import { callsOf, filesOf } from '../browser/pages.ts'
 import { policyOf, serve } from '../browser/site.ts'
 import type { BallotPage } from './ballot-page.ts'
-import { fastestMs, median, msOf, type Report } from './report.ts'
-import { aBallot, oneOf, random, type Sample, yesOrNo } from './sample.ts'
+import { fastestMs, median, msOf, type BenchReporter } from './report.ts'
+import { aBallot, oneOf, random, type BallotSample, yesOrNo } from './sample.ts'
 
 const BALLOTS = 30
 const WARM_UP = 10
@@ -23,7 +23,7 @@ const MULTIPLICATIONS = 100
  * Prints `ballot.create.*` for the questions yes or no, one of six and one of ten, and for one of ten in
  * Chromium.
  */
-export async function run(report: Report): Promise<void> {
+export async function run(report: BenchReporter): Promise<void> {
   const scalar = deriveScalar(random(32), 'bench')
   const point = multiplySecret(GENERATOR, scalar)
   const multiplyMs =
@@ -43,7 +43,7 @@ export async function run(report: Report): Promise<void> {
   if (findChromium() !== undefined) await inChromium(report, inNode)
 }
 
-async function inChromium(report: Report, nodeMs: number): Promise<void> {
+async function inChromium(report: BenchReporter, nodeMs: number): Promise<void> {
   const browser = await startChromium()
   const site = await serve(await filesOf('test/bench/ballot-page.ts'), policyOf([]))
   try {
@@ -65,7 +65,7 @@ async function inChromium(report: Report, nodeMs: number): Promise<void> {
  * Two multiplications for each ciphertext, three for each branch of a proof, and one each for the credential
  * and the signature.
  */
-function multiplicationsOf({ election: { questions } }: Sample): number {
+function multiplicationsOf({ election: { questions } }: BallotSample): number {
   const { answers, min, max } = questions[0]!
   return 2 * answers.length + 3 * (2 * answers.length + max - min + 1) + 2
 }

@@ -5,13 +5,13 @@ import { GENERATOR, multiply, randomScalar } from '../../core/crypto/index.ts'
 import type { TrusteeKind } from '../../core/election/index.ts'
 import {
   compactDecryption,
-  decryptionFault,
+  decryptionError,
   decryptionText,
   makeDecryption,
   makeShuffle,
   plaintextsOf,
   shuffledRows,
-  shuffleFault,
+  shuffleError,
   shuffleText,
 } from '../../core/election/internal.ts'
 import { generators } from '../../core/election/mixnet/generators.ts'
@@ -46,13 +46,13 @@ export function measureBareSteps(ballots: number): BareSteps {
   const [, derived] = each(() => generators(ballots))
   const [shuffled, shuffle] = each(() => makeShuffle(election, rows, random))
   const [, verifyShuffle] = each(() => {
-    assert.equal(shuffleFault(election, rows, shuffled), undefined)
+    assert.equal(shuffleError(election, rows, shuffled), undefined)
     sha256HexOf(shuffleText(shuffled, 1))
   })
   const tally = shuffledRows(shuffled, 1)
   const [decryption, decrypt] = each(() => makeDecryption(election, tally, secret, random))
   const [, verifyDecryption] = each(() => {
-    assert.equal(decryptionFault(election, tally, key, decryption), undefined)
+    assert.equal(decryptionError(election, tally, key, decryption), undefined)
     sha256HexOf(decryptionText([RANKING], tally, compactDecryption(election, key, decryption)))
   })
   const [, combine] = each(() =>

@@ -5,7 +5,7 @@
  * multiplications and squarings.
  */
 import { unwrap } from '../../core/base/index.ts'
-import { type Arithmetic, arithmetic } from '../../core/crypto/index.ts'
+import { type GroupArithmetic, arithmetic } from '../../core/crypto/index.ts'
 import { createKernelArithmetic } from '../../core/crypto/kernel/kernel-arithmetic.ts'
 import type { KernelKind } from '../../core/crypto/kernel/kinds.ts'
 import { KernelMemory } from '../../core/crypto/kernel/memory.ts'
@@ -18,14 +18,14 @@ import {
   verifySentBallots,
 } from '../../core/election/index.ts'
 import { compileKernel } from '../../scripts/build-kernel.ts'
-import { fastestMs, type Report } from './report.ts'
+import { fastestMs, type BenchReporter } from './report.ts'
 import { oneOf, random, yesOrNo } from './sample.ts'
 
 const BALLOTS = 256
 const RUNS = 7
 
 /** Prints `batch.yes-no` and `batch.one-of-6`. */
-export async function run(report: Report): Promise<void> {
+export async function run(report: BenchReporter): Promise<void> {
   const by = arithmetic()
   if (by.kind === 'plain') throw new Error('this engine runs no build of the kernel')
   const countedBy = await createCountingKernel(by.kind === 'wide' ? 'fused' : by.kind)
@@ -36,11 +36,11 @@ export async function run(report: Report): Promise<void> {
     })
     const ballots = all.map(({ ballot }) => ballot)
     const sent = all.map(({ ballot, ...more }) => ({ election, encoded: encodeBallot(ballot), ...more }))
-    const exactly = (by: Arithmetic): void => {
+    const exactly = (by: GroupArithmetic): void => {
       if (verifyBallots(election, ballots, by).some(({ ok }) => !ok))
         throw new Error('a good ballot was refused')
     }
-    const together = ({ withBatch }: Arithmetic): void => {
+    const together = ({ withBatch }: GroupArithmetic): void => {
       if (verifySentBallots(sent, { withBatch, random }).some(({ accelerator }) => accelerator !== 'right'))
         throw new Error('a right accelerator was refused')
     }
@@ -65,7 +65,7 @@ export async function run(report: Report): Promise<void> {
  * Returns a function that counts the multiplications and squarings of `work`, without those for tables that
  * are made once.
  */
-async function createCountingKernel(kind: KernelKind): Promise<(work: (by: Arithmetic) => void) => number> {
+async function createCountingKernel(kind: KernelKind): Promise<(work: (by: GroupArithmetic) => void) => number> {
   const binary = await compileKernel(kind, ['--use', 'COUNT_OPERATIONS=ASC_TARGET'])
   const memory = new KernelMemory(new WebAssembly.Module(binary), kind)
   const { functions } = memory

@@ -10,12 +10,12 @@
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { freePorts } from '../../apps/cli/ports.ts'
-import type { Connection } from '../../apps/office/network.ts'
+import type { NetworkConnection } from '../../apps/office/network.ts'
 import { fromUtf8 } from '../../core/base/index.ts'
 import type { Diagnostics } from '../../node/index.ts'
-import { castAtOnce, type Daemons, withDaemons, withProcesses } from './daemons.ts'
+import { castAtOnce, type BenchDaemons, withDaemons, withProcesses } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
-import { type Options, progress, type Report } from './report.ts'
+import { type BenchOptions, progress, type BenchReporter } from './report.ts'
 
 const VALIDATORS = 4
 /** Ballots that the daemons finalise: enough that the first and last blocks do not distort the rate. */
@@ -26,7 +26,7 @@ const MIN_POLL_MS = 100
 const TIMEOUT_MS = 3_600_000
 
 /** Prints `catch-up.finalise`, `catch-up.seconds`, `catch-up.rate` and `catch-up.verify`. */
-export async function run(report: Report, { ballots }: Options): Promise<void> {
+export async function run(report: BenchReporter, { ballots }: BenchOptions): Promise<void> {
   await withNetwork({ validators: VALIDATORS, ballots, spare: SAMPLE }, (network) =>
     withDaemons(network, async (daemons) => {
       const { rate: finalised, perBlock } = await castAtOnce(daemons, network.spare)
@@ -60,7 +60,7 @@ export interface NewNode {
 }
 
 /** Starts an observer with the genesis file and one address, and runs `use` when it has caught up. */
-export async function withNewNode<T>(daemons: Daemons, use: (node: NewNode) => Promise<T>): Promise<T> {
+export async function withNewNode<T>(daemons: BenchDaemons, use: (node: NewNode) => Promise<T>): Promise<T> {
   const { directory, genesisPath, nodes } = daemons.network
   const peer = nodes[0]!.address
   const address = `/ip4/127.0.0.1/tcp/${(await freePorts(1))[0]}`
@@ -81,7 +81,7 @@ export async function withNewNode<T>(daemons: Daemons, use: (node: NewNode) => P
 }
 
 async function reaches(
-  connection: Connection,
+  connection: NetworkConnection,
   address: string,
   isThere: (diagnostics: Diagnostics) => boolean,
 ): Promise<void> {
@@ -96,7 +96,7 @@ async function reaches(
   }
 }
 
-export async function diagnosticsOf({ transport }: Connection, address: string): Promise<Diagnostics> {
+export async function diagnosticsOf({ transport }: NetworkConnection, address: string): Promise<Diagnostics> {
   const peer = await transport.dial(address)
   let text = ''
   for await (const chunk of transport.request(peer, 'diagnostics', new Uint8Array(0)))

@@ -22,12 +22,12 @@ import {
   transactionId,
 } from '../../core/ledger/index.ts'
 import { systemRandom, trusteePublicKey } from '../../node/index.ts'
-import { act } from '../../node/trustee/acts.ts'
+import { performDuty } from '../../node/trustee/acts.ts'
 import { dutyOf } from '../../node/trustee/duty.ts'
 import { keyOf } from '../support/basics/parties.ts'
 import { aChain, aDraft, aGenesis, extend, signed } from '../support/ledger/ledger-builders.ts'
 import { ceremonyOnDaemons, VALIDATORS } from './ceremony-network.ts'
-import { fastestMs, median, msOf, type Report } from './report.ts'
+import { fastestMs, median, msOf, type BenchReporter } from './report.ts'
 
 const SIZES = [4, 8, 16, 32]
 const HOUR_MS = 3_600_000
@@ -36,7 +36,7 @@ const NOTHING_VERIFIED: ExecutionInputs = { isVerified: () => false, ballots: ne
 /**
  * Prints `ceremony.trustee`, `.validator` and `.bytes` for each size, and `ceremony.network` for the largest.
  */
-export async function run(report: Report): Promise<void> {
+export async function run(report: BenchReporter): Promise<void> {
   // The first one warms up.
   await ceremony(4, 3)
   const scalar = deriveScalar(systemRandom(32), 'bench')
@@ -125,7 +125,7 @@ async function ceremony(size: number, threshold: number): Promise<Cost> {
       const transaction = async (id: Uint8Array): Promise<Transaction | undefined> => finalised.get(toHex(id))
       const actor = { networkId, seed, random: systemRandom, pause: async () => {}, transaction }
       const began = performance.now()
-      acts.push(unwrap(await act(actor, duty, standing)))
+      acts.push(unwrap(await performDuty(actor, duty, standing)))
       trusteeMs[i]! += performance.now() - began
     }
     // The proposer's work is not measured. The validator executes the block below.

@@ -7,14 +7,14 @@
  */
 import { ballotsNeeded } from '../../apps/cli/load/run.ts'
 import { castWithCosts, withDaemons } from './daemons.ts'
-import { withKeptNetwork } from './kept-network.ts'
-import type { Options, Report } from './report.ts'
+import { withCachedNetwork } from './kept-network.ts'
+import type { BenchOptions, BenchReporter } from './report.ts'
 
 /** Prints `cold-start.*`. */
-export async function run(report: Report, { rate, seconds }: Options): Promise<void> {
+export async function run(report: BenchReporter, { rate, seconds }: BenchOptions): Promise<void> {
   const due = { rate, seconds, warmUp: 0 }
   const count = ballotsNeeded(due)
-  await withKeptNetwork(2 * count, (network, ballots) =>
+  await withCachedNetwork(2 * count, (network, ballots) =>
     withDaemons(network, async (daemons) => {
       const cold = await castWithCosts(daemons, { ...due, ballots })
       const warm = await castWithCosts(daemons, { ...due, ballots: ballots.slice(count) })

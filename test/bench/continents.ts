@@ -26,7 +26,7 @@ import { shortened } from '../../node/agreement/short-form.ts'
 import type { Timer } from '../../node/index.ts'
 import { VirtualClock } from '../simulator/world/clock.ts'
 import { block, messageOf, someValidators } from '../support/consensus/builders.ts'
-import { median, type Options, type Report } from './report.ts'
+import { median, type BenchOptions, type BenchReporter } from './report.ts'
 import { FEW, measureBesideFew } from './validators.ts'
 
 const SIZES = [31, 100, 200]
@@ -53,7 +53,7 @@ type Case = keyof typeof CASES
 /** What a validator uses once for each block, and for each vote of another validator. */
 type Costs = Readonly<Record<'cpu' | 'bytes', { readonly block: number; readonly vote: number }>>
 
-export async function run(report: Report, options: Options): Promise<void> {
+export async function run(report: BenchReporter, options: BenchOptions): Promise<void> {
   const { validators } = options
   if (validators <= FEW) throw new Error(`--validators must be more than ${FEW}`)
   const { few, many } = await measureBesideFew(report, options)

@@ -8,32 +8,32 @@
  * - `crowd-trickle` measures a few voters a second and then lone voters, in this build and the last release.
  * - `crowd-overload` offers `--rate`, and then three times as much.
  */
-import type { Crowd } from '../../apps/cli/load/crowd.ts'
-import { PageVisit } from '../../apps/cli/load/page-visit.ts'
+import type { CrowdOptions } from '../../apps/cli/load/crowd.ts'
+import { PageSession } from '../../apps/cli/load/page-visit.ts'
 import { ballotsNeeded } from '../../apps/cli/load/run.ts'
-import { recordAnswers } from './crowd/bare.ts'
+import { recordResponses } from './crowd/bare.ts'
 import { type CostedCrowd, costedCrowd, onNewDaemons, RELEASE, type Servers } from './crowd/served.ts'
 import { residentMemory } from './daemons.ts'
-import type { Options, Report } from './report.ts'
+import type { BenchOptions, BenchReporter } from './report.ts'
 
 /** Seconds at the whole rate before the measurement, until blocks have their size. */
 const LEAD_S = 3
 /** Voters who come one after the other to an idle network, out of step with its heartbeat. */
 const LONE = { rate: 0.6, seconds: 15, warmUp: 5 } as const
 
-type Due = Pick<Options, 'rate' | 'seconds'>
+type Due = Pick<BenchOptions, 'rate' | 'seconds'>
 
-const voteByPage: Crowd['vote'] = (device, site, ballot) => new PageVisit(device, site).vote(ballot)
+const voteByPage: CrowdOptions['vote'] = (device, site, ballot) => new PageSession(device, site).vote(ballot)
 const beside = (value: number | null) => ({ against: [RELEASE, value ?? Number.NaN] as const })
 
 /** Prints `crowd.*`. */
-export async function run(report: Report, due: Due): Promise<void> {
+export async function run(report: BenchReporter, due: Due): Promise<void> {
   const [withBare, own, memory] = await onNewDaemons(
     ballotsOf(due) + 1,
     { build: 'own' },
     async (servers) =>
       [
-        await recordAnswers(servers, voteByPage),
+        await recordResponses(servers, voteByPage),
         await measure(servers, due),
         Math.max(...(await Promise.all(servers.pids.map(residentMemory))).map(({ peak }) => peak)),
       ] as const,
@@ -59,7 +59,7 @@ export async function run(report: Report, due: Due): Promise<void> {
 }
 
 /** Prints `crowd-trickle.*`. */
-export async function runTrickle(report: Report, { rate, seconds }: Due): Promise<void> {
+export async function runTrickle(report: BenchReporter, { rate, seconds }: Due): Promise<void> {
   const due = { rate, seconds, warmUp: 0 }
   const warmUp = { ...due, seconds: Math.ceil(seconds / 2) }
   const measureOn = (build: 'own' | 'released') =>
@@ -89,7 +89,7 @@ export async function runTrickle(report: Report, { rate, seconds }: Due): Promis
 }
 
 /** Prints `crowd-overload.*`. */
-export async function runOverload(report: Report, { rate, seconds }: Options): Promise<void> {
+export async function runOverload(report: BenchReporter, { rate, seconds }: BenchOptions): Promise<void> {
   const overload = { rate: 3 * rate, seconds, warmUp: LEAD_S }
   await onNewDaemons(
     ballotsOf({ rate, seconds }) + ballotsNeeded(overload),
@@ -112,7 +112,7 @@ export async function runOverload(report: Report, { rate, seconds }: Options): P
   )
 }
 
-function reportFailed(report: Report, bench: string, { voters, receipts, failed }: CostedCrowd): void {
+function reportFailed(report: BenchReporter, bench: string, { voters, receipts, failed }: CostedCrowd): void {
   const codes = Object.entries(failed).map(([code, count]) => `; ${count} ${code}`)
   report(`${bench}.failed`, voters - receipts, 'voters', { note: `of ${voters}${codes.join('')}` })
 }

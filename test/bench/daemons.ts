@@ -7,9 +7,9 @@ import { cp, readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { type DaemonToStart, startDaemons } from '../../apps/cli/daemons.ts'
 import { steadyClock } from '../../apps/cli/load/load.ts'
-import { reachTakers } from '../../apps/cli/load/offer.ts'
-import { type Load, type LoadOutcome, runLoad } from '../../apps/cli/load/run.ts'
-import { type Connection, withClient } from '../../apps/office/network.ts'
+import { reachTargets } from '../../apps/cli/load/offer.ts'
+import { type LoadSettings, type LoadOutcome, runLoad } from '../../apps/cli/load/run.ts'
+import { type NetworkConnection, withClient } from '../../apps/office/network.ts'
 import { quorum, statementBytes } from '../../consensus/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { sign } from '../../core/crypto/index.ts'
@@ -27,7 +27,7 @@ import { progress } from './report.ts'
 /** The command `psephos`, as built. */
 export const PSEPHOS: readonly string[] = [process.execPath, resolve('dist/program/main.js')]
 
-export interface Daemons extends Connection {
+export interface BenchDaemons extends NetworkConnection {
   readonly network: MadeNetwork
   readonly pids: readonly number[]
   readonly startMs: number
@@ -35,7 +35,7 @@ export interface Daemons extends Connection {
 
 export async function withDaemons<T>(
   network: MadeNetwork,
-  use: (daemons: Daemons) => Promise<T>,
+  use: (daemons: BenchDaemons) => Promise<T>,
   program: readonly string[] = PSEPHOS,
 ): Promise<T> {
   const { nodes, trust, head } = network
@@ -107,13 +107,13 @@ const SETTLE_S = 600
  * final. If the signal is aborted, it ends early.
  */
 export async function cast(
-  daemons: Connection & { readonly network: { readonly nodes: readonly { readonly address: string }[] } },
-  load: Omit<Load, 'settle'>,
+  daemons: NetworkConnection & { readonly network: { readonly nodes: readonly { readonly address: string }[] } },
+  load: Omit<LoadSettings, 'settle'>,
   signal: AbortSignal = new AbortController().signal,
 ): Promise<LoadOutcome> {
   const { client, transport, trust, network } = daemons
   const addresses = network.nodes.map(({ address }) => address)
-  const takers = await reachTakers(transport, addresses, DESK)
+  const takers = await reachTargets(transport, addresses, DESK)
   const { height } = await client.validators()
   const { blockIntervalMs } = trust.genesis.parameters
   return runLoad(
@@ -129,7 +129,7 @@ export async function cast(
  * how many are in a block.
  */
 export async function castAtOnce(
-  daemons: Daemons,
+  daemons: BenchDaemons,
   ballots: readonly OfferedTransaction[],
 ): Promise<{ readonly rate: number; readonly perBlock: number }> {
   const atOnce = { rate: 1000 * ballots.length, warmUp: 0, seconds: 0.001 }
@@ -169,7 +169,7 @@ export interface CostedOutcome extends LoadOutcome {
 }
 
 /** Like `cast`, and measures the processor time. */
-export async function castWithCosts(daemons: Daemons, load: Omit<Load, 'settle'>): Promise<CostedOutcome> {
+export async function castWithCosts(daemons: BenchDaemons, load: Omit<LoadSettings, 'settle'>): Promise<CostedOutcome> {
   let outcome: LoadOutcome | undefined
   const { cpuMs } = await costsOf([...daemons.pids, process.pid], async () => {
     outcome = await cast(daemons, load)
@@ -216,7 +216,7 @@ export function bytesIn(directory: string): number {
 
 /** The draft of a yes-or-no election with one registrar, whose trustees are the daemons. */
 export function draftFor(
-  { trust }: Daemons,
+  { trust }: BenchDaemons,
   times: Pick<ElectionDraft, 'opensAt' | 'closesAt'>,
 ): ElectionDraft {
   const { trustees } = trust.genesis

@@ -22,9 +22,9 @@ import {
   type Transaction,
 } from '../../core/ledger/index.ts'
 import { aBallot, aPreparation, aRoll } from '../support/ledger/ledger-builders.ts'
-import { cast, costsOf, type Daemons, draftFor, residentMemory, withDaemons } from './daemons.ts'
+import { cast, costsOf, type BenchDaemons, draftFor, residentMemory, withDaemons } from './daemons.ts'
 import { offer, withNetwork } from './made-network.ts'
-import { type Options, progress, type Report } from './report.ts'
+import { type BenchOptions, progress, type BenchReporter } from './report.ts'
 
 const VALIDATORS = 4
 /** Elections that are prepared first, to measure how long this takes. */
@@ -47,7 +47,7 @@ const LOOK_MS = 2000
 const votesYes = (voter: number): boolean => voter % 3 !== 2
 
 /** Prints `elections.*`. */
-export async function run(report: Report, { elections, voters }: Options): Promise<void> {
+export async function run(report: BenchReporter, { elections, voters }: BenchOptions): Promise<void> {
   await withNetwork({ validators: VALIDATORS }, (network) =>
     withDaemons(network, async (daemons) => {
       const before = await largestMemory(daemons)
@@ -90,7 +90,7 @@ interface Cost {
  * long. `firstMs` is the time that the few have taken.
  */
 export async function estimate(
-  daemons: Daemons,
+  daemons: BenchDaemons,
   elections: number,
   roll: readonly RollEntry[],
   safety: number = SAFETY,
@@ -113,7 +113,7 @@ export async function estimate(
  * frozen.
  */
 export async function prepare(
-  daemons: Daemons,
+  daemons: BenchDaemons,
   elections: readonly { readonly draft: ElectionDraft; readonly roll: readonly RollEntry[] }[],
 ): Promise<Cost> {
   const { networkId } = daemons.trust
@@ -155,7 +155,7 @@ export async function prepare(
 
 /** Waits until all these elections have come to a phase. */
 export async function reach(
-  { client }: Daemons,
+  { client }: BenchDaemons,
   uuids: readonly string[],
   wanted: ElectionRecord['phase'],
 ): Promise<void> {
@@ -176,8 +176,8 @@ export async function reach(
 }
 
 async function vote(
-  report: Report,
-  daemons: Daemons,
+  report: BenchReporter,
+  daemons: BenchDaemons,
   uuids: readonly string[],
   voters: number,
 ): Promise<void> {
@@ -198,8 +198,8 @@ async function vote(
 }
 
 async function tally(
-  report: Report,
-  daemons: Daemons,
+  report: BenchReporter,
+  daemons: BenchDaemons,
   uuids: readonly string[],
   voters: number,
   closesAt: number,
@@ -219,7 +219,7 @@ async function tally(
 
 export async function largestMemory({
   pids,
-}: Daemons): Promise<{ readonly now: number; readonly peak: number }> {
+}: BenchDaemons): Promise<{ readonly now: number; readonly peak: number }> {
   const all = await Promise.all(pids.map(residentMemory))
   return { now: Math.max(...all.map(({ now }) => now)), peak: Math.max(...all.map(({ peak }) => peak)) }
 }

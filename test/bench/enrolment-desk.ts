@@ -5,7 +5,7 @@
 import { once } from 'node:events'
 import { writeEvidence } from '../../apps/enrolment/evidence/file.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
-import { aDeskKey, anEnrolmentDesk } from '../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentSigner, anEnrolmentServer } from '../support/enrolment/enrolment-desk.ts'
 import { privateKeyOf } from '../support/ledger/ledger-builders.ts'
 
 /** What the process is told at its start. */
@@ -34,7 +34,7 @@ const [order] = (await once(process, 'message')) as [DeskOrder]
 const { issuer, voters, network, database, evidence } = order
 // Without the time to load the code, which differs between source and package.
 const start = process.cpuUsage()
-const desk = await anEnrolmentDesk({
+const desk = await anEnrolmentServer({
   provider: { issuer },
   voters,
   network,
@@ -52,7 +52,7 @@ function use(): DeskUse {
 process.on('message', async (message) => {
   const { terms, book } = desk
   if (message === 'export') {
-    const key = aDeskKey(network, terms.election, privateKeyOf('registrar 1'), 4e12)
+    const key = anEnrolmentSigner(network, terms.election, privateKeyOf('registrar 1'), 4e12)
     await writeEvidence(evidence, { terms, electionName: 'E', registrar: 'R' }, book, key)
   }
   if (message === 'stop') await desk.stop()

@@ -10,19 +10,19 @@ import { generateKeyPairSync, sign } from 'node:crypto'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { Book } from '../../apps/enrolment/entries/book.ts'
+import { EntryStore } from '../../apps/enrolment/entries/book.ts'
 import { readVoterList } from '../../apps/office/index.ts'
 import { toHex, unwrap, utf8 } from '../../core/base/index.ts'
 import { systemRandom } from '../../node/random.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { DESK_ELECTION } from '../support/enrolment/enrolment-desk.ts'
+import { SERVER_ELECTION } from '../support/enrolment/enrolment-desk.ts'
 import { anIdentityProvider, type IdentityProvider } from '../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../support/enrolment/log-in-entries.ts'
 import { mergeEvidence } from '../support/enrolment/merge.ts'
 import { bytesIn } from './daemons.ts'
 import type { DeskOrder, DeskUse } from './enrolment-desk.ts'
-import { type Options, progress, type Report } from './report.ts'
+import { type BenchOptions, progress, type BenchReporter } from './report.ts'
 
 /** Devices that make or hand in entries at the same time. */
 const AT_ONCE = 32
@@ -31,7 +31,7 @@ const HANDED_IN = 3000
 const PROGRESS_EVERY = 10_000
 
 /** Prints `enrolment.*`. */
-export async function run(report: Report, { voters: count }: Options): Promise<void> {
+export async function run(report: BenchReporter, { voters: count }: BenchOptions): Promise<void> {
   await inTemporaryDirectory(async (directory) => {
     const provider = await anIdentityProvider({})
     const emails = Array.from({ length: count }, (_, i) => `v${i}@town.example`)
@@ -94,13 +94,13 @@ async function startDesk(order: DeskOrder): Promise<{
  * their tokens, which is faster than RSA, and slower to verify.
  */
 async function fill({ database, network, issuer }: DeskOrder, emails: readonly string[]): Promise<void> {
-  const { book } = await Book.open(await openLevelDatabase(database), () => undefined)
+  const { book } = await EntryStore.open(await openLevelDatabase(database), () => undefined)
   const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   await book.keepKeys([{ ...publicKey.export({ format: 'jwk' }), kty: 'EC', kid: 'fast' }])
   const at = Math.floor(Date.now() / 1000)
   const partOf = (value: object): string => Buffer.from(JSON.stringify(value)).toString('base64url')
   await forEach(emails, 'entries made', async (email, place) => {
-    const { nonce, with: withToken } = anOpenEntry({ network, election: DESK_ELECTION })
+    const { nonce, with: withToken } = anOpenEntry({ network, election: SERVER_ELECTION })
     const claims = {
       iss: issuer,
       iat: at,
@@ -126,7 +126,7 @@ async function handInAll(
   provider: IdentityProvider,
 ): Promise<void> {
   await forEach(emails, 'entries handed in', async (email) => {
-    const { nonce, with: withToken } = anOpenEntry({ network, election: DESK_ELECTION })
+    const { nonce, with: withToken } = anOpenEntry({ network, election: SERVER_ELECTION })
     const entry = withToken(await provider.token({ sub: email, email, aud: 'desk-1', nonce }))
     const answer = await fetch(`${address}entries`, { method: 'POST', body: JSON.stringify(entry) })
     const text = await answer.text()

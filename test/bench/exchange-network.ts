@@ -19,10 +19,10 @@ import { dataPaths } from '../../node/home/home.ts'
 import { hashNatively } from '../../node/native-hasher.ts'
 import { ballotsWithPoints, castInWaves } from '../rehearsals/city/ballots.ts'
 import { networkOptions, publishRoll, reached, sendDraft, TIMEOUT_S } from '../rehearsals/city/office.ts'
-import { bytesIn, type Daemons, draftFor, residentMemory, withDaemons } from './daemons.ts'
+import { bytesIn, type BenchDaemons, draftFor, residentMemory, withDaemons } from './daemons.ts'
 import { fillingCredentials, withNetwork } from './made-network.ts'
 import { measured } from './measured.ts'
-import { type Options, progress, type Report } from './report.ts'
+import { type BenchOptions, progress, type BenchReporter } from './report.ts'
 
 const VALIDATORS = 4
 /** How long the key and each ticket may take before the opening, as a multiple of the time for a ballot. */
@@ -32,7 +32,7 @@ const OPEN_MS = 10_000
 const DAY_MS = 86_400_000
 
 /** Prints `exchange-network.*`. */
-export async function run(report: Report, options: Options): Promise<void> {
+export async function run(report: BenchReporter, options: BenchOptions): Promise<void> {
   await hashNatively()
   const { voters } = options
   const tickets = fillingCredentials(voters)
@@ -72,8 +72,8 @@ export async function run(report: Report, options: Options): Promise<void> {
 
 /** Drafts an election with one exchange. */
 async function draft(
-  daemons: Daemons,
-  { voters, rate }: Options,
+  daemons: BenchDaemons,
+  { voters, rate }: BenchOptions,
 ): Promise<{ readonly election: ElectionDraft; readonly exchange: ElectionDraft }> {
   const msFor = (ballots: number): number => Math.ceil((1000 * ballots) / rate)
   const opensAt = Date.now() + msFor(PREPARE.key + voters * PREPARE.ticket)
@@ -90,7 +90,7 @@ async function draft(
  * Casts a ballot for each ticket, and returns the seconds that this took. Each voter's credential equals the
  * ticket, because that costs only one addition.
  */
-async function handIn(daemons: Daemons, uuid: string, tickets: readonly Uint8Array[]): Promise<number> {
+async function handIn(daemons: BenchDaemons, uuid: string, tickets: readonly Uint8Array[]): Promise<number> {
   const hasKey = ({ electionHash }: ElectionRecord): boolean => electionHash !== undefined
   const { record } = await daemons.client.waitFor(uuid, hasKey, 1000 * TIMEOUT_S)
   let credential = IDENTITY

@@ -12,12 +12,12 @@ import { archiveTimestamp, boardEntries } from '../../core/ledger/index.ts'
 import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../support/ledger/exchanges.ts'
 import { aChain, aGenesis, recordOf } from '../support/ledger/ledger-builders.ts'
 import { type Measured, measured } from './measured.ts'
-import { median, type Options, progress, type Report } from './report.ts'
+import { median, type BenchOptions, progress, type BenchReporter } from './report.ts'
 
 const RUNS = 3
 
 /** Prints `exchange.roll` and `exchange.memory`. */
-export async function run(report: Report, { voters: count }: Options): Promise<void> {
+export async function run(report: BenchReporter, { voters: count }: BenchOptions): Promise<void> {
   progress(`holding an exchange with ${count} voters`)
   const archive = await anArchive(count)
   const directory = mkdtempSync(join(tmpdir(), 'psephos-bench-exchange-'))

@@ -8,14 +8,14 @@ import { join } from 'node:path'
 import { cast, residentMemory, withDaemons } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
 import { type Measured, measured } from './measured.ts'
-import type { Options, Report } from './report.ts'
+import type { BenchOptions, BenchReporter } from './report.ts'
 
 const READERS = 10
 /** Ballots that are cast during the exports, at most. */
 const SPARE = 600
 
 /** Prints `exports.daemon`, `.client`, `.seconds`, `.finality`, `.verify` and `.audit`. */
-export async function run(report: Report, { ballots }: Options): Promise<void> {
+export async function run(report: BenchReporter, { ballots }: BenchOptions): Promise<void> {
   await withNetwork({ validators: 1, ballots, spare: SPARE }, async (network) => {
     const { directory, uuid, genesisPath, nodes, spare } = network
     const from = ['--genesis', genesisPath, '--peer', nodes[0]!.address]
@@ -47,6 +47,6 @@ export async function run(report: Report, { ballots }: Options): Promise<void> {
   })
 }
 
-function tell(report: Report, bench: string, ballots: number, { peak, seconds }: Measured): void {
+function tell(report: BenchReporter, bench: string, ballots: number, { peak, seconds }: Measured): void {
   report(bench, peak, 'MB', { note: `${ballots} ballots, ${seconds.toFixed(0)} s` })
 }

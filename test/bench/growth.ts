@@ -10,7 +10,7 @@
  */
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { SETTINGS } from './growth/settings.ts'
-import { createReport, progress, type Report } from './report.ts'
+import { createReport, progress, type BenchReporter } from './report.ts'
 
 const FACTOR = 10
 /**
@@ -45,7 +45,7 @@ function help(unknown: string): void {
   process.exitCode = isAsked ? 0 : 2
 }
 
-async function measure(report: Report, name: string): Promise<void> {
+async function measure(report: BenchReporter, name: string): Promise<void> {
   const { unit, sizes } = SETTINGS[name]!
   const [smallest, small] = sizes
   const [start, before, after] = [

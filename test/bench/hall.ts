@@ -8,8 +8,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { percentile } from '../../apps/cli/load/book.ts'
 import { readyBallot } from '../../apps/cli/load/crowd.ts'
-import { Device } from '../../apps/cli/load/device.ts'
-import { chunksOf, PageVisit, type ReadyBallot, type Site } from '../../apps/cli/load/page-visit.ts'
+import { SimulatedBrowser } from '../../apps/cli/load/device.ts'
+import { chunksOf, PageSession, type ReadyBallot, type LoadSite } from '../../apps/cli/load/page-visit.ts'
 import { sendAndWait } from '../../apps/office/transact.ts'
 import { MEETING_PAUSE_MS, POLL_INTERVAL_MS, WATCHED_PROOFS_MS } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
@@ -26,10 +26,10 @@ import { systemRandom } from '../../node/index.ts'
 import { quickBallots } from '../support/election/quick-ballots.ts'
 import { aPreparation } from '../support/ledger/ledger-builders.ts'
 import { costedCrowd, withServedPages } from './crowd/served.ts'
-import { type Daemons, draftFor } from './daemons.ts'
-import { withKeptNetwork } from './kept-network.ts'
+import { type BenchDaemons, draftFor } from './daemons.ts'
+import { withCachedNetwork } from './kept-network.ts'
 import { fillingCredentials, offer } from './made-network.ts'
-import { type Options, progress, type Report } from './report.ts'
+import { type BenchOptions, progress, type BenchReporter } from './report.ts'
 
 const VERSION = 4
 const WARM_UP = { rate: 100, seconds: 45, warmUp: 0 } as const
@@ -40,8 +40,8 @@ const PREPARATION_MS = 25_000
 const HOUR_MS = 3_600_000
 
 /** Prints `hall.waiting`, `hall.opening`, `hall.final` and `hall.failed`. */
-export async function run(report: Report, { voters }: Options): Promise<void> {
-  const inHall = async (site: Site, daemons: Daemons): Promise<void> => {
+export async function run(report: BenchReporter, { voters }: BenchOptions): Promise<void> {
+  const inHall = async (site: LoadSite, daemons: BenchDaemons): Promise<void> => {
     const opensAt = Date.now() + PREPARATION_MS + ARRIVAL_MS + WATCH_MS
     const { ballots, height } = await aVote(daemons, voters, opensAt)
     progress(`${voters} telephones arrive, and wait for the opening`)
@@ -79,13 +79,13 @@ export async function run(report: Report, { voters }: Options): Promise<void> {
     })
     for (const { device } of phones) device.close()
   }
-  await withKeptNetwork(
+  await withCachedNetwork(
     WARM_UP.rate * WARM_UP.seconds,
     (network, ballots) =>
       withServedPages(network, ballots, {}, async (servers, daemons) => {
         await costedCrowd(
           servers,
-          (device, site, ballot) => new PageVisit(device, site).vote(ballot),
+          (device, site, ballot) => new PageSession(device, site).vote(ballot),
           WARM_UP,
         )
         await inHall(servers, daemons)
@@ -94,14 +94,14 @@ export async function run(report: Report, { voters }: Options): Promise<void> {
   )
 }
 
-function tell(report: Report, bench: string, times: readonly number[], goalMs: number): void {
+function tell(report: BenchReporter, bench: string, times: readonly number[], goalMs: number): void {
   const note = `for the last telephone; ${Math.round(percentile(times, 0.5))} ms for half of them, ${Math.round(Math.min(...times))} ms for the first`
   report(bench, percentile(times, 1), 'ms', { against: ['the goal', goalMs], note })
 }
 
 /** Prepares an election, and returns its ballots and the height from which it waits for its opening. */
 async function aVote(
-  daemons: Daemons,
+  daemons: BenchDaemons,
   voters: number,
   opensAt: number,
 ): Promise<{ readonly ballots: readonly ReadyBallot[]; readonly height: number }> {
@@ -134,14 +134,14 @@ async function aVote(
 }
 
 class Telephone {
-  readonly device = new Device()
-  readonly #site: Site
-  readonly #visit: PageVisit
+  readonly device = new SimulatedBrowser()
+  readonly #site: LoadSite
+  readonly #visit: PageSession
   readonly #ballot: ReadyBallot
 
-  constructor(site: Site, ballot: ReadyBallot) {
+  constructor(site: LoadSite, ballot: ReadyBallot) {
     this.#site = site
-    this.#visit = new PageVisit(this.device, site)
+    this.#visit = new PageSession(this.device, site)
     this.#ballot = ballot
   }
 

@@ -15,9 +15,9 @@ import { longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { dataPaths } from '../../node/home/home.ts'
 import { releasedProgram } from '../support/releases/released.ts'
 import { diagnosticsOf, withNewNode } from './catch-up.ts'
-import { bytesIn, cast, cpuMsOf, type Daemons, withDaemons } from './daemons.ts'
+import { bytesIn, cast, cpuMsOf, type BenchDaemons, withDaemons } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
-import { type Options, progress, type Report } from './report.ts'
+import { type BenchOptions, progress, type BenchReporter } from './report.ts'
 
 const YEAR_S = 365 * 86_400
 const PLAN = { validators: 4, spare: 1, logLevel: 'info', protocolVersion: NEWEST_VERSION } as const
@@ -27,12 +27,12 @@ const UNITS = { processor: '% of a core', blocks: 'a year', disk: 'MB a year', l
 type Figures = Readonly<Record<keyof typeof UNITS, number>>
 
 /** Prints `idle.processor`, `idle.blocks`, `idle.disk`, `idle.log` and `idle.first-ballot`. */
-export async function run(report: Report, { seconds }: Options): Promise<void> {
+export async function run(report: BenchReporter, { seconds }: BenchOptions): Promise<void> {
   const released = releasedProgram('30508cf')
   if (released === undefined) throw new Error('this measurement needs a git history with the commit 30508cf')
   await withNetwork(PLAN, (network) =>
     withDaemons(network, async (daemons) => {
-      const compare = async (older: Daemons): Promise<readonly [Figures, Figures]> => {
+      const compare = async (older: BenchDaemons): Promise<readonly [Figures, Figures]> => {
         progress('waiting for the rest')
         do await wait(LOOK_MS)
         while (!(await diagnosticsOf(daemons, network.nodes[0]!.address)).isResting)
@@ -51,7 +51,7 @@ export async function run(report: Report, { seconds }: Options): Promise<void> {
   )
 }
 
-async function figuresOf(daemons: Daemons, seconds: number): Promise<Figures> {
+async function figuresOf(daemons: BenchDaemons, seconds: number): Promise<Figures> {
   const before = await totalsOf(daemons)
   await wait(1000 * seconds)
   const after = await totalsOf(daemons)
@@ -61,7 +61,7 @@ async function figuresOf(daemons: Daemons, seconds: number): Promise<Figures> {
 }
 
 /** Returns milliseconds, blocks and bytes of a daemon since its start. */
-async function totalsOf(daemons: Daemons): Promise<Figures> {
+async function totalsOf(daemons: BenchDaemons): Promise<Figures> {
   const { home, address } = daemons.network.nodes[0]!
   const times = await Promise.all(daemons.pids.map(cpuMsOf))
   return {
@@ -73,7 +73,7 @@ async function totalsOf(daemons: Daemons): Promise<Figures> {
 }
 
 /** Prints `idle-year.disk` and `idle-year.catch-up`. */
-export async function runYear(report: Report): Promise<void> {
+export async function runYear(report: BenchReporter): Promise<void> {
   const rests = (1000 * YEAR_S) / longestRestMs(NEWEST_VERSION)
   await withNetwork({ ...PLAN, rests }, (network) => {
     const note = `${rests} blocks`

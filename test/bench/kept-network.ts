@@ -27,7 +27,7 @@ type About = Pick<MadeNetwork, 'nodes' | 'head' | 'code'> & {
  * Runs `use` with a network of four validators and at least this many ballots that are not cast yet. A
  * network that begins with a given `protocolVersion` is kept apart from the default one.
  */
-export async function withKeptNetwork<T>(
+export async function withCachedNetwork<T>(
   ballots: number,
   use: (network: MadeNetwork, ballots: BallotList) => Promise<T>,
   protocolVersion?: number,

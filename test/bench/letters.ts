@@ -1,10 +1,10 @@
 /** Measures the commands that make the codes and the letters of a yes/no vote with return codes. */
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aPrinter, CONTACT } from '../support/office/check-numbers.ts'
-import type { Options, Report } from './report.ts'
+import type { BenchOptions, BenchReporter } from './report.ts'
 
 /** Prints `letters.codes` and `letters.write*`. */
-export function run(report: Report, { voters }: Options): Promise<void> {
+export function run(report: BenchReporter, { voters }: BenchOptions): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const lines = Array.from({ length: voters }, (_, i) => `Voter ${i},Long Road ${i},10557,Athens\n`)
     const start = performance.now()

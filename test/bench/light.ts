@@ -9,13 +9,13 @@
 
 import { verifyReceipt } from '../../client/index.ts'
 import { sentLightBlock, signedHead } from '../../client/light/block.ts'
-import { LightClient } from '../../client/light/client.ts'
+import { HeaderClient } from '../../client/light/client.ts'
 import { createReceipt } from '../../client/voting/receipt.ts'
 import { decodeCertificate, verifyCertificate } from '../../consensus/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { ballotId } from '../../core/election/index.ts'
 import { encodeLightBlock } from '../../network/index.ts'
-import { ballotAnswer, viewOf } from '../support/client/certified-peers.ts'
+import { ballotResponse, viewOf } from '../support/client/certified-peers.ts'
 import {
   aBallot,
   aChain,
@@ -27,7 +27,7 @@ import {
 } from '../support/ledger/ledger-builders.ts'
 import { aLightChain, validatorNames } from '../support/light/chain.ts'
 import { aLightTransport, honest } from '../support/light/peers.ts'
-import { fastestMs, type Report } from './report.ts'
+import { fastestMs, type BenchReporter } from './report.ts'
 
 const VALIDATORS = 100
 const REPLACED = 10
@@ -36,7 +36,7 @@ const CHANGES = 10
 const RUNS = 5
 
 /** Prints `light.*` and `receipt.*`. */
-export async function run(report: Report): Promise<void> {
+export async function run(report: BenchReporter): Promise<void> {
   const sets = Array.from({ length: CHANGES + 1 }, (_, i) => ({
     from: 1 + Math.floor((i * BLOCKS) / (CHANGES + 1)),
     names: validatorNames(VALIDATORS, 1 + i * REPLACED),
@@ -55,7 +55,7 @@ export async function run(report: Report): Promise<void> {
       throw new Error(warning)
     }
     const start = process.cpuUsage()
-    const light = new LightClient({ trust: chain.trust, peers: ['a', 'b'] }, { transport, onWarning })
+    const light = new HeaderClient({ trust: chain.trust, peers: ['a', 'b'] }, { transport, onWarning })
     const followed = unwrap(await light.sync())
     const { user, system } = process.cpuUsage(start)
     if (followed.head.height !== chain.height) throw new Error('the light client is not at the head')
@@ -74,13 +74,13 @@ export async function run(report: Report): Promise<void> {
   for (const validators of [4, VALIDATORS]) measureReceipt(report, validators)
 }
 
-function measureReceipt(report: Report, validators: number): void {
+function measureReceipt(report: BenchReporter, validators: number): void {
   const chain = aChain(aGenesis({ validators, protocolVersion: 1 }))
   const uuid = anOpenElection(chain)
   const ballot = aBallot(beleniosOf(chain, uuid), 0)
   extend(chain, [cast(ballot)])
   const question = { uuid, ballotId: ballotId(ballot), credential: ballot.credential }
-  const { head, ...proof } = ballotAnswer(viewOf(chain), question)
+  const { head, ...proof } = ballotResponse(viewOf(chain), question)
   const trust = { genesis: chain.genesis, networkId: chain.networkId }
   const proved = { head: unwrap(signedHead(head)), proof }
   const receipt = createReceipt(uuid, proved, { path: [], validators: [] }, trust)

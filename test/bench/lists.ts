@@ -9,10 +9,10 @@ import { readVoterList } from '../../apps/office/reading/voters/voter-list.ts'
 import { writeTable } from '../../apps/office/spreadsheet.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import type { Options, Report } from './report.ts'
+import type { BenchOptions, BenchReporter } from './report.ts'
 
 /** Prints `lists.xlsx` against the same list as CSV. */
-export async function run(report: Report, { voters }: Options): Promise<void> {
+export async function run(report: BenchReporter, { voters }: BenchOptions): Promise<void> {
   const rows = Array.from({ length: voters }, (_, i) => [
     `Jörg Weiß ${i}`,
     '1',

@@ -59,7 +59,7 @@ export const YES_OR_NO: readonly Question[] = [
   { question: 'Shall it be built?', answers: ['Yes'], blank: false, min: 0, max: 1 },
 ]
 
-export interface Plan {
+export interface MadeNetworkPlan {
   readonly validators: number
   /** Ballots on the chain, and how many of them are in one block. */
   readonly ballots?: number
@@ -133,7 +133,7 @@ const PROGRESS_MS = 5000
 /**
  * Makes a network in a temporary directory, and removes it after `use`. Without voters, it has no election.
  */
-export async function withNetwork<T>(plan: Plan, use: (network: MadeNetwork) => Promise<T>): Promise<T> {
+export async function withNetwork<T>(plan: MadeNetworkPlan, use: (network: MadeNetwork) => Promise<T>): Promise<T> {
   const directory = plan.directory ?? (await mkdtemp(join(tmpdir(), 'psephos-bench-')))
   try {
     if (plan.directory !== undefined) await mkdir(directory)
@@ -167,7 +167,7 @@ async function makeHomes(
     rests = 0,
     history,
     logLevel = 'warn',
-  }: Plan,
+  }: MadeNetworkPlan,
 ): Promise<Homes> {
   const known = kept !== undefined && existsSync(kept) ? new Uint8Array(await readFile(kept)) : undefined
   const ports = known === undefined ? await freePorts(2 * validators) : portsIn(known)
@@ -221,7 +221,7 @@ async function makeChain(
     history,
     areDistinct = false,
     draft: own,
-  }: Plan,
+  }: MadeNetworkPlan,
 ): Promise<Pick<MadeNetwork, keyof typeof NO_CHAIN>> {
   const { networkId } = trust
   const store = await openChainStore(await openLevelDatabase(dataPaths(nodes[0]!.home).database), networkId)

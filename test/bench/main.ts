@@ -3,13 +3,13 @@
  * `run` and add it to the table.
  */
 import { hashNatively } from '../../node/native-hasher.ts'
-import { createReport, type Options, type Report } from './report.ts'
+import { createReport, type BenchOptions, type BenchReporter } from './report.ts'
 
 interface Measurement {
   readonly what: string
   /** The options that it takes, with their defaults. 0 means that the measurement chooses the value. */
-  readonly options?: Partial<Options>
-  readonly load: () => Promise<{ run(report: Report, options: Options): Promise<unknown> }>
+  readonly options?: Partial<BenchOptions>
+  readonly load: () => Promise<{ run(report: BenchReporter, options: BenchOptions): Promise<unknown> }>
 }
 
 const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
@@ -259,9 +259,9 @@ function help(): string {
 /** Parses the command line. Returns a message if it is invalid. */
 function read(
   words: readonly string[],
-): string | { names: string[]; isJson: boolean; given: Partial<Options> } {
+): string | { names: string[]; isJson: boolean; given: Partial<BenchOptions> } {
   const names: string[] = []
-  const given: Partial<Record<keyof Options, number>> = {}
+  const given: Partial<Record<keyof BenchOptions, number>> = {}
   let isJson = false
   for (let i = 0; i < words.length; i++) {
     const word = words[i] ?? ''
@@ -300,7 +300,7 @@ if (typeof wanted === 'string') {
 const report = createReport(wanted.isJson)
 // As the daemons do.
 await hashNatively()
-const none: Options = {
+const none: BenchOptions = {
   ballots: 0,
   elections: 0,
   validators: 0,

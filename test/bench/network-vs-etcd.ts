@@ -24,9 +24,9 @@ import { spareProcessors } from '../../apps/cli/load/load.ts'
 import { ballotsNeeded } from '../../apps/cli/load/run.ts'
 import { freePorts } from '../../apps/cli/ports.ts'
 import { releasedProgram } from '../support/releases/released.ts'
-import { type CostedOutcome, cast, castWithCosts, type Daemons, PSEPHOS, withDaemons } from './daemons.ts'
-import { withKeptNetwork } from './kept-network.ts'
-import { type Options, progress, type Report } from './report.ts'
+import { type CostedOutcome, cast, castWithCosts, type BenchDaemons, PSEPHOS, withDaemons } from './daemons.ts'
+import { withCachedNetwork } from './kept-network.ts'
+import { type BenchOptions, progress, type BenchReporter } from './report.ts'
 
 const execute = promisify(execFile)
 const MEMBERS = 3
@@ -42,10 +42,10 @@ const BEYOND_ETCD = 1.15
 /** The newest protocol version that release 0.5 knows. */
 const VERSION_OF_0_5 = 3
 
-type Due = Pick<Options, 'rate' | 'seconds'>
+type Due = Pick<BenchOptions, 'rate' | 'seconds'>
 
 /** Prints `network-vs-etcd.*`. */
-export async function run(report: Report, { rate, seconds }: Options): Promise<void> {
+export async function run(report: BenchReporter, { rate, seconds }: BenchOptions): Promise<void> {
   await execute('etcdctl', ['version'], ENVIRONMENT).catch(() => Promise.reject(new Error(MISSING)))
   await spareProcessors()
   const warming = { rate: Math.ceil(WARM_UP_RATE * rate), seconds: WARM_UP_S }
@@ -74,7 +74,7 @@ export async function run(report: Report, { rate, seconds }: Options): Promise<v
 }
 
 /** Prints `network-vs-0.5.*`: for each release, the mean of its two runs. */
-export async function runBesideRelease(report: Report, due: Options): Promise<void> {
+export async function runBesideRelease(report: BenchReporter, due: BenchOptions): Promise<void> {
   const path = releasedProgram('30508cf')
   if (path === undefined) throw new Error('this measurement needs a git history with the commit 30508cf')
   await spareProcessors()
@@ -118,7 +118,7 @@ function castOnNewDaemons(
 ): Promise<Figures> {
   const due = { rate, seconds, warmUp: LEAD_S }
   const first = ballotsNeeded({ ...warming, warmUp: 0 })
-  const measure = async (daemons: Daemons, ballots: BallotList): Promise<Figures> => {
+  const measure = async (daemons: BenchDaemons, ballots: BallotList): Promise<Figures> => {
     progress(
       `${warming.rate} ballots a second for ${warming.seconds} s, then ${rate} for ${LEAD_S} + ${seconds} s`,
     )
@@ -131,7 +131,7 @@ function castOnNewDaemons(
     const missing = offered - warmed.fates.finalised - fates.finalised
     return { window, daemonMs, clientMs, offered, missing }
   }
-  return withKeptNetwork(
+  return withCachedNetwork(
     first + ballotsNeeded(due),
     (network, ballots) => withDaemons(network, (daemons) => measure(daemons, ballots), program),
     protocolVersion,

@@ -20,9 +20,9 @@ import { encodeAnyBallot, type SentBallot, verifySentBallots } from '../../core/
 import { choiceElectionOf, decodeTransaction } from '../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import { systemRandom } from '../../node/index.ts'
-import { cast, castAtOnce, costsOf, type Daemons, withDaemons } from './daemons.ts'
+import { cast, castAtOnce, costsOf, type BenchDaemons, withDaemons } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
-import { fastestMs, type Options, progress, type Report } from './report.ts'
+import { fastestMs, type BenchOptions, progress, type BenchReporter } from './report.ts'
 
 const VALIDATORS = 4
 const WARM_UP_S = 3
@@ -43,8 +43,8 @@ const VERIFIED_RUNS = 20
 
 /** Prints `network.*`. */
 export async function run(
-  report: Report,
-  { ballots, rate: wanted, seconds: longest }: Options,
+  report: BenchReporter,
+  { ballots, rate: wanted, seconds: longest }: BenchOptions,
 ): Promise<void> {
   await withNetwork({ validators: VALIDATORS, spare: LONE.ballots + ballots }, (network) =>
     withDaemons(network, async (daemons) => {
@@ -74,8 +74,8 @@ export async function run(
 }
 
 async function measureLoad(
-  report: Report,
-  daemons: Daemons,
+  report: BenchReporter,
+  daemons: BenchDaemons,
   load: Parameters<typeof cast>[1],
   verified: number,
 ): Promise<void> {
@@ -106,7 +106,7 @@ async function measureLoad(
   })
 }
 
-function tellTimes(report: Report, bench: string, { window }: LoadOutcome, note: string): void {
+function tellTimes(report: BenchReporter, bench: string, { window }: LoadOutcome, note: string): void {
   for (const name of ['p50', 'p95', 'p99', 'max'] as const)
     report(`${bench}.${name}`, window.fromDue[name] ?? Number.NaN, 'ms', { note })
 }
@@ -116,7 +116,7 @@ function tellTimes(report: Report, bench: string, { window }: LoadOutcome, note:
  * every validator.
  */
 async function verifiedPerSecond(
-  { client, network }: Daemons,
+  { client, network }: BenchDaemons,
   ballots: readonly OfferedTransaction[],
 ): Promise<number> {
   const election = choiceElectionOf((await client.election(network.uuid)).record)

@@ -17,13 +17,13 @@ import { startThread } from '../../node/thread.ts'
 import { THREAD_NICENESS } from '../../node/web/limits.ts'
 import { cast, withDaemons } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
-import { type Options, progress, type Report } from './report.ts'
-import type { Visit, VisitPlan } from './visitors.ts'
+import { type BenchOptions, progress, type BenchReporter } from './report.ts'
+import type { VoterVisit, VisitPlan } from './visitors.ts'
 
 const VALIDATORS = 4
 
 /** Prints `pages.finality.*`, `.loaded.*`, `.answer.*`, `.agreement`, `.cpu`, `.busy` and `.failed`. */
-export async function run(report: Report, { voters, rate, seconds }: Options): Promise<void> {
+export async function run(report: BenchReporter, { voters, rate, seconds }: BenchOptions): Promise<void> {
   const ballots = 2 * rate * seconds
   await withNetwork({ validators: VALIDATORS, spare: ballots }, async (network) => {
     const [port] = await freePorts(1)
@@ -75,7 +75,7 @@ export async function run(report: Report, { voters, rate, seconds }: Options): P
       report('pages.cpu', (end.pages - middle.pages) / voters, 'ms', {
         note: 'of a core on the thread of the pages, for each browser',
       })
-      const sum = (count: (visit: Visit) => number): number =>
+      const sum = (count: (visit: VoterVisit) => number): number =>
         all.reduce((total, one) => total + count(one), 0)
       const requests = sum((one) => one.requests)
       report(
@@ -94,7 +94,7 @@ export async function run(report: Report, { voters, rate, seconds }: Options): P
   })
 }
 
-function tell(report: Report, bench: string, times: readonly number[], note: string): void {
+function tell(report: BenchReporter, bench: string, times: readonly number[], note: string): void {
   for (const [name, share] of [
     ['p50', 0.5],
     ['p95', 0.95],
@@ -104,7 +104,7 @@ function tell(report: Report, bench: string, times: readonly number[], note: str
 }
 
 /** Runs the browsers on a thread, because this one reads when ballots are final. */
-function visits(plan: VisitPlan): Promise<readonly Visit[]> {
+function visits(plan: VisitPlan): Promise<readonly VoterVisit[]> {
   const thread = startThread('visitors', import.meta.url, plan)
   return new Promise((resolve, reject) => {
     thread.once('message', resolve)

@@ -10,17 +10,17 @@ import { join } from 'node:path'
 import type { Browser } from 'playwright-core'
 import { startChromium } from '../browser/chromium.ts'
 import { serveOffline } from '../browser/results/offline-site.ts'
-import type { Site } from '../browser/site.ts'
+import type { LoopbackSite } from '../browser/site.ts'
 import { aLargeArchive } from '../support/election/large-archive.ts'
 import { timed } from './audit-vs-belenios.ts'
 import { PSEPHOS } from './daemons.ts'
-import { median, type Options, progress, type Report } from './report.ts'
+import { median, type BenchOptions, progress, type BenchReporter } from './report.ts'
 
 const ROUNDS = 3
 const LIMIT_MS = 600_000
 
 /** Prints `recount.chromium`. */
-export async function run(report: Report, { ballots }: Options): Promise<void> {
+export async function run(report: BenchReporter, { ballots }: BenchOptions): Promise<void> {
   progress(`making ${ballots} ballots`)
   const { archive } = aLargeArchive(ballots)
   const directory = await mkdtemp(join(tmpdir(), 'psephos-bench-'))
@@ -46,7 +46,7 @@ export async function run(report: Report, { ballots }: Options): Promise<void> {
 }
 
 /** Recounts a file in a new page, and returns the seconds that it took. */
-async function recounted(browser: Browser, { origin }: Site, file: string): Promise<number> {
+async function recounted(browser: Browser, { origin }: LoopbackSite, file: string): Promise<number> {
   const page = await browser.newPage()
   await page.goto(`${origin}/results.html#recount`)
   const input = page.locator('#file')

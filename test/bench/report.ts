@@ -5,7 +5,7 @@ import { percentile } from '../../apps/cli/load/book.ts'
  * What the command line sets. A measurement gets its defaults from the table in `main.ts`, and 0 for an
  * option that it does not take.
  */
-export interface Options {
+export interface BenchOptions {
   readonly ballots: number
   readonly elections: number
   readonly validators: number
@@ -25,14 +25,14 @@ export interface Options {
  * Prints a figure. `against` names a reference of the same unit that was measured in the same run; the ratio
  * to it is printed, too.
  */
-export type Report = (
+export type BenchReporter = (
   bench: string,
   value: number,
   unit: string,
   more?: { readonly note?: string; readonly against?: readonly [name: string, value: number] },
 ) => void
 
-export function createReport(isJson: boolean): Report {
+export function createReport(isJson: boolean): BenchReporter {
   return (bench, value, unit, { note, against } = {}) => {
     const reference = against && { name: against[0], value: against[1], ratio: value / against[1] }
     const ratio =

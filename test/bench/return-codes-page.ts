@@ -6,7 +6,7 @@ import { parseElection } from '../../core/election/index.ts'
 import { openEnvelopes, verifyEnvelopes } from '../../core/election/return-codes/index.ts'
 
 /** The election's JSON, a ballot's opening, and in base64 the key's coefficients and the trustees' answers. */
-export interface Received {
+export interface ReturnCodeInputs {
   readonly networkId: string
   readonly election: string
   readonly opening: string
@@ -17,7 +17,7 @@ export interface Received {
 export interface EnvelopesPage {
   load(): Promise<void>
   /** Verifies and opens the answers, and returns the digits. */
-  open(received: Received): Promise<string>
+  open(received: ReturnCodeInputs): Promise<string>
 }
 
 const bytesOf = (text: string): Uint8Array => fromBase64(text)!

@@ -27,26 +27,26 @@ import { callsOf, filesOf } from '../browser/pages.ts'
 import { policyOf, serve } from '../browser/site.ts'
 import {
   aDealtKey,
-  anAskedBallot,
+  anEnvelopeSubject,
   NETWORK_ID,
   PRINTERS_SECRET,
   sheetOf,
 } from '../support/election/envelopes.ts'
-import { median, type Options, type Report } from './report.ts'
-import type { EnvelopesPage, Received } from './return-codes-page.ts'
-import { aBallot, oneOf, random, type Sample } from './sample.ts'
+import { median, type BenchOptions, type BenchReporter } from './report.ts'
+import type { EnvelopesPage, ReturnCodeInputs } from './return-codes-page.ts'
+import { aBallot, oneOf, random, type BallotSample } from './sample.ts'
 
 const RUNS = 3
 const SLOWDOWN = 4
 
-export async function run(report: Report, { voters }: Options): Promise<void> {
+export async function run(report: BenchReporter, { voters }: BenchOptions): Promise<void> {
   const samples = [{ ...oneOf(2), name: 'yes-no' }, oneOf(64)]
   for (const sample of samples) inNode(report, sample, voters)
   if (findChromium() !== undefined) await inChromium(report, samples)
 }
 
 /** Measures as many lines as `voters` have in a yes/no election. */
-function inNode(report: Report, sample: Sample, voters: number): void {
+function inNode(report: BenchReporter, sample: BallotSample, voters: number): void {
   const { election, name } = sample
   const lines = sample.answers[0]!.length
   const count = Math.ceil((2 * voters) / lines)
@@ -84,7 +84,7 @@ function secondsOf(work: () => unknown): number {
   return (user + system) / 1e6
 }
 
-async function inChromium(report: Report, samples: readonly Sample[]): Promise<void> {
+async function inChromium(report: BenchReporter, samples: readonly BallotSample[]): Promise<void> {
   const browser = await startChromium()
   const site = await serve(await filesOf('test/bench/return-codes-page.ts'), policyOf([]))
   try {
@@ -116,9 +116,9 @@ async function inChromium(report: Report, samples: readonly Sample[]): Promise<v
 }
 
 /** Returns what a page has when three of four trustees have answered, and the digits that it must show. */
-function answersTo({ election, answers }: Sample): { readonly received: Received; readonly digits: string } {
+function answersTo({ election, answers }: BallotSample): { readonly received: ReturnCodeInputs; readonly digits: string } {
   const { key, shares } = aDealtKey(election.uuid, 4, 3)
-  const { asked, opening } = anAskedBallot(election, key, answers)
+  const { asked, opening } = anEnvelopeSubject(election, key, answers)
   const received = {
     networkId: toBase64(NETWORK_ID),
     election: election.json,

@@ -8,15 +8,15 @@ import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { saveOfficeKey } from '../../apps/office/keys.ts'
 import { send } from '../../apps/office/transact.ts'
-import { pointRefusals } from '../../core/crypto/index.ts'
+import { pointRejections } from '../../core/crypto/index.ts'
 import { publicCredentialsJson } from '../../core/election/index.ts'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { keyOf, privateKeyOf, signed } from '../support/basics/parties.ts'
-import { costsOf, type Daemons, draftFor, withDaemons } from './daemons.ts'
+import { costsOf, type BenchDaemons, draftFor, withDaemons } from './daemons.ts'
 import { largestMemory } from './elections.ts'
 import { fillingCredentials, withNetwork } from './made-network.ts'
 import { type Measured, measured } from './measured.ts'
-import { fastestMs, type Options, type Report } from './report.ts'
+import { fastestMs, type BenchOptions, type BenchReporter } from './report.ts'
 
 const VALIDATORS = 4
 const HOUR_MS = 3_600_000
@@ -24,10 +24,10 @@ const HOUR_MS = 3_600_000
 const SAMPLE = 8192
 
 /** Prints `roll-publishing.*`. */
-export async function run(report: Report, { voters }: Options): Promise<void> {
+export async function run(report: BenchReporter, { voters }: BenchOptions): Promise<void> {
   const credentials = fillingCredentials(voters)
   const sample = credentials.slice(0, SAMPLE)
-  const checkS = (fastestMs(5, () => pointRefusals(sample)) / 1000) * (voters / sample.length)
+  const checkS = (fastestMs(5, () => pointRejections(sample)) / 1000) * (voters / sample.length)
   const parties = VALIDATORS + 1
   const bareS = (checkS * parties) / Math.min(parties, availableParallelism())
   await withNetwork({ validators: VALIDATORS, protocolVersion: NEWEST_VERSION }, (network) =>
@@ -48,7 +48,7 @@ export async function run(report: Report, { voters }: Options): Promise<void> {
 }
 
 /** Drafts an election, and returns its uuid when the draft is final. */
-async function drafted(daemons: Daemons): Promise<string> {
+async function drafted(daemons: BenchDaemons): Promise<string> {
   const opensAt = Date.now() + HOUR_MS
   const draft = draftFor(daemons, { opensAt, closesAt: opensAt + HOUR_MS })
   const body = { kind: 'draft', draft, administrator: keyOf('administrator 1') } as const
@@ -59,7 +59,7 @@ async function drafted(daemons: Daemons): Promise<string> {
 
 /** Has the first registrar publish a roll with the command. */
 export async function publishRoll(
-  { network }: Daemons,
+  { network }: BenchDaemons,
   uuid: string,
   credentials: readonly Uint8Array[],
 ): Promise<Measured> {

@@ -6,13 +6,13 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { cast, residentMemory, withDaemons } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
-import type { Options, Report } from './report.ts'
+import type { BenchOptions, BenchReporter } from './report.ts'
 
 const REST_MS = 5000
 const RATE = 200
 
 /** Prints `roll.start` and `roll.memory.*`. */
-export async function run(report: Report, { voters, ballots }: Options): Promise<void> {
+export async function run(report: BenchReporter, { voters, ballots }: BenchOptions): Promise<void> {
   const memory = async (name: string, [pid = 0]: readonly number[], when: string): Promise<void> => {
     await wait(REST_MS)
     const { now, peak } = await residentMemory(pid)

@@ -13,7 +13,7 @@ import {
 
 export const random = (length: number): Uint8Array => randomBytes(length)
 
-export interface Sample {
+export interface BallotSample {
   readonly name: string
   readonly election: Election
   readonly answers: readonly (readonly number[])[]
@@ -31,17 +31,17 @@ function anElection(answers: number, min: number): Election {
 }
 
 /** Yes or no: one ciphertext. */
-export function yesOrNo(): Sample {
+export function yesOrNo(): BallotSample {
   return { name: 'yes-no', election: anElection(1, 0), answers: [[1]] }
 }
 
 /** One of `count` answers: as many ciphertexts. */
-export function oneOf(count: number): Sample {
+export function oneOf(count: number): BallotSample {
   const answers = [Array.from({ length: count }, (_, choice) => (choice === 1 ? 1 : 0))]
   return { name: `one-of-${count}`, election: anElection(count, 1), answers }
 }
 
-export function aBallot({ election, answers }: Sample): Ballot {
+export function aBallot({ election, answers }: BallotSample): Ballot {
   const secret = credentialSecret(election.uuid, createCredential(random))
   return unwrap(createBallot(election, secret, answers, random))
 }

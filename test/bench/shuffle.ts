@@ -12,7 +12,7 @@ import { ownedDecryptionJson, payloadHash, writeArchive } from '../../core/elect
 import { aTalliedBoardOfAnyType } from '../support/election/any-election.ts'
 import { beleniosTool, inToolDirectory } from '../support/programs/belenios-tool.ts'
 import { bareMixingSeconds, measureBareSteps } from './bare-mixing.ts'
-import { type Options, progress, type Report } from './report.ts'
+import { type BenchOptions, progress, type BenchReporter } from './report.ts'
 
 const RANKING = { type: 'NonHomomorphic', question: 'In which order?', answers: ['a', 'b', 'c'] } as const
 
@@ -32,7 +32,7 @@ function runTool(cwd: string, words: readonly string[]): { readonly json: string
 }
 
 /** Prints `make` and `verify` of `shuffle` and of `decryption`, and `shuffle.election`. */
-export async function run(report: Report, { ballots: count }: Options): Promise<void> {
+export async function run(report: BenchReporter, { ballots: count }: BenchOptions): Promise<void> {
   progress(`making ${count} ballots`)
   const votes = Array.from({ length: count }, (_, voter) => ({ voter, answers: [[1, 2, 3]] }))
   const { board, election, keys } = aTalliedBoardOfAnyType({

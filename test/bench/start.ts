@@ -8,14 +8,14 @@ import { promisify } from 'node:util'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { PSEPHOS, withDaemons } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
-import { median, type Options, type Report } from './report.ts'
+import { median, type BenchOptions, type BenchReporter } from './report.ts'
 
 const ROUNDS = 15
 const DEMOS = 3
 const DEMO_GOAL_S = 20
 
 /** Prints `start.version`, `start.status`, `start.show` and `start.demo`. */
-export async function run(report: Report, _: Options): Promise<void> {
+export async function run(report: BenchReporter, _: BenchOptions): Promise<void> {
   await withNetwork({ validators: 4, spare: 1 }, (network) =>
     withDaemons(network, async () => {
       const home = ['--home', network.nodes[0]!.home]

@@ -33,13 +33,13 @@ import { encodeTransactionBatch } from '../../network/index.ts'
 import { dataPaths } from '../../node/home/home.ts'
 import { openChainStore, openLevelDatabase, sizesByKind } from '../../storage/index.ts'
 import { type MadeNetwork, withNetwork } from './made-network.ts'
-import type { Options, Report } from './report.ts'
+import type { BenchOptions, BenchReporter } from './report.ts'
 
 const PER_BLOCK = 100
 const CONTENT = ["a ballot's content", 13 * 32] as const
 
 /** Prints `storage.disk*`, `storage.wire.*`, `storage.proof.*` and `storage.memory`. */
-export async function run(report: Report, { ballots }: Options): Promise<void> {
+export async function run(report: BenchReporter, { ballots }: BenchOptions): Promise<void> {
   const plan = { validators: 4, ballots, perBlock: PER_BLOCK, areDistinct: true }
   await withNetwork(plan, async (network) => {
     await reportDisk(report, network, ballots)
@@ -48,7 +48,7 @@ export async function run(report: Report, { ballots }: Options): Promise<void> {
   reportMemory(report)
 }
 
-async function reportDisk(report: Report, { nodes, head }: MadeNetwork, ballots: number): Promise<void> {
+async function reportDisk(report: BenchReporter, { nodes, head }: MadeNetwork, ballots: number): Promise<void> {
   const path = dataPaths(nodes[0]!.home).database
   const database = await openLevelDatabase(path)
   await database.compact()
@@ -65,7 +65,7 @@ async function reportDisk(report: Report, { nodes, head }: MadeNetwork, ballots:
  * Reports the bytes for each ballot in messages that carry ballots, and in a proof that a ballot is on the
  * board or not.
  */
-async function reportMessages(report: Report, { nodes, trust, head, uuid }: MadeNetwork): Promise<void> {
+async function reportMessages(report: BenchReporter, { nodes, trust, head, uuid }: MadeNetwork): Promise<void> {
   const store = await openChainStore(
     await openLevelDatabase(dataPaths(nodes[0]!.home).database),
     trust.networkId,
@@ -99,7 +99,7 @@ const BOARD_BALLOTS = 400_000
 /** Coprime to the number of ballots, so that the voters come in a scattered order. */
 const STRIDE = 7919
 
-function reportMemory(report: Report): void {
+function reportMemory(report: BenchReporter): void {
   // This board is built first, so that code and constants are already loaded.
   boardOf(10_000)
   const before = usedBytes()

@@ -7,8 +7,8 @@ import { setTimeout } from 'node:timers/promises'
 import { assert } from '../../core/base/index.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { withDigitsTown } from '../browser/vote/digits-town.ts'
-import { DRAFT, type Offices } from '../e2e/town.ts'
-import { median, type Report } from './report.ts'
+import { DRAFT, type TownOffices } from '../e2e/town.ts'
+import { median, type BenchReporter } from './report.ts'
 import { onTelephone, ROUNDS } from './telephone.ts'
 
 const GOAL_MS = 2000
@@ -21,7 +21,7 @@ interface Seen {
   readonly digits: string
 }
 
-export function run(report: Report): Promise<void> {
+export function run(report: BenchReporter): Promise<void> {
   return withDigitsTown([[DRAFT, ROUNDS]], async ({ town, liar, votes: [vote] }) => {
     const browser = await startChromium()
     try {
@@ -47,7 +47,7 @@ export function run(report: Report): Promise<void> {
 }
 
 /** Waits until `count` voters have voted. Returns the last time at which they are known not to have. */
-async function lastMomentWithout({ client }: Offices, uuid: string, count: number): Promise<number> {
+async function lastMomentWithout({ client }: TownOffices, uuid: string, count: number): Promise<number> {
   for (let last = 0; ; await setTimeout(POLL_MS)) {
     const askedAt = performance.timeOrigin + performance.now()
     if ((await client.electionWithoutVotes(uuid)).record.voted >= count) return last

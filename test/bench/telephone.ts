@@ -13,8 +13,8 @@ import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { aCouncil, aCouncilDraft } from '../support/ledger/appearance.ts'
 import { withDaemons } from './daemons.ts'
-import { type Plan, withNetwork } from './made-network.ts'
-import { median, type Report } from './report.ts'
+import { type MadeNetworkPlan, withNetwork } from './made-network.ts'
+import { median, type BenchReporter } from './report.ts'
 
 export const ROUNDS = 5
 const SLOWER = 4
@@ -32,13 +32,13 @@ interface Moment {
 type Times = Record<'screen' | 'question' | 'pictures', Moment>
 
 /** Measures a yes-or-no question, and then the council. */
-export async function run(report: Report): Promise<void> {
+export async function run(report: BenchReporter): Promise<void> {
   await measure(report, 'telephone', ['screen', 'question'], { validators: 4, spare: 1 })
   await runCouncil(report)
 }
 
 /** Measures an election with a logo and 30 candidates, each with a picture and a statement. */
-export function runCouncil(report: Report): Promise<void> {
+export function runCouncil(report: BenchReporter): Promise<void> {
   return measure(report, 'telephone.council', ['question', 'pictures'], {
     validators: 4,
     abstaining: 1,
@@ -48,10 +48,10 @@ export function runCouncil(report: Report): Promise<void> {
 }
 
 async function measure(
-  report: Report,
+  report: BenchReporter,
   bench: string,
   parts: readonly (keyof Times)[],
-  plan: Plan,
+  plan: MadeNetworkPlan,
 ): Promise<void> {
   await withNetwork(plan, async (network) => {
     const [port] = await freePorts(1)

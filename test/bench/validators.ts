@@ -9,9 +9,9 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { freePorts } from '../../apps/cli/ports.ts'
 import { releasedProgram } from '../support/releases/released.ts'
-import { cast, cpuMsOf, type Daemons, PSEPHOS, withDaemons } from './daemons.ts'
+import { cast, cpuMsOf, type BenchDaemons, PSEPHOS, withDaemons } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
-import { type Options, progress, type Report } from './report.ts'
+import { type BenchOptions, progress, type BenchReporter } from './report.ts'
 
 /** The number of validators in the reference network. */
 export const FEW = 4
@@ -34,14 +34,14 @@ const FIGURES = {
 
 type Figures = Readonly<Record<keyof typeof FIGURES, number>>
 
-export async function run(report: Report, options: Options): Promise<void> {
+export async function run(report: BenchReporter, options: BenchOptions): Promise<void> {
   await measureBesideFew(report, options)
 }
 
 /** Measures and reports a network of `validators` beside one of four. Returns the figures of both. */
 export async function measureBesideFew(
-  report: Report,
-  options: Options,
+  report: BenchReporter,
+  options: BenchOptions,
 ): Promise<Readonly<Record<'few' | 'many', Figures>>> {
   const few = await measure(FEW, paceOf(options))
   const many = await measure(options.validators, paceOf(options))
@@ -49,7 +49,7 @@ export async function measureBesideFew(
   return { few, many }
 }
 
-export async function runBesideRelease(report: Report, options: Options): Promise<void> {
+export async function runBesideRelease(report: BenchReporter, options: BenchOptions): Promise<void> {
   const [{ validators }, pace] = [options, paceOf(options)]
   const program = releasedProgram('30508cf')
   if (program === undefined) throw new Error('this measurement needs a git history with the commit 30508cf')
@@ -63,12 +63,12 @@ interface Pace {
   readonly ballots: number
 }
 
-function paceOf({ validators, seconds }: Options): Pace {
+function paceOf({ validators, seconds }: BenchOptions): Pace {
   const pauseS = Math.ceil(validators / DAEMONS_AT_FULL_PACE)
   return { pauseS, ballots: Math.ceil(seconds / pauseS) }
 }
 
-function tell(report: Report, n: number, figures: Figures, [name, reference]: [string, Figures]): void {
+function tell(report: BenchReporter, n: number, figures: Figures, [name, reference]: [string, Figures]): void {
   for (const figure of Object.keys(FIGURES) as (keyof Figures)[]) {
     const [unit, note] = FIGURES[figure]
     report(`validators.${n}.${figure}`, figures[figure], unit, { note, against: [name, reference[figure]] })
@@ -99,7 +99,7 @@ async function measure(
   return figures
 }
 
-async function observe(daemons: Daemons, hosts: readonly string[], pauseS: number): Promise<Figures> {
+async function observe(daemons: BenchDaemons, hosts: readonly string[], pauseS: number): Promise<Figures> {
   const { pids, network } = daemons
   const castSlowly = (ballots: typeof network.spare) =>
     cast(daemons, { ballots, rate: 1 / pauseS, warmUp: 0, seconds: ballots.length * pauseS })

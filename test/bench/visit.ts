@@ -14,7 +14,7 @@
  */
 import { availableParallelism } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { recordAnswers } from './crowd/bare.ts'
+import { recordResponses } from './crowd/bare.ts'
 import { requestsOfVote, startTrustingChromium } from './crowd/browser.ts'
 import { onNewDaemons, RELEASE, type Servers } from './crowd/served.ts'
 import {
@@ -25,7 +25,7 @@ import {
   type OpenPages,
 } from './crowd/visits.ts'
 import { filesIn, type PageFiles, wholeVisit } from './crowd/whole-visit.ts'
-import { type Options, progress, type Report } from './report.ts'
+import { type BenchOptions, progress, type BenchReporter } from './report.ts'
 
 /** The release closes a connection after 10 idle seconds, so a longer reading would change only the duration. */
 const RELEASED_READING_S = 6
@@ -34,7 +34,7 @@ const RELEASED_S = 20
 const BARE = { reading: 3, seconds: 10 } as const
 
 /** Prints `visit.*`. */
-export async function run(report: Report, options: Options): Promise<void> {
+export async function run(report: BenchReporter, options: BenchOptions): Promise<void> {
   const own = await runOwn(report, options)
   const { rate, seconds } = options
   const old = await runReleased(report, {
@@ -46,9 +46,9 @@ export async function run(report: Report, options: Options): Promise<void> {
   report('visit.cpu', own.serversMs, 'ms', { against: [RELEASE, old.serversMs] })
 }
 
-export async function runOwn(report: Report, options: Options): Promise<MeasuredVisits> {
+export async function runOwn(report: BenchReporter, options: BenchOptions): Promise<MeasuredVisits> {
   const [own, files, withBare] = await withPage(ballotsOf(options), 'own', async (servers, files) => {
-    const withBare = await recordAnswers(servers, (...voter) => wholeVisit(...voter, { files, readingMs: 0 }))
+    const withBare = await recordResponses(servers, (...voter) => wholeVisit(...voter, { files, readingMs: 0 }))
     await sleep(1000 * options.idle)
     return [await measureVisits(servers, files, options), files, withBare] as const
   })
@@ -58,7 +58,7 @@ export async function runOwn(report: Report, options: Options): Promise<Measured
   return own
 }
 
-export async function runReleased(report: Report, options: Options): Promise<MeasuredVisits> {
+export async function runReleased(report: BenchReporter, options: BenchOptions): Promise<MeasuredVisits> {
   const load = { ...options, reading: Math.min(options.reading, RELEASED_READING_S) }
   const old = await withPage(ballotsOf(load), 'released', async (servers, files) => {
     await sleep(1000 * options.idle)
@@ -68,7 +68,7 @@ export async function runReleased(report: Report, options: Options): Promise<Mea
   return old
 }
 
-export async function runOpen(report: Report, { rate, voters }: Options): Promise<void> {
+export async function runOpen(report: BenchReporter, { rate, voters }: BenchOptions): Promise<void> {
   const open = await withPage(1, 'own', (servers, files) => measureOpenPages(servers, files, rate, voters))
   reportMemory(report, 'visit.open', open)
 }
@@ -91,7 +91,7 @@ function withPage<T>(
   })
 }
 
-function reportVisits(report: Report, bench: string, visits: MeasuredVisits, { rate }: Options): void {
+function reportVisits(report: BenchReporter, bench: string, visits: MeasuredVisits, { rate }: BenchOptions): void {
   const { serversMs, votersMs, failed } = visits
   const share = (ms: number): string =>
     `${Math.round((ms * visits.rate) / 10 / availableParallelism())}% of the cores`
@@ -108,7 +108,7 @@ function reportVisits(report: Report, bench: string, visits: MeasuredVisits, { r
   report(`${bench}.failed`, failed.length, 'voters', { note: [...new Set(failed)].join(', ') })
 }
 
-function reportMemory(report: Report, bench: string, { memory, pages, openConnections }: OpenPages): void {
+function reportMemory(report: BenchReporter, bench: string, { memory, pages, openConnections }: OpenPages): void {
   report(`${bench}.memory`, memory, 'MB', {
     note: `the highest peak of a daemon; ${pages} open pages have ${openConnections} connections`,
   })

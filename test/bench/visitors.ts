@@ -20,7 +20,7 @@ export interface VisitPlan {
   readonly seconds: number
 }
 
-export interface Visit {
+export interface VoterVisit {
   /** Time until the page, its files and the answers to its first questions were there. */
   readonly loadedMs: number
   readonly answersMs: readonly number[]
@@ -35,7 +35,7 @@ const ADDRESSES = 4
 const PAUSE_MS = 5000
 const NICER = 9
 
-async function visit({ url, network, uuid, seconds }: VisitPlan, browser: number): Promise<Visit> {
+async function visit({ url, network, uuid, seconds }: VisitPlan, browser: number): Promise<VoterVisit> {
   const agent = new Agent({ keepAlive: true, maxSockets: 1 })
   const localAddress = `127.0.0.${2 + (browser % ADDRESSES)}`
   const headers = { 'accept-encoding': 'gzip, deflate, br' }

@@ -11,7 +11,7 @@ import { LightClient } from '../../client/programs.ts'
 import { decide } from '../e2e/decide.ts'
 import { reservePorts } from '../e2e/ports.ts'
 import { HERE, type NodeProcess, psephos, psephosJson, startNode, until } from '../e2e/processes.ts'
-import { aStartedTown, type OpenElection, someOffices, statusOf, type Town } from '../e2e/town.ts'
+import { aStartedTown, type OpenTownElection, someOffices, statusOf, type RunningTown } from '../e2e/town.ts'
 import type { SkipTo } from '../support/basics/shifted-clock.ts'
 import { startChromium } from './chromium.ts'
 import { anHourAgo, openAtPresent } from './past.ts'
@@ -22,9 +22,9 @@ import { aBrowser } from './vote/stage.ts'
 
 interface Scene {
   readonly directory: string
-  readonly town: Town
+  readonly town: RunningTown
   readonly browser: Browser
-  readonly open: OpenElection
+  readonly open: OpenTownElection
   /** The homes and web addresses of the four validators. The first is the founder. */
   readonly homes: readonly string[]
   readonly pages: readonly string[]
@@ -39,7 +39,7 @@ function servePages(home: string, pages: readonly string[], place: number): void
 }
 
 /** Copies the founder's home. The copy listens for nodes at another port, so that no validator reaches it. */
-async function copyFounder(town: Town, copy: string): Promise<void> {
+async function copyFounder(town: RunningTown, copy: string): Promise<void> {
   await town.nodes.get(0)!.stop()
   cpSync(town.homes[0]!, copy, { recursive: true })
   const [path, port] = [join(copy, 'node.yaml'), /tcp\/\d+/.exec(town.addresses[0]!)![0]]

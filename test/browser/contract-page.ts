@@ -3,14 +3,14 @@ import { type Database, openIndexedDatabase, type StorageError } from '../../sto
 import { databaseSuite } from '../contract/database-suite.ts'
 
 /** A behaviour of the suite, and why it is missing. */
-export interface Outcome {
+export interface ContractOutcome {
   readonly title: string
   readonly failure?: string
 }
 
 /** What the test may call. */
 export interface ContractPage {
-  run(): Promise<readonly Outcome[]>
+  run(): Promise<readonly ContractOutcome[]>
   /** Opens a database and keeps it open; what is wrong where it cannot be. */
   hold(name: string): Promise<string | undefined>
 }
@@ -47,7 +47,7 @@ const page: ContractPage = {
       ({ code }: StorageError) => code,
     ),
   run: async () => {
-    const outcomes: Outcome[] = []
+    const outcomes: ContractOutcome[] = []
     for (const { title, body } of tests) {
       const failure = await Promise.resolve()
         .then(body)

@@ -9,15 +9,15 @@ import { join } from 'node:path'
 import { letterLink } from '../../client/index.ts'
 import { Voter } from '../../client/programs.ts'
 import { requireBuild } from '../e2e/processes.ts'
-import { aRoll, DRAFT, draft, type Prepared, skipToOpening, skipToResult } from '../e2e/town.ts'
+import { aRoll, DRAFT, draft, type PreparedTownElection, skipToOpening, skipToResult } from '../e2e/town.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
 import { requireChromium } from './chromium.ts'
-import { type Engine, firefox, olderChromium, webKit } from './engines.ts'
+import { type BrowserEngine, firefox, olderChromium, webKit } from './engines.ts'
 import { anHourAgo, openAtPresent } from './past.ts'
 import { aTownWithLiar, aTownWithTls, type PagesTown } from './town.ts'
-import type { Visitor } from './web-driver.ts'
+import type { DriverPage } from './web-driver.ts'
 
-const ENGINES: Readonly<Record<string, Engine>> = {
+const ENGINES: Readonly<Record<string, BrowserEngine>> = {
   Firefox: firefox,
   WebKit: webKit,
   'older Chromium': olderChromium,
@@ -91,7 +91,7 @@ describe('the web pages in Firefox, in WebKit, and in a Chromium as old as Safar
 /** Casts a ballot with each voting code, without a browser. */
 async function castAll(
   { genesis, pages }: PagesTown,
-  { uuid, credentials }: Prepared,
+  { uuid, credentials }: PreparedTownElection,
   choices: readonly (readonly number[])[],
 ): Promise<void> {
   const voter = await Voter.open({ genesis: new Uint8Array(readFileSync(genesis)), peers: pages })
@@ -105,7 +105,7 @@ async function castAll(
   }
 }
 
-async function vote(visitor: Visitor, link: string): Promise<void> {
+async function vote(visitor: DriverPage, link: string): Promise<void> {
   await visitor.open(link)
   await visitor.press('button', 'Start')
   await visitor.see('textbox', 'Your voting code')
@@ -118,7 +118,7 @@ async function vote(visitor: Visitor, link: string): Promise<void> {
 }
 
 /** Checks the ballot by its tracking number, as somebody does who comes back later. */
-async function checkBallot(visitor: Visitor): Promise<void> {
+async function checkBallot(visitor: DriverPage): Promise<void> {
   const [, tracker = ''] = await visitor.read(/Tracking number\s+(\S+)/)
   await visitor.reload()
   // The page moves its buttons once it has checked the receipt.
@@ -130,7 +130,7 @@ async function checkBallot(visitor: Visitor): Promise<void> {
   await visitor.see('heading', 'Your ballot counts')
 }
 
-async function changeVote(visitor: Visitor, link: string): Promise<void> {
+async function changeVote(visitor: DriverPage, link: string): Promise<void> {
   await visitor.open(link)
   await visitor.press('button', 'Change my vote')
   await visitor.press('button', 'Continue')
@@ -142,7 +142,7 @@ async function changeVote(visitor: Visitor, link: string): Promise<void> {
 }
 
 /** Reads the result of the other election, and recounts it. */
-async function readResult(visitor: Visitor, address: string): Promise<void> {
+async function readResult(visitor: DriverPage, address: string): Promise<void> {
   await visitor.open(`${address}results.html`)
   await visitor.press('link', 'The park')
   await visitor.see('link', 'Recount here')

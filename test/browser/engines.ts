@@ -16,10 +16,10 @@ import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { startChromium } from './chromium.ts'
 import { olderBrowser } from './older-browser.ts'
 import { freePorts } from './town.ts'
-import { COMMANDS, createVisitor, DriverError, type Role, type Send, type Visitor } from './web-driver.ts'
+import { COMMANDS, createDriverPage, DriverError, type AriaRole, type SendDriverCommand, type DriverPage } from './web-driver.ts'
 
 /** Opens a browser for as long as `use` takes. */
-export type Engine = <T>(use: (visitor: Visitor) => Promise<T>) => Promise<T>
+export type BrowserEngine = <T>(use: (visitor: DriverPage) => Promise<T>) => Promise<T>
 
 /** No browser knows the issuer of the tests' certificate. */
 const CAPABILITIES = { acceptInsecureCerts: true }
@@ -38,17 +38,17 @@ const FIREFOX_SETTINGS = {
 }
 
 /** Opens Firefox with a new profile. */
-export const firefox: Engine = (use) =>
+export const firefox: BrowserEngine = (use) =>
   withProcesses(async (start, home) => {
     const lines = Object.entries(FIREFOX_SETTINGS).map(([name, value]) => `user_pref("${name}", ${value});\n`)
     writeFileSync(join(home, 'user.js'), lines.join(''))
     const { stdout } = start('firefox-esr', 'firefox-esr', ['--headless', '--marionette', '--profile', home])
     const port = await printed(stdout, /Listening on port (\d+)/)
-    return use(createVisitor(await overSocket(Number(port))))
+    return use(createDriverPage(await overSocket(Number(port))))
   })
 
 /** Opens the browser with which WebKit's developers test, on a screen in memory. */
-export const webKit: Engine = (use) =>
+export const webKit: BrowserEngine = (use) =>
   withProcesses(async (start) => {
     const options = '-displayfd 2 -screen 0 1600x2000x24 -nolisten tcp'
     const screen = start('Xvfb', 'xvfb', options.split(' '))
@@ -57,14 +57,14 @@ export const webKit: Engine = (use) =>
     // Without a graphics card, plain painting is cheaper than layers.
     const environment = { DISPLAY: `:${display}`, WEBKIT_DISABLE_COMPOSITING_MODE: '1' }
     start('WebKitWebDriver', 'webkit2gtk-driver', [`--port=${port}`], environment)
-    return use(createVisitor(await overHttp(`http://127.0.0.1:${port}/session`)))
+    return use(createDriverPage(await overHttp(`http://127.0.0.1:${port}/session`)))
   })
 
 /**
  * Opens Chromium without the functions that are newer than Safari 16.4 and Chrome 110, in pages and in
  * workers.
  */
-export const olderChromium: Engine = async (use) => {
+export const olderChromium: BrowserEngine = async (use) => {
   const browser = await startChromium()
   try {
     const page = await browser.newPage({ reducedMotion: 'reduce' })
@@ -73,7 +73,7 @@ export const olderChromium: Engine = async (use) => {
       const response = await route.fetch({ maxRetries: 3 })
       await route.fulfill({ response, body: `${olderBrowser()};${await response.text()}` })
     })
-    const find = (role: Role, name: string | RegExp): Locator =>
+    const find = (role: AriaRole, name: string | RegExp): Locator =>
       page.getByRole(role, { name, exact: true }).first()
     /** Adds what the page says to an error, as in the other browsers. */
     const shown = (act: Promise<void>): Promise<void> =>
@@ -174,7 +174,7 @@ function printed(stream: Readable, form: RegExp): Promise<string> {
 }
 
 /** Opens a session with a driver that speaks HTTP, as soon as it listens. */
-async function overHttp(address: string): Promise<Send> {
+async function overHttp(address: string): Promise<SendDriverCommand> {
   const ask = async (method: string, url: string, body: object): Promise<unknown> => {
     const response = await fetch(url, { method, ...(method === 'POST' && { body: JSON.stringify(body) }) })
     const { value } = (await response.json()) as { readonly value: unknown }
@@ -200,7 +200,7 @@ async function overHttp(address: string): Promise<Send> {
  * Opens a session with Firefox. A message is its length, a colon, and JSON:
  * `[0, number, command, parameters]`, which `[1, number, error, result]` answers.
  */
-async function overSocket(port: number): Promise<Send> {
+async function overSocket(port: number): Promise<SendDriverCommand> {
   const socket = connect(port, '127.0.0.1')
   const waiting = new Map<number, (error: Refused | null, result: unknown) => void>()
   let received = Buffer.alloc(0)

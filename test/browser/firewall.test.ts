@@ -3,13 +3,13 @@ import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
-import { askStanding } from '../../client/enrolment/desks.ts'
+import { fetchEnrolmentStatus } from '../../client/enrolment/desks.ts'
 import { letterLink } from '../../client/index.ts'
 import { post, webPath } from '../../network/index.ts'
 import { psephos, psephosJson, requireBuild, until } from '../e2e/processes.ts'
-import { aRoll, type Prepared } from '../e2e/town.ts'
+import { aRoll, type PreparedTownElection } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { anEnrolmentDesk } from '../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentServer } from '../support/enrolment/enrolment-desk.ts'
 import { anIdentityProvider, logInByForm } from '../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../support/enrolment/log-in-entries.ts'
 import { APACHE, type Apache, startApache } from '../support/programs/apache.ts'
@@ -33,7 +33,7 @@ describe('voters behind Apache with ModSecurity', () => {
   let town: PagesTown
   let browser: Browser
   let apache: Apache
-  let open: Prepared
+  let open: PreparedTownElection
   let deskPort: number
   /**
    * Apache's addresses: of both nodes with TLS, of the first without it and with a stricter rule, of a
@@ -143,7 +143,7 @@ describe('voters behind Apache with ModSecurity', () => {
     const provider = await anIdentityProvider({ ada: { email: 'ada@athens.example' } })
     const page = 'https://vote.athens.example/'
     const voters = 'name,email\nAda,ada@athens.example\n'
-    const desk = await anEnrolmentDesk({
+    const desk = await anEnrolmentServer({
       provider,
       port: deskPort,
       voters,
@@ -157,7 +157,7 @@ describe('voters behind Apache with ModSecurity', () => {
       )
       const entry = withToken(hash.replace('#log-in=', ''))
       assert.equal((await fetch(`${at.desk}entries`, post(Buffer.from(JSON.stringify(entry))))).status, 200)
-      const standing = await askStanding({ desk: at.desk, entry: JSON.stringify(entry), token: entry.token })
+      const standing = await fetchEnrolmentStatus({ desk: at.desk, entry: JSON.stringify(entry), token: entry.token })
       assert.deepEqual(standing, { enrolled: true, isOwn: true })
     } finally {
       await desk.stop()

@@ -6,7 +6,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 
 /** A lying node. */
-export interface Liar {
+export interface LyingProxy {
   readonly address: string
   /** How many answers it has changed. */
   lies(): number
@@ -16,7 +16,7 @@ export interface Liar {
 const PROOFS = /\/(?:election|ballot|elections|voter|cast)\/\d+$/
 
 /** Starts one before the node at `address`, which may start later. It lies if a path matches `about`. */
-export async function aLiar(address: string, about: RegExp = PROOFS): Promise<Liar> {
+export async function aLiar(address: string, about: RegExp = PROOFS): Promise<LyingProxy> {
   let lies = 0
   const server = createServer(async (request, response) => {
     try {

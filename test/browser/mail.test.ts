@@ -5,13 +5,13 @@
 import assert from 'node:assert/strict'
 import type { Browser as Chromium, Page } from 'playwright-core'
 import { readAsset } from '../../apps/desk/assets.ts'
-import type { Browser } from '../support/desk/desk.ts'
+import type { DeskBrowser } from '../support/desk/desk.ts'
 import { PASSPHRASE } from '../support/desk/desk.ts'
 import { ELECTION as election, settingsOf, withMail } from '../support/desk/mail-desk.ts'
-import { refusal } from '../support/office/mail-server.ts'
+import { smtpRejection } from '../support/office/mail-server.ts'
 import { withTokenIssuer } from '../support/office/oauth-mail.ts'
 import { requireChromium, startChromium } from './chromium.ts'
-import { newFaultsOf } from './desk/kinds.ts'
+import { newViolationsOf } from './desk/kinds.ts'
 import { tabTo } from './vote/keyboard.ts'
 
 const LIST = `Name;E-mail\n${Array.from({ length: 15 }, (_, i) => `Voter ${i + 1};v${i + 1}@athens.example\n`).join('')}`
@@ -31,7 +31,7 @@ function aGate(): Gate {
 }
 
 /** Opens a page of the desk in a real browser. */
-async function openPage(chromium: Chromium, { host, place, cookie }: Browser, path: string): Promise<Page> {
+async function openPage(chromium: Chromium, { host, place, cookie }: DeskBrowser, path: string): Promise<Page> {
   const context = await chromium.newContext()
   const [name = '', value = ''] = cookie.split('=')
   await context.addCookies([{ name, value, domain: '127.0.0.1', path: `/${place}/` }])
@@ -46,7 +46,7 @@ async function openPage(chromium: Chromium, { host, place, cookie }: Browser, pa
 /** Waits for a text, and checks the page that has it. */
 async function sees(page: Page, text: string | RegExp): Promise<void> {
   await page.getByText(text).first().waitFor()
-  assert.deepEqual(await newFaultsOf(page), [], String(text))
+  assert.deepEqual(await newViolationsOf(page), [], String(text))
 }
 
 describe('e-mails to voters, by keyboard alone', () => {
@@ -65,7 +65,7 @@ describe('e-mails to voters, by keyboard alone', () => {
     const reacts = async (): Promise<void> => {
       if (++tries !== 3) return
       await gate.isOpen
-      throw refusal(550, '5.4.5 Daily user sending limit exceeded')
+      throw smtpRejection(550, '5.4.5 Daily user sending limit exceeded')
     }
     return withTokenIssuer(({ smtp, accounts }) =>
       withMail(LIST, { ...smtp, reacts }, async ({ browser, server }) => {

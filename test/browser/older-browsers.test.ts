@@ -10,14 +10,14 @@ import { genesisFile } from '../../core/ledger/index.ts'
 import { createLibp2pTransport } from '../../network/index.ts'
 import { eventually } from '../contract/transport-suite.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { type Lies, startPeer, type TestPeer, viewOf } from '../support/client/certified-peers.ts'
+import { type PeerLies, startPeer, type TestPeer, viewOf } from '../support/client/certified-peers.ts'
 import { aWebPeer, type WebPeer } from '../support/client/web-peers.ts'
 import { extend, type TestChain } from '../support/ledger/ledger-builders.ts'
 import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../support/ledger/voters-election.ts'
 import { startChromium } from './chromium.ts'
 import { olderBrowser } from './older-browser.ts'
 import { callsOf, filesOf } from './pages.ts'
-import { policyOf, type Site, serve } from './site.ts'
+import { policyOf, type LoopbackSite, serve } from './site.ts'
 import type { VotingPage } from './voting-page.ts'
 
 /** Whether a page has functions that came after the oldest supported browsers. */
@@ -39,11 +39,11 @@ describe('the library in a browser as old as Safari 16.4 and Chrome 110', () => 
   const webPeers: WebPeer[] = []
   let addresses: readonly string[] = []
   let browser: Browser
-  let site: Site
+  let site: LoopbackSite
   /** Whether the peers keep ballots back. */
   let isHeldBack = false
 
-  const submit: Lies['submit'] = (batch) => {
+  const submit: PeerLies['submit'] = (batch) => {
     const isFresh = (one: (typeof batch)[number]): boolean =>
       one.kind === 'ballot' && !chain.ballots.has(toHex(ballotId(one.ballot)))
     if (!isHeldBack) extend(chain, batch.filter(isFresh))

@@ -11,12 +11,12 @@ import { type RunningWeb, startWeb } from '../../node/web/index.ts'
 import { requireBuild } from '../e2e/processes.ts'
 import { aGenesis } from '../support/ledger/ledger-builders.ts'
 import { startChromium } from './chromium.ts'
-import { type Site, serve } from './site.ts'
+import { type LoopbackSite, serve } from './site.ts'
 
 describe('the headers of the pages', () => {
   let browser: Browser
   let web: RunningWeb
-  let foreign: Site
+  let foreign: LoopbackSite
   let page: Page
   let complaints: string[]
 

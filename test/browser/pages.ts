@@ -1,10 +1,10 @@
 /** Pages of the tests in a browser: made, served, and called. */
 import type { Page } from 'playwright-core'
 import { bundleForBrowsers } from '../support/source/bundle.ts'
-import { type Files, pageOf } from './site.ts'
+import { type StaticFiles, pageOf } from './site.ts'
 
 /** A page with one script, by its path from the checkout, and more files of its site. */
-export async function filesOf(script: string, more: Files = {}): Promise<Files> {
+export async function filesOf(script: string, more: StaticFiles = {}): Promise<StaticFiles> {
   const { code } = await bundleForBrowsers({ path: script }, { 'node:assert': './test/browser/assert.ts' })
   return {
     '/': { type: 'text/html', content: pageOf('/page.js') },

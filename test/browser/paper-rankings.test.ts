@@ -6,7 +6,7 @@ import { atADesk, PASSPHRASE } from '../support/desk/desk.ts'
 import { aPaperElection, MAYOR_TOTALS, ONE_SIGNER } from '../support/desk/paper-ballots.ts'
 import { recordOf } from '../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from './chromium.ts'
-import { newFaultsOf } from './desk/kinds.ts'
+import { newViolationsOf } from './desk/kinds.ts'
 
 async function type(page: Page, person: string, lines: string): Promise<void> {
   const done = page.getByRole('button', { name: `The ${person} person is done` })
@@ -15,7 +15,7 @@ async function type(page: Page, person: string, lines: string): Promise<void> {
   for (const field of await page.getByLabel('Paper ballots in the box').all()) await field.fill('5')
   for (const field of await page.getByLabel('Invalid ballots').all()) await field.fill('1')
   await page.getByLabel('Ballots, one on each line').fill(lines)
-  assert.deepEqual(await newFaultsOf(page), [])
+  assert.deepEqual(await newViolationsOf(page), [])
   await done.click()
 }
 
@@ -49,7 +49,7 @@ describe('paper rankings at the desk, in a browser', () => {
           await type(page, 'first', '21-\n113\n-\n21-')
           await type(page, 'second', '-\n2 x 21-\n113')
           await page.locator('#passphrase').fill(PASSPHRASE)
-          assert.deepEqual(await newFaultsOf(page), [])
+          assert.deepEqual(await newViolationsOf(page), [])
           await page.getByRole('button', { name: 'Sign the totals of 5' }).click()
           await page.getByText('The registrars agree').waitFor()
           assert.deepEqual(agreedTotals(recordOf(chain, uuid)), MAYOR_TOTALS)

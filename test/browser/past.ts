@@ -1,5 +1,5 @@
 /** Prepares elections an hour ago. No step is late, no test waits, and browsers keep their own clock. */
-import { aRoll, DRAFT, draft, type Offices, type OpenElection, skipToOpening } from '../e2e/town.ts'
+import { aRoll, DRAFT, draft, type TownOffices, type OpenTownElection, skipToOpening } from '../e2e/town.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 
 const HOUR_MS = 3_600_000
@@ -16,11 +16,11 @@ export function anHourAgo<T>(use: (directory: string, skipTo: SkipTo) => Promise
 
 /** Within {@link anHourAgo}: prepares an election and skips to the real time, when it is open for an hour. */
 export async function openAtPresent(
-  town: Offices,
+  town: TownOffices,
   skipTo: SkipTo,
   voters: number,
   file: object = DRAFT,
-): Promise<OpenElection> {
+): Promise<OpenTownElection> {
   const opensAt = new Date(realNow()).setMilliseconds(0)
   const closesAt = opensAt + HOUR_MS
   const uuid = await draft(town, { ...file, opensAt: new Date(opensAt), closesAt: new Date(closesAt) })

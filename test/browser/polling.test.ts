@@ -8,15 +8,15 @@ import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { requireBuild } from '../e2e/processes.ts'
-import type { Prepared } from '../e2e/town.ts'
+import type { PreparedTownElection } from '../e2e/town.ts'
 import { skipToResult } from '../e2e/town.ts'
 import { checkReceipts } from '../rehearsals/voters.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { requireChromium, startChromium } from './chromium.ts'
 import { skippingPages } from './clock.ts'
 import { PASSPHRASE } from './desk/clerk.ts'
-import { newFaultsOf } from './desk/kinds.ts'
-import { aSettledDesk, type OpenDesk } from './desk/settled.ts'
+import { newViolationsOf } from './desk/kinds.ts'
+import { aSettledDesk, type SettledDesk } from './desk/settled.ts'
 import { anHourAgo, openAtPresent } from './past.ts'
 import { aTownWithPages, type PagesTown } from './town.ts'
 
@@ -24,7 +24,7 @@ import { aTownWithPages, type PagesTown } from './town.ts'
  * Opens the desk of a registrar, with the files that the commands have made. Only the first registrar has the
  * voting codes.
  */
-function aDesk(town: PagesTown, registrar: 0 | 1, { uuid, letters }: Prepared): Promise<OpenDesk> {
+function aDesk(town: PagesTown, registrar: 0 | 1, { uuid, letters }: PreparedTownElection): Promise<SettledDesk> {
   const folder = join(town.directory, `desk-${registrar + 1}`)
   if (registrar === 0)
     cpSync(join(letters[0]!, '../..'), join(folder, 'elections', uuid, 'credentials'), { recursive: true })
@@ -32,7 +32,7 @@ function aDesk(town: PagesTown, registrar: 0 | 1, { uuid, letters }: Prepared): 
 }
 
 /** Opens the election at a desk. */
-async function open(browser: Browser, { url }: OpenDesk): Promise<Page> {
+async function open(browser: Browser, { url }: SettledDesk): Promise<Page> {
   const page = await (await browser.newContext()).newPage()
   await page.goto(url)
   await page.getByRole('link', { name: 'The bridge Voting ends' }).press('Enter')
@@ -42,7 +42,7 @@ async function open(browser: Browser, { url }: OpenDesk): Promise<Page> {
 /** Waits for a text, and checks the page as people with a screen reader get it. */
 async function sees(page: Page, text: string | RegExp): Promise<void> {
   await page.getByText(text).first().waitFor()
-  assert.deepEqual(await newFaultsOf(page), [], String(text))
+  assert.deepEqual(await newViolationsOf(page), [], String(text))
 }
 
 async function find(page: Page, name: string): Promise<void> {
@@ -67,7 +67,7 @@ describe('two registrars while people vote', () => {
     anHourAgo(async (directory, skipTo) => {
       const town = await aTownWithPages(join(directory, 'town'), 1)
       const browser = await startChromium()
-      const desks: OpenDesk[] = []
+      const desks: SettledDesk[] = []
       try {
         const election = await openAtPresent(town, skipTo, 5)
         const { uuid, credentials } = election

@@ -9,7 +9,7 @@ import { HERE, psephosJson, requireBuild, startNode } from '../e2e/processes.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { withChainCommands } from '../support/client/chain-commands.ts'
 import { aDeclaredMayor } from '../support/client/declared.ts'
-import { htmlFaults } from '../support/desk/html.ts'
+import { htmlErrors } from '../support/desk/html.ts'
 import { requireChromium, startChromium } from './chromium.ts'
 
 interface Demo {
@@ -40,7 +40,7 @@ describe('the report of the demo in a browser', () => {
         await node.stop()
       }
       const html = readFileSync(file, 'utf8')
-      assert.deepEqual(await htmlFaults(html), [])
+      assert.deepEqual(await htmlErrors(html), [])
       const secrets = [network, join(home, 'keys')].flatMap((keys) =>
         readdirSync(keys)
           .filter((name) => /\.(?:key|seed)$/.test(name))

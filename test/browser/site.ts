@@ -6,9 +6,9 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 
 /** What a site serves, by path. */
-export type Files = Readonly<Record<string, { readonly type: string; readonly content: Uint8Array | string }>>
+export type StaticFiles = Readonly<Record<string, { readonly type: string; readonly content: Uint8Array | string }>>
 
-export interface Site {
+export interface LoopbackSite {
   /** Without a slash at its end. */
   readonly origin: string
   close(): Promise<void>
@@ -36,7 +36,7 @@ export function policyOf(peers: readonly string[]): string {
 }
 
 /** Serves the files at a free port of this machine. */
-export async function serve(files: Files, policy: string): Promise<Site> {
+export async function serve(files: StaticFiles, policy: string): Promise<LoopbackSite> {
   const server = createServer((request, response) => {
     const path = (request.url ?? '').replace(/\?lang=\w+$/, '')
     const file = Object.hasOwn(files, path) ? files[path] : undefined

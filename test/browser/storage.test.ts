@@ -3,11 +3,11 @@ import type { Browser, Page } from 'playwright-core'
 import { startChromium } from './chromium.ts'
 import type { ContractPage } from './contract-page.ts'
 import { callsOf, filesOf } from './pages.ts'
-import { policyOf, type Site, serve } from './site.ts'
+import { policyOf, type LoopbackSite, serve } from './site.ts'
 
 describe('IndexedDB in Chromium', () => {
   let browser: Browser
-  let site: Site
+  let site: LoopbackSite
   before(async () => {
     browser = await startChromium()
     site = await serve(await filesOf('test/browser/contract-page.ts'), policyOf([]))

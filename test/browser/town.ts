@@ -3,12 +3,12 @@ import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { reservePorts } from '../e2e/ports.ts'
 import { HERE, MAIN } from '../e2e/processes.ts'
-import { aStartedTown, type Offices, someOffices, type Town } from '../e2e/town.ts'
+import { aStartedTown, type TownOffices, someOffices, type RunningTown } from '../e2e/town.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from '../support/programs/pebble.ts'
-import { aLiar, type Liar } from './liar.ts'
+import { aLiar, type LyingProxy } from './liar.ts'
 
 /** A running town, and the web address of each node's pages. */
-export interface PagesTown extends Town {
+export interface PagesTown extends RunningTown {
   readonly pages: readonly string[]
 }
 
@@ -32,7 +32,7 @@ export async function aTownWithPages(
  * and several run in their own.
  */
 export async function startWithPages(
-  offices: Offices,
+  offices: TownOffices,
   seen: Seen = (page) => page,
   enrolment?: readonly string[],
   program: string = offices.homes.length === 1 ? HERE : MAIN,
@@ -71,8 +71,8 @@ export async function aTownWithTls(directory: string, program: string = HERE): P
 export async function aTownWithLiar(
   directory: string,
   about?: RegExp,
-): Promise<PagesTown & { readonly liar: Liar }> {
-  const liars: Liar[] = []
+): Promise<PagesTown & { readonly liar: LyingProxy }> {
+  const liars: LyingProxy[] = []
   const seen = async (page: string, place: number): Promise<string> => {
     if (place !== 1) return page
     liars.push(await aLiar(page, about))

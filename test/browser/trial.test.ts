@@ -8,7 +8,7 @@ import { requireBuild } from '../e2e/processes.ts'
 import { atADesk, type DeskScene } from '../support/desk/desk.ts'
 import { aDraftAtTheDesk, beginDraft } from '../support/desk/desk-drafts.ts'
 import { requireChromium, startChromium } from './chromium.ts'
-import { atHeading, faultsOf } from './vote/screen.ts'
+import { atHeading, axeViolations } from './vote/screen.ts'
 
 const MARK = 'Trial. Nothing here counts.'
 
@@ -68,7 +68,7 @@ describe('the clerk who drafts an election', () => {
       await preview.getByText('at least 2/3').waitFor({ state: 'attached' })
       await page.getByText('More options').click()
       assert.equal(await page.getByLabel('Currency').isVisible(), false)
-      assert.deepEqual(await faultsOf(page), [])
+      assert.deepEqual(await axeViolations(page), [])
       await page.getByLabel('What do the votes decide?').selectOption('Which projects are funded')
       assert.equal(await majority.isVisible(), false)
       const typed = {
@@ -91,7 +91,7 @@ describe('the clerk who drafts an election', () => {
       await page.getByRole('checkbox', { name: 'Also count blank ballots' }).check()
       await preview.getByText('also counting blank ballots').waitFor({ state: 'attached' })
       await page.setViewportSize({ width: 360, height: 800 })
-      assert.deepEqual([await faultsOf(page), complaints], [[], []])
+      assert.deepEqual([await axeViolations(page), complaints], [[], []])
       await page.context().close()
     }))
 
@@ -117,7 +117,7 @@ describe('the clerk who drafts an election', () => {
       await preview.getByRole('radio', { name: 'Later' }).check()
       await preview.getByRole('button', { name: 'Continue' }).click()
       await preview.getByRole('heading', { name: 'Check your choices' }).waitFor()
-      assert.deepEqual(await faultsOf(page), [])
+      assert.deepEqual(await axeViolations(page), [])
       await page.setViewportSize({ width: 360, height: 800 })
       const width = await page.evaluate(() => document.documentElement.scrollWidth)
       assert.ok(width <= 360, `the page is ${width} px wide`)
@@ -144,7 +144,7 @@ describe('the clerk who drafts an election', () => {
       await toStep('Details')
       await preview.getByText('Your key is on this device.').waitFor()
       await page.goto(`${root}trial?election=${election}`)
-      assert.deepEqual(await faultsOf(page), [])
+      assert.deepEqual(await axeViolations(page), [])
       const opening = context.waitForEvent('page')
       await page.getByRole('link', { name: 'Vote with this key' }).click()
       const voter = await opening
@@ -161,7 +161,7 @@ describe('the clerk who drafts an election', () => {
       await page.getByRole('link', { name: 'Try it out as a voter' }).click()
       const letter = page.frameLocator('iframe')
       await letter.getByRole('heading', { name: MARK }).waitFor()
-      assert.deepEqual(await faultsOf(page), [])
+      assert.deepEqual(await axeViolations(page), [])
       const opening = context.waitForEvent('page')
       await letter.getByRole('link').click()
       const voter = await opening
@@ -178,7 +178,7 @@ describe('the clerk who drafts an election', () => {
       await atHeading(voter, 'You have voted')
       marks.push(await markOf(voter))
       assert.deepEqual([...new Set(marks)], [`"${MARK}"`])
-      assert.deepEqual(await faultsOf(voter), [])
+      assert.deepEqual(await axeViolations(voter), [])
       assert.ok(!voter.url().includes('#'))
       await voter.reload()
       await atHeading(voter, 'You have voted')

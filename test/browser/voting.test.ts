@@ -9,11 +9,11 @@ import type { Browser, Page } from 'playwright-core'
 import { verifyChallenge, verifyReceipt } from '../../client/index.ts'
 import { toHex, unwrap } from '../../core/base/index.ts'
 import { isWebSocket } from '../../network/multiaddrs.ts'
-import { aTownHere, DRAFT, type Prepared, type Town } from '../e2e/town.ts'
+import { aTownHere, DRAFT, type PreparedTownElection, type RunningTown } from '../e2e/town.ts'
 import { startChromium } from './chromium.ts'
 import { callsOf, filesOf } from './pages.ts'
 import { anHourAgo, openAtPresent } from './past.ts'
-import { policyOf, type Site, serve } from './site.ts'
+import { policyOf, type LoopbackSite, serve } from './site.ts'
 import { aroundTests } from './suite.ts'
 import type { VotingPage } from './voting-page.ts'
 
@@ -28,14 +28,14 @@ interface Visit {
 }
 
 interface Stage {
-  readonly town: Town
-  readonly prepared: Prepared
+  readonly town: RunningTown
+  readonly prepared: PreparedTownElection
   readonly network: string
   /** The two daemons that pages dial. */
   readonly peers: readonly string[]
   /** The same as a browser names them. */
   readonly sockets: readonly string[]
-  readonly site: Site
+  readonly site: LoopbackSite
   readonly browser: Browser
 }
 

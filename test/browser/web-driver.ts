@@ -19,7 +19,7 @@ export const COMMANDS = {
 } as const
 
 /** Gives a command to a browser. Rejects with a {@link DriverError} if the browser refuses it. */
-export type Send = (
+export type SendDriverCommand = (
   command: keyof typeof COMMANDS,
   parameters?: Readonly<Record<string, unknown>>,
 ) => Promise<unknown>
@@ -44,17 +44,17 @@ const ROLES = {
 } as const
 
 /** The role of an element that a test can name. */
-export type Role = keyof typeof ROLES
+export type AriaRole = keyof typeof ROLES
 
 /**
  * What a person does with a page. Each act waits until the page shows what it needs. A text must be the whole
  * name of an element.
  */
-export interface Visitor {
+export interface DriverPage {
   open(address: string): Promise<void>
   reload(): Promise<void>
-  see(role: Role, name: string | RegExp): Promise<void>
-  press(role: Role, name: string | RegExp): Promise<void>
+  see(role: AriaRole, name: string | RegExp): Promise<void>
+  press(role: AriaRole, name: string | RegExp): Promise<void>
   /** Types into a field. */
   type(label: string | RegExp, text: string): Promise<void>
   /** Waits for a text, and returns the match. */
@@ -72,7 +72,7 @@ const PAUSE_MS = 250
 const REDRAWN: readonly string[] = ['stale element reference', 'no such element', 'element not interactable']
 
 /** Visits pages in a browser that takes the commands of WebDriver. */
-export function createVisitor(send: Send): Visitor {
+export function createDriverPage(send: SendDriverCommand): DriverPage {
   const run = async (expression: string): Promise<string> =>
     String(await send('ExecuteScript', { script: `return ${expression}`, args: [] }))
   const text = (): Promise<string> => run('document.body.innerText')
@@ -103,7 +103,7 @@ export function createVisitor(send: Send): Visitor {
     }
   }
   const withElement = async (
-    role: Role,
+    role: AriaRole,
     name: string | RegExp,
     act: (id: string) => Promise<unknown>,
   ): Promise<void> => {

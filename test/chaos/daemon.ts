@@ -22,7 +22,7 @@ export interface LogLine {
 }
 
 /** How a process ended, with the lines `error: CODE: ...` that it said. */
-export interface Ending {
+export interface ProcessExit {
   readonly code: number | null
   readonly signal: string | null
   readonly errors: readonly string[]
@@ -34,11 +34,11 @@ export interface DaemonEvents {
   onGone(): void
   onLine(line: LogLine): void
   /** It ended, and nobody had asked for it. */
-  onUnexpectedEnd(ending: Ending): void
+  onUnexpectedEnd(ending: ProcessExit): void
 }
 
 /** How this start differs from an ordinary one. */
-export interface StartOptions {
+export interface ChaosStartOptions {
   readonly environment?: Readonly<Record<string, string>>
   /** A command in front of it that becomes the daemon, such as `nsenter`. */
   readonly within?: readonly string[]
@@ -47,14 +47,14 @@ export interface StartOptions {
 interface Life {
   readonly child: ChildProcessWithoutNullStreams
   readonly ready: Promise<boolean>
-  readonly ended: Promise<Ending>
+  readonly ended: Promise<ProcessExit>
   isReady: boolean
   isFrozen: boolean
   /** Somebody means it to end. */
   isOver: boolean
 }
 
-export class Daemon {
+export class ChaosDaemon {
   readonly place: number
   readonly home: string
   readonly #events: DaemonEvents
@@ -82,7 +82,7 @@ export class Daemon {
   }
 
   /** Begins a life; {@link ready} tells how that went. */
-  launch(options: StartOptions = {}): void {
+  launch(options: ChaosStartOptions = {}): void {
     assert.ok(this.#life === undefined, 'a daemon runs once at a time')
     const line = [process.execPath, MAIN, 'start', '--home', this.home, '--stop-with-stdin', '--json']
     const [command = '', ...args] = [...(options.within ?? []), ...line]
@@ -96,7 +96,7 @@ export class Daemon {
       const parsed = parseLine(text)
       if (parsed !== undefined) this.#events.onLine(parsed)
     })
-    const hasEnded = new Promise<Ending>((resolve, reject) => {
+    const hasEnded = new Promise<ProcessExit>((resolve, reject) => {
       child.once('error', reject)
       child.once('close', (code, signal) => resolve({ code, signal, errors }))
     })
@@ -136,13 +136,13 @@ export class Daemon {
     throw new Error(`daemon ${this.place + 1} did not start: ${why}`)
   }
 
-  async start(options: StartOptions = {}): Promise<void> {
+  async start(options: ChaosStartOptions = {}): Promise<void> {
     this.launch(options)
     await this.ready()
   }
 
   /** SIGKILL; resolves when the process is gone. */
-  kill(): Promise<Ending> {
+  kill(): Promise<ProcessExit> {
     return this.#end('SIGKILL')
   }
 
@@ -160,7 +160,7 @@ export class Daemon {
   }
 
   /** It is about to end by itself; resolves when it has. */
-  expectEnd(): Promise<Ending> {
+  expectEnd(): Promise<ProcessExit> {
     const life = this.#alive()
     life.isOver = true
     return life.ended
@@ -189,7 +189,7 @@ export class Daemon {
     await new Promise((resolve) => this.#log.end(resolve))
   }
 
-  #end(signal: 'SIGKILL' | 'SIGTERM'): Promise<Ending> {
+  #end(signal: 'SIGKILL' | 'SIGTERM'): Promise<ProcessExit> {
     const life = this.#alive()
     life.isOver = true
     life.child.kill(signal)

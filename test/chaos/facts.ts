@@ -58,7 +58,7 @@ export type Sighting = { readonly at: number; readonly place: number } & (
 )
 
 /** A broken promise. */
-export interface Violation {
+export interface ChaosViolation {
   readonly judge: string
   readonly detail: string
 }

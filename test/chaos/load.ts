@@ -15,7 +15,7 @@ import {
   tracker,
 } from '../../core/election/index.ts'
 import { createLibp2pTransport, type Transport } from '../../network/index.ts'
-import type { Offices } from '../e2e/town.ts'
+import type { TownOffices } from '../e2e/town.ts'
 import type { Dice } from '../simulator/types.ts'
 import { createClient } from '../support/client/client.ts'
 import type { CastFact } from './facts.ts'
@@ -37,23 +37,23 @@ const PEERS_OF_CLIENTS = [
   [3, 2],
 ] as const
 
-export interface LoadOptions {
-  readonly offices: Offices
+export interface ChaosLoadOptions {
+  readonly offices: TownOffices
   readonly election: Election
   /** Private credentials. */
   readonly credentials: readonly string[]
   readonly dice: Dice
 }
 
-export class Load {
-  readonly #options: LoadOptions
+export class ChaosLoad {
+  readonly #options: ChaosLoadOptions
   readonly #stopping = new AbortController()
   readonly #casts: CastFact[] = []
   readonly #troubles = new Map<string, number>()
   #clients: Promise<void>[] = []
   #transports: Transport[] = []
 
-  constructor(options: LoadOptions) {
+  constructor(options: ChaosLoadOptions) {
     this.#options = options
   }
 

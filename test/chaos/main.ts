@@ -10,9 +10,9 @@ import { requireBuild } from '../e2e/processes.ts'
 import { createDice } from '../simulator/dice.ts'
 import { parseOptions } from './options.ts'
 import { type ChaosReport, reportOf, reportText } from './report.ts'
-import type { Figures } from './scenario.ts'
-import { reachVerdict } from './verdict.ts'
-import { closeWorld, openWorld, type World } from './world.ts'
+import type { ScenarioFigures } from './scenario.ts'
+import { judgeRun } from './verdict.ts'
+import { closeWorld, openWorld, type ChaosWorld } from './world.ts'
 
 /** A run that takes longer hangs. */
 const RUN_LIMIT_MS = 30 * 60_000
@@ -43,8 +43,8 @@ limit.unref()
 
 const directory = await mkdtemp(join(tmpdir(), 'psephos-chaos-'))
 say(`seed ${seed}, ${scenarios.map(({ name }) => name).join(', ')}, in ${directory}`)
-const figures: Record<string, Figures> = {}
-let world: World | undefined
+const figures: Record<string, ScenarioFigures> = {}
+let world: ChaosWorld | undefined
 let report: ChaosReport | undefined
 let failure: unknown
 try {
@@ -58,7 +58,7 @@ try {
     figures[name] = { ...(await run(world)), seconds: Math.round((Date.now() - began) / 1000) }
     say(`${name}: ${JSON.stringify(figures[name])}`)
   }
-  report = reportOf(world, figures, await reachVerdict(world), { seed, startedAt })
+  report = reportOf(world, figures, await judgeRun(world), { seed, startedAt })
 } catch (error) {
   failure = calledOff.signal.aborted ? calledOff.signal.reason : error
 } finally {

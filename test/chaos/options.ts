@@ -13,7 +13,7 @@ const MAX_KILLS = 1000
 const USAGE =
   'usage: npm run test:chaos [-- --kills NUMBER] [--seed TEXT] [--only torn,clock,disk,stops,kills] [--json]'
 
-export interface Options {
+export interface ChaosOptions {
   readonly seed: string
   /** In their order. */
   readonly scenarios: readonly Scenario[]
@@ -23,7 +23,7 @@ export interface Options {
 }
 
 /** The options of some arguments, or what is wrong with them. */
-export function parseOptions(args: readonly string[]): Options | string {
+export function parseOptions(args: readonly string[]): ChaosOptions | string {
   let values: { kills?: string; seed?: string; only?: string; json?: boolean }
   try {
     values = parseArgs({

@@ -7,12 +7,12 @@ import { ballotId, tracker } from '../../core/election/index.ts'
 import { blockId, decodeBlock, decodeTransaction } from '../../core/ledger/index.ts'
 import { decodeRecord } from '../../node/agreement/journal-record.ts'
 import { openChainStore, openLevelDatabase } from '../../storage/index.ts'
-import { decodeJournal } from '../../storage/journal-format.ts'
+import { decodeWal } from '../../storage/journal-format.ts'
 import type { BallotFact, BlockFact } from './facts.ts'
 import type { Statements } from './statements.ts'
 
 /** Where a home's journal lies. */
-export function journalPath(home: string): string {
+export function walPath(home: string): string {
   return join(home, 'data', 'journal')
 }
 
@@ -61,8 +61,8 @@ export async function readChain(
 }
 
 /** Adds what stands in a home's journal to the statements; a damaged one is the daemon's business. */
-export async function readJournal(home: string, statements: Statements): Promise<void> {
-  const content = decodeJournal(await readFile(journalPath(home)).catch(() => new Uint8Array(0)))
+export async function readWalStatements(home: string, statements: Statements): Promise<void> {
+  const content = decodeWal(await readFile(walPath(home)).catch(() => new Uint8Array(0)))
   if (!content.ok) return
   for (const bytes of content.records) {
     const record = decodeRecord(bytes)

@@ -6,7 +6,7 @@ import { START_WAIT_MS } from '../../node/sync/limits.ts'
 import type { Sighting } from './facts.ts'
 
 /** One loss of the quorum and what became of it. */
-export interface Recovery {
+export interface QuorumRecovery {
   /** When a quorum was ready again. */
   readonly returnedAt: number
   /** Until the next new height was final; absent: the quorum was lost again first, or the run ended. */
@@ -19,8 +19,8 @@ export interface Recovery {
  * The recoveries in sightings, which are in order of time; `quorum` daemons have to be ready. Nobody is ready
  * at first.
  */
-export function recoveries(sightings: readonly Sighting[], quorum: number): readonly Recovery[] {
-  const found: Recovery[] = []
+export function recoveries(sightings: readonly Sighting[], quorum: number): readonly QuorumRecovery[] {
+  const found: QuorumRecovery[] = []
   const ready = new Set<number>()
   let highest = 0
   let returnedAt: number | undefined

@@ -1,16 +1,16 @@
 /** What a run ends with: figures for people, or one JSON object. */
 import { percentile } from '../../apps/cli/load/book.ts'
-import type { Violation } from './facts.ts'
+import type { ChaosViolation } from './facts.ts'
 import { boundMs, recoveries } from './recovery.ts'
-import type { Figures } from './scenario.ts'
-import type { Verdict } from './verdict.ts'
-import { QUORUM, type World } from './world.ts'
+import type { ScenarioFigures } from './scenario.ts'
+import type { ChaosResult } from './verdict.ts'
+import { QUORUM, type ChaosWorld } from './world.ts'
 
 export interface ChaosReport {
   readonly ok: boolean
   readonly seed: string
   readonly seconds: number
-  readonly scenarios: Readonly<Record<string, Figures>>
+  readonly scenarios: Readonly<Record<string, ScenarioFigures>>
   readonly heights: number
   readonly statements: number
   readonly ballots: {
@@ -35,14 +35,14 @@ export interface ChaosReport {
     readonly aboveBound: number
   }
   readonly warnings: Readonly<Record<string, number>>
-  readonly violations: readonly Violation[]
+  readonly violations: readonly ChaosViolation[]
 }
 
 /** The report of a world that was judged. */
 export function reportOf(
-  world: World,
-  scenarios: Readonly<Record<string, Figures>>,
-  verdict: Verdict,
+  world: ChaosWorld,
+  scenarios: Readonly<Record<string, ScenarioFigures>>,
+  verdict: ChaosResult,
   { seed, startedAt }: { readonly seed: string; readonly startedAt: number },
 ): ChaosReport {
   const casts = world.ballots.load.casts()
@@ -85,7 +85,7 @@ export function reportText(report: ChaosReport): string {
   const { scenarios, heights, statements, ballots, recovery, warnings, violations } = report
   const seconds = (ms: number | undefined): string =>
     ms === undefined ? 'none' : `${(ms / 1000).toFixed(1)} s`
-  const pairs = (figures: Figures): string =>
+  const pairs = (figures: ScenarioFigures): string =>
     Object.entries(figures)
       .map(([name, value]) => `${name} ${value}`)
       .join(', ')

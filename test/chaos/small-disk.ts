@@ -8,7 +8,7 @@ import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { promisify } from 'node:util'
-import type { Daemon } from './daemon.ts'
+import type { ChaosDaemon } from './daemon.ts'
 
 const call = promisify(execFile)
 
@@ -22,7 +22,7 @@ export interface SmallDisk {
   /** The same while it is. */
   readonly withinFull: readonly string[]
   /** Leaves so many bytes of room. The daemon runs. */
-  fill(daemon: Daemon, roomBytes: number): Promise<void>
+  fill(daemon: ChaosDaemon, roomBytes: number): Promise<void>
   /** Makes room again. */
   empty(): Promise<void>
   /** Puts the data back where they were; the daemon does not run. */
@@ -32,7 +32,7 @@ export interface SmallDisk {
 /**
  * A small disk under the data of a daemon that does not run; undefined where this system grants neither kind.
  */
-export async function smallDisk(daemon: Daemon): Promise<SmallDisk | undefined> {
+export async function smallDisk(daemon: ChaosDaemon): Promise<SmallDisk | undefined> {
   return (await tmpfsDisk(daemon.home)) ?? (await limitedFiles(daemon.home))
 }
 

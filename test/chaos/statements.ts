@@ -3,7 +3,7 @@
  * certificates.
  */
 
-import type { Trust } from '../../client/index.ts'
+import type { TrustRoot } from '../../client/index.ts'
 import {
   authenticate,
   decodeMessage,
@@ -49,7 +49,7 @@ export class Statements {
 
 /** Listens to what validators gossip, like any observer, and passes nothing on. */
 export async function startEavesdropper(
-  trust: Trust,
+  trust: TrustRoot,
   addresses: readonly string[],
   statements: Statements,
 ): Promise<Transport> {

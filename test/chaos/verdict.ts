@@ -9,13 +9,13 @@ import { unwrap } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { readArchive, tracker } from '../../core/election/index.ts'
 import { psephosJson } from '../e2e/processes.ts'
-import type { BlockFact, ChainFact, Violation } from './facts.ts'
+import type { BlockFact, ChainFact, ChaosViolation } from './facts.ts'
 import { judgeAgreement, judgeDurability } from './judges/agreement.ts'
 import { type BoardFact, judgeArchive, judgeBoard, judgeTally } from './judges/ballots.ts'
 import { judgeStatements } from './judges/statements.ts'
 import { judgeTimes } from './judges/times.ts'
-import { readChain, readJournal } from './records.ts'
-import type { World } from './world.ts'
+import { readChain, readWalStatements } from './records.ts'
+import type { ChaosWorld } from './world.ts'
 
 /**
  * What the design allows a block's time to be ahead of a correct clock, and the same for a log line that took
@@ -24,16 +24,16 @@ import type { World } from './world.ts'
 const MAX_LEAD_MS = 2000
 const COMMAND_LIMIT_MS = 300_000
 
-export interface Verdict {
+export interface ChaosResult {
   readonly heights: number
   readonly ballotsOnBoard: number
   readonly statements: number
   readonly result: readonly number[]
-  readonly violations: readonly Violation[]
+  readonly violations: readonly ChaosViolation[]
 }
 
 /** Ends the election and the daemons, and judges everything. */
-export async function reachVerdict(world: World): Promise<Verdict> {
+export async function judgeRun(world: ChaosWorld): Promise<ChaosResult> {
   const { say, offices, statements } = world
   const { uuid, closesAt, load, watcher } = world.ballots
   say(`the election closes in ${Math.max(0, Math.ceil((closesAt - Date.now()) / 1000))} s`)
@@ -58,7 +58,7 @@ export async function reachVerdict(world: World): Promise<Verdict> {
   const stored: (ChainFact & { readonly isWhole: boolean })[] = []
   for (const { place, home } of world.daemons) {
     const blocks = await readChain(home, offices.trust.networkId, uuid, statements)
-    await readJournal(home, statements)
+    await readWalStatements(home, statements)
     stored.push({ source: `the database of daemon ${place + 1}`, blocks, isWhole: true })
   }
   const served = world.daemons.map(({ place }) => ({ ...watcher.served(place), isWhole: false }))
@@ -88,7 +88,7 @@ export async function reachVerdict(world: World): Promise<Verdict> {
  * Exports through each daemon with `psephos export`, audits with `psephos audit`; what each archive holds, by
  * hash.
  */
-async function audited(world: World, uuid: string): Promise<readonly ReadonlySet<string>[]> {
+async function audited(world: ChaosWorld, uuid: string): Promise<readonly ReadonlySet<string>[]> {
   const held: ReadonlySet<string>[] = []
   const files: Uint8Array[] = []
   for (const { place } of world.daemons) {

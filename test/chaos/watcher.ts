@@ -1,7 +1,7 @@
 /** Asks every daemon for its blocks while the run goes on, as any peer may, and compares them at once. */
 import { setTimeout as wait } from 'node:timers/promises'
 import { decodeCertifiedBlock, encodeBlocksRequest, type Transport } from '../../network/index.ts'
-import type { Daemon } from './daemon.ts'
+import type { ChaosDaemon } from './daemon.ts'
 import type { BlockFact, ChainFact } from './facts.ts'
 import { blockFact } from './records.ts'
 
@@ -10,7 +10,7 @@ const PATIENCE_MS = 5000
 const BLOCKS_AT_ONCE = 64
 
 export interface WatcherOptions {
-  readonly daemons: readonly Daemon[]
+  readonly daemons: readonly ChaosDaemon[]
   readonly addresses: readonly string[]
   readonly transport: Transport
   readonly uuid: string

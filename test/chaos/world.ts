@@ -9,12 +9,12 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { quorum } from '../../consensus/index.ts'
 import { choiceElectionOf } from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
-import { aRoll, DRAFT, draft, type Offices, someOffices } from '../e2e/town.ts'
+import { aRoll, DRAFT, draft, type TownOffices, someOffices } from '../e2e/town.ts'
 import type { Dice } from '../simulator/types.ts'
-import { Daemon, type LogLine } from './daemon.ts'
-import type { Sighting, Violation } from './facts.ts'
-import { Load } from './load.ts'
-import { readJournal } from './records.ts'
+import { ChaosDaemon, type LogLine } from './daemon.ts'
+import type { Sighting, ChaosViolation } from './facts.ts'
+import { ChaosLoad } from './load.ts'
+import { readWalStatements } from './records.ts'
 import { Statements, startEavesdropper } from './statements.ts'
 import { Watcher } from './watcher.ts'
 
@@ -34,7 +34,7 @@ const MAX_SLOWNESS = 4
 const OPENS_IN_MS = 15_000
 const OPENS_IN_STARTS = 6
 
-export interface WorldOptions {
+export interface ChaosWorldOptions {
   readonly directory: string
   readonly dice: Dice
   readonly signal: AbortSignal
@@ -44,16 +44,16 @@ export interface WorldOptions {
 }
 
 /** Made by {@link openWorld}. */
-export class World {
+export class ChaosWorld {
   readonly directory: string
   readonly dice: Dice
   readonly signal: AbortSignal
   readonly say: (line: string) => void
-  readonly offices: Offices
-  readonly daemons: readonly Daemon[]
+  readonly offices: TownOffices
+  readonly daemons: readonly ChaosDaemon[]
   readonly statements: Statements = new Statements()
   readonly sightings: Sighting[] = []
-  readonly violations: Violation[] = []
+  readonly violations: ChaosViolation[] = []
   /** Warnings in the logs: how often each. */
   readonly warnings: Map<string, number> = new Map()
   /** Daemons whose clock is wrong: they may log that, and do not show when a block was final. */
@@ -63,7 +63,7 @@ export class World {
   readonly #heads: number[]
   #ballots: Ballots | undefined
 
-  constructor(options: Omit<WorldOptions, 'lastsMs'>, offices: Offices) {
+  constructor(options: Omit<ChaosWorldOptions, 'lastsMs'>, offices: TownOffices) {
     this.directory = options.directory
     this.dice = options.dice
     this.signal = options.signal
@@ -72,7 +72,7 @@ export class World {
     this.#heads = offices.homes.map(() => 0)
     this.daemons = offices.homes.map(
       (home, place) =>
-        new Daemon(
+        new ChaosDaemon(
           { place, home, logFile: join(options.directory, `daemon-${place + 1}.log`) },
           {
             onReady: () => this.#see({ at: Date.now(), place, type: 'ready' }),
@@ -116,7 +116,7 @@ export class World {
     this.say(`VIOLATION (${judge}): ${detail}`)
   }
 
-  daemon(place: number): Daemon {
+  daemon(place: number): ChaosDaemon {
     const daemon = this.daemons[place]
     assert.ok(daemon !== undefined, `there is no daemon ${place}`)
     return daemon
@@ -126,7 +126,7 @@ export class World {
   async kill(place: number): Promise<void> {
     const daemon = this.daemon(place)
     await daemon.kill()
-    await readJournal(daemon.home, this.statements)
+    await readWalStatements(daemon.home, this.statements)
   }
 
   /** Waits; rejects when the run is called off. */
@@ -180,7 +180,7 @@ export class World {
 export interface Ballots {
   readonly uuid: string
   readonly closesAt: number
-  readonly load: Load
+  readonly load: ChaosLoad
   readonly watcher: Watcher
   readonly eavesdropper: Transport
 }
@@ -189,10 +189,10 @@ export interface Ballots {
  * Makes the network, starts the daemons, opens the election, and lets voters vote. Whatever was begun is on
  * `onWorld`'s world.
  */
-export async function openWorld(options: WorldOptions, onWorld: (world: World) => void): Promise<World> {
+export async function openWorld(options: ChaosWorldOptions, onWorld: (world: ChaosWorld) => void): Promise<ChaosWorld> {
   const { directory, dice, say } = options
   const offices = await someOffices(join(directory, 'network'), VALIDATORS)
-  const world = new World(options, offices)
+  const world = new ChaosWorld(options, offices)
   onWorld(world)
   const startedAt = Date.now()
   await Promise.all(world.daemons.map((daemon) => daemon.start()))
@@ -216,7 +216,7 @@ export async function openWorld(options: WorldOptions, onWorld: (world: World) =
   const { record } = await offices.client.waitFor(uuid, ({ phase }) => phase === 'open', PATIENCE_MS)
   const election = choiceElectionOf(record)
   assert.ok(election !== undefined, 'an open election has a key')
-  const load = new Load({ offices, election, credentials, dice: dice.fork('load') })
+  const load = new ChaosLoad({ offices, election, credentials, dice: dice.fork('load') })
   const { daemons } = world
   const { addresses, transport } = offices
   const onFork = (detail: string): void => world.convict('watcher', detail)
@@ -229,7 +229,7 @@ export async function openWorld(options: WorldOptions, onWorld: (world: World) =
 }
 
 /** Ends everything, by force where it has not ended yet. */
-export async function closeWorld(world: World): Promise<void> {
+export async function closeWorld(world: ChaosWorld): Promise<void> {
   if (world.isOpen) {
     const { load, watcher, eavesdropper } = world.ballots
     await Promise.all([load.stop(), watcher.stop()])

@@ -4,7 +4,7 @@ import { ed25519 } from '@noble/curves/ed25519.js'
 import fc from 'fast-check'
 import { concatAll, toBigEndian, toHex } from '../../core/base/index.ts'
 import {
-  type Arithmetic,
+  type GroupArithmetic,
   type CiphertextGroup,
   encodeCoordinates,
   encodePoint,
@@ -17,7 +17,7 @@ import {
   ORDER,
   OUTSIDE_SUBGROUP,
   type Point,
-  type PointVerdict,
+  type PointValidity,
 } from '../../core/crypto/index.ts'
 import { TORSION_POINTS } from '../support/election/builders.ts'
 import { aSpoiler } from '../support/election/spoiler.ts'
@@ -39,7 +39,7 @@ export function times(point: Point, scalar: bigint): Point {
   }
   return sum
 }
-function verdictOf(encoded: Uint8Array): PointVerdict {
+function verdictOf(encoded: Uint8Array): PointValidity {
   try {
     const point = ed25519.Point.fromBytes(Uint8Array.from(encoded).reverse(), false)
     return point.isTorsionFree() ? GOOD_POINT : OUTSIDE_SUBGROUP
@@ -92,10 +92,10 @@ const anyEncoding = fc.oneof(
  * Declares the suite for one adapter; `create` is called when its tests run. A property has so many runs,
  * times `share`.
  */
-export function arithmeticSuite(name: string, create: () => Arithmetic, share = 1): void {
+export function arithmeticSuite(name: string, create: () => GroupArithmetic, share = 1): void {
   const runs = (count: number) => ({ numRuns: Math.ceil(count * share) })
   describe(`the arithmetic ${name}`, () => {
-    let arithmetic: Arithmetic
+    let arithmetic: GroupArithmetic
     before(() => {
       arithmetic = create()
     })

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { concatAll, equalBytes, toHex } from '../../core/base/index.ts'
 import {
-  type Arithmetic,
+  type GroupArithmetic,
   encodePoint,
   GENERATOR,
   MAX_BATCH_POINTS,
@@ -11,7 +11,7 @@ import {
 } from '../../core/crypto/index.ts'
 import { COMMITMENTS_AT_ONCE, MAX_KEY_TABLES, POINTS_AT_ONCE } from '../../core/crypto/kernel/limits.ts'
 import { createPlainArithmetic } from '../../core/crypto/plain-arithmetic.ts'
-import { isSound } from '../../core/crypto/self-test.ts'
+import { passesSelfTest } from '../../core/crypto/self-test.ts'
 import { everyKernel } from '../support/election/kernels.ts'
 import { arithmeticSuite, times } from './arithmetic-suite.ts'
 
@@ -22,13 +22,13 @@ arithmeticSuite('in BigInt', createPlainArithmetic, 0.2)
 
 describe('the kernel', () => {
   const kernels = [...named.values()]
-  const [arithmetic] = kernels as [Arithmetic]
+  const [arithmetic] = kernels as [GroupArithmetic]
 
   it('passes the test that it has to pass before it is used, as BigInt does, and a false one does not', () => {
-    for (const good of [createPlainArithmetic(), ...kernels]) assert.ok(isSound(good), good.kind)
+    for (const good of [createPlainArithmetic(), ...kernels]) assert.ok(passesSelfTest(good), good.kind)
     const flipped = (bytes: Uint8Array): Uint8Array =>
       bytes.map((byte, index) => (index === 17 ? byte ^ 1 : byte))
-    const twisted: readonly Partial<Arithmetic>[] = [
+    const twisted: readonly Partial<GroupArithmetic>[] = [
       { check: () => [0, 0, 2, 2] },
       { combination: () => GENERATOR },
       { addWeighted: (sums) => sums },
@@ -54,7 +54,7 @@ describe('the kernel', () => {
           arithmetic.withBatch(groups, random, (batch) => work({ ...batch, vanishes: () => true })),
       },
     ]
-    for (const part of twisted) assert.ok(!isSound({ ...arithmetic, ...part }), Object.keys(part).join())
+    for (const part of twisted) assert.ok(!passesSelfTest({ ...arithmetic, ...part }), Object.keys(part).join())
   })
 
   it('gives the same answers beyond what it computes at once', () => {

@@ -1,7 +1,7 @@
 /** What every verifier of ballots promises. */
 import { strict as assert } from 'node:assert'
 import { signReplacement } from '../../core/election/index.ts'
-import type { BallotVerifier, Urgency } from '../../node/verifier/verifier.ts'
+import type { BallotVerifier, VerificationPriority } from '../../node/verifier/verifier.ts'
 import { secretOf, seededRandom } from '../support/ledger/ledger-builders.ts'
 import { accelerated, anElectionNamed, ballotsOf, jobsOf, spoiled } from '../support/node/ballot-jobs.ts'
 
@@ -12,7 +12,7 @@ export function testBallotVerifier(name: string, create: (maxJobs: number) => Ba
   describe(`the ballot verifier ${name}`, () => {
     let verifier: BallotVerifier
     const all = ballotsOf(election, 24)
-    const verify = (from: number, to: number, urgency: Urgency): ReturnType<BallotVerifier['verify']> =>
+    const verify = (from: number, to: number, urgency: VerificationPriority): ReturnType<BallotVerifier['verify']> =>
       verifier.verify(jobsOf(election, all.slice(from, to)), urgency)
 
     // One for all, because a thread takes half a second of a processor to start. Each test waits for its own
@@ -86,7 +86,7 @@ export function testBallotVerifier(name: string, create: (maxJobs: number) => Ba
 
     it('serves a proposal before the rest of what waits, and the past after all', async () => {
       const order: string[] = []
-      const note = (name: string, from: number, urgency: Urgency): Promise<unknown> =>
+      const note = (name: string, from: number, urgency: VerificationPriority): Promise<unknown> =>
         verify(from, from + 1, urgency).then(() => order.push(name))
       const normal = Array.from({ length: 8 }, (_, place) => note('normal', place, 'normal'))
       // Any other call could send off all gathered ballots in one batch, and then none would wait.

@@ -1,6 +1,6 @@
-/** The contract of `Bulk`. The points are known multiples of g, so noble gives each sum with one product. */
+/** The contract of `BulkArithmetic`. The points are known multiples of g, so noble gives each sum with one product. */
 import { strict as assert } from 'node:assert'
-import type { Bulk } from '../../core/crypto/arithmetic.ts'
+import type { BulkArithmetic } from '../../core/crypto/arithmetic.ts'
 import {
   encodeCoordinates,
   encodePoints,
@@ -27,7 +27,7 @@ export const someScalars = (length: number): readonly bigint[] =>
 export const timesG = (scalar: bigint): Point => multiply(GENERATOR, modOrder(scalar))
 
 /** Tests an implementation with lists of up to `longest` pairs. */
-export function bulkSuite(title: string, bulk: () => Bulk, longest: number = MIN_SUBSET_PAIRS): void {
+export function bulkSuite(title: string, bulk: () => BulkArithmetic, longest: number = MIN_SUBSET_PAIRS): void {
   describe(`bulk operations: ${title}`, () => {
     it('add up multiples, with a scalar for each pair or for each point', () => {
       for (const count of [0, 1, longest]) checkSums(bulk(), count)
@@ -69,7 +69,7 @@ export function bulkSuite(title: string, bulk: () => Bulk, longest: number = MIN
   })
 }
 
-export function checkSums(bulk: Bulk, count: number): void {
+export function checkSums(bulk: BulkArithmetic, count: number): void {
   const [together, apart] = [someScalars(count), someScalars(2 * count)]
   const expected = [together.flatMap((k) => [k, k]), apart].flatMap((list) =>
     [0, 1].map((half) =>

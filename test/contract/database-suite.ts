@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
 import { AssertionFailure, compareBytes, equalBytes } from '../../core/base/index.ts'
-import { type Database, MAX_KEY_BYTES, type Operation, type Range } from '../../storage/browser.ts'
+import { type Database, MAX_KEY_BYTES, type BatchOperation, type DatabaseRange } from '../../storage/browser.ts'
 
 /** How a suite gets at databases. */
 export interface DatabaseHarness {
@@ -17,7 +17,7 @@ export interface DatabaseHarness {
   with(use: (database: Database, reopen: () => Promise<Database>) => Promise<void>): Promise<void>
 }
 
-const ALL: Range = { from: Uint8Array.of(0), to: Uint8Array.of(255, 255, 255) }
+const ALL: DatabaseRange = { from: Uint8Array.of(0), to: Uint8Array.of(255, 255, 255) }
 
 /** Declares the suite for one adapter. */
 export function databaseSuite(name: string, harness: DatabaseHarness): void {
@@ -227,7 +227,7 @@ function lifecycle(harness: DatabaseHarness): void {
 /** Against the plainest model: an array of pairs. */
 function model(harness: DatabaseHarness): void {
   const small = fc.uint8Array({ minLength: 1, maxLength: 3, max: 3 })
-  const operation: fc.Arbitrary<Operation> = fc.oneof(
+  const operation: fc.Arbitrary<BatchOperation> = fc.oneof(
     fc.record({ type: fc.constant('put' as const), key: small, value: fc.uint8Array({ maxLength: 4 }) }),
     fc.record({ type: fc.constant('remove' as const), key: small }),
   )
@@ -255,7 +255,7 @@ function model(harness: DatabaseHarness): void {
 
 type Pair = [number[], number[]]
 
-function modelled(batches: readonly (readonly Operation[])[]): Pair[] {
+function modelled(batches: readonly (readonly BatchOperation[])[]): Pair[] {
   let pairs: (readonly [Uint8Array, Uint8Array])[] = []
   for (const operation of batches.flat()) {
     pairs = pairs.filter(([key]) => !equalBytes(key, operation.key))
@@ -264,14 +264,14 @@ function modelled(batches: readonly (readonly Operation[])[]): Pair[] {
   return pairs.sort(([a], [b]) => compareBytes(a, b)).map(([key, value]): Pair => [[...key], [...value]])
 }
 
-function inRange(pairs: readonly Pair[], { from, to, reverse, limit }: Range): Pair[] {
+function inRange(pairs: readonly Pair[], { from, to, reverse, limit }: DatabaseRange): Pair[] {
   const inside = pairs.filter(
     ([key]) => compareBytes(Uint8Array.from(key), from) >= 0 && compareBytes(Uint8Array.from(key), to) < 0,
   )
   return (reverse === true ? inside.reverse() : inside).slice(0, limit)
 }
 
-async function list(database: Database, range: Range = ALL): Promise<Pair[]> {
+async function list(database: Database, range: DatabaseRange = ALL): Promise<Pair[]> {
   const found: Pair[] = []
   for await (const [key, value] of database.entries(range)) found.push([[...key], [...value]])
   return found
@@ -281,10 +281,10 @@ function bytes(...values: readonly number[]): Uint8Array {
   return Uint8Array.from(values)
 }
 
-function put(key: readonly number[], value: readonly number[]): Operation {
+function put(key: readonly number[], value: readonly number[]): BatchOperation {
   return { type: 'put', key: Uint8Array.from(key), value: Uint8Array.from(value) }
 }
 
-function remove(key: readonly number[]): Operation {
+function remove(key: readonly number[]): BatchOperation {
   return { type: 'remove', key: Uint8Array.from(key) }
 }

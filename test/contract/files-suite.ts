@@ -1,11 +1,11 @@
-/** What every `Files` does. */
+/** What every `DurableFiles` does. */
 import assert from 'node:assert/strict'
-import type { Files } from '../../storage/index.ts'
+import type { DurableFiles } from '../../storage/index.ts'
 
 /** How a suite gets at files. */
 export interface FilesHarness {
   /** Runs `use` with files, none of which is there, and the path of one; cleans up. */
-  with(use: (files: Files, path: string) => Promise<void>): Promise<void>
+  with(use: (files: DurableFiles, path: string) => Promise<void>): Promise<void>
 }
 
 const LIMIT = 100

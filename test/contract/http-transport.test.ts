@@ -8,8 +8,8 @@ import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createHttpTransport } from '../../network/http/transport.ts'
 import {
-  ANSWER_TYPE,
-  answerBody,
+  RESPONSE_TYPE,
+  responseBody,
   decodeForm,
   NetworkError,
   PROTOCOL_LIMITS,
@@ -32,7 +32,7 @@ describe('requests over HTTP', () => {
     server = createServer(async (request, response) => {
       sockets.add(request.socket)
       const body = decodeForm(Buffer.concat(await request.toArray()))!
-      response.setHeader('content-type', ANSWER_TYPE)
+      response.setHeader('content-type', RESPONSE_TYPE)
       await respond(body, response, request.url ?? '').catch(() => response.destroy())
     })
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
@@ -49,7 +49,7 @@ describe('requests over HTTP', () => {
     respond = async (request, response, path) => {
       assert.equal(path, `/town/${webPath(NETWORK_ID, 'blocks')}`)
       const options = { signal: new AbortController().signal, onFailure: () => undefined }
-      await pipeline(Readable.from(answerBody('blocks', () => chunks(request), options)), response)
+      await pipeline(Readable.from(responseBody('blocks', () => chunks(request), options)), response)
     }
   }
   const ask = (request: Uint8Array = Uint8Array.of(1, 2)): Promise<Uint8Array[]> =>

@@ -1,18 +1,18 @@
-/** What every `Journal` does. */
+/** What every `WriteAheadLog` does. */
 import assert from 'node:assert/strict'
 import { AssertionFailure } from '../../core/base/index.ts'
-import { type Journal, MAX_JOURNAL_RECORD_BYTES } from '../../storage/index.ts'
+import { type WriteAheadLog, MAX_WAL_RECORD_BYTES } from '../../storage/index.ts'
 
 /** How a suite gets at journals. */
-export interface JournalHarness {
+export interface WalHarness {
   /** Whether it outlives its closing, so that `reopen` may be called. */
   readonly isDurable: boolean
   /** Runs `use` with a new journal and cleans up. `reopen` closes it and opens it again with what it kept. */
-  with(use: (journal: Journal, reopen: () => Promise<Journal>) => Promise<void>): Promise<void>
+  with(use: (journal: WriteAheadLog, reopen: () => Promise<WriteAheadLog>) => Promise<void>): Promise<void>
 }
 
 /** Declares the suite for one adapter. */
-export function journalSuite(name: string, harness: JournalHarness): void {
+export function walSuite(name: string, harness: WalHarness): void {
   describe(`the Journal contract: ${name}`, () => {
     it('is empty and of height 0 when new', () =>
       harness.with(async (journal) => {
@@ -47,8 +47,8 @@ export function journalSuite(name: string, harness: JournalHarness): void {
 
     it('takes a record of the largest size and none that is larger', () =>
       harness.with(async (journal) => {
-        await journal.append(new Uint8Array(MAX_JOURNAL_RECORD_BYTES))
-        await assert.rejects(journal.append(new Uint8Array(MAX_JOURNAL_RECORD_BYTES + 1)), AssertionFailure)
+        await journal.append(new Uint8Array(MAX_WAL_RECORD_BYTES))
+        await assert.rejects(journal.append(new Uint8Array(MAX_WAL_RECORD_BYTES + 1)), AssertionFailure)
         await journal.sync()
         assert.equal(journal.records().length, 1)
       }))

@@ -1,19 +1,19 @@
 import { join } from 'node:path'
-import { type Journal, memoryJournal, openJournal } from '../../storage/index.ts'
+import { type WriteAheadLog, memoryWal, openWal } from '../../storage/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { journalSuite } from './journal-suite.ts'
+import { walSuite } from './journal-suite.ts'
 
-journalSuite('in memory', { isDurable: false, with: (use) => use(memoryJournal(), notDurable) })
+walSuite('in memory', { isDurable: false, with: (use) => use(memoryWal(), notDurable) })
 
-journalSuite('in a file', {
+walSuite('in a file', {
   isDurable: true,
   with: (use) =>
     inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'journal')
-      let journal: Journal = await openJournal(path)
-      const reopen = async (): Promise<Journal> => {
+      let journal: WriteAheadLog = await openWal(path)
+      const reopen = async (): Promise<WriteAheadLog> => {
         await journal.close()
-        journal = await openJournal(path)
+        journal = await openWal(path)
         return journal
       }
       try {

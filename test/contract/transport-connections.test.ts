@@ -12,7 +12,7 @@ import { mock } from 'node:test'
 import '../../network/hosts/older-engines.ts'
 import { tcp } from '@libp2p/tcp'
 import { gossipService } from '../../network/gossip/gossip.ts'
-import { createNode, type Node } from '../../network/hosts/libp2p-node.ts'
+import { createLibp2pNode, type Libp2pNode } from '../../network/hosts/libp2p-node.ts'
 import { createLibp2pTransport, type Libp2pOptions, type Libp2pTransport } from '../../network/index.ts'
 import { SEEN_MS } from '../../network/limits.ts'
 import { topicName } from '../../network/names.ts'
@@ -46,10 +46,10 @@ describe('connections of a libp2p host', () => {
     return transport
   }
   /** A peer of our network without our software above libp2p. */
-  const raw = async (): Promise<Node> => {
+  const raw = async (): Promise<Libp2pNode> => {
     const gossip = gossipService(NETWORK_ID, 0, () => 0)
     const options = { networkId: NETWORK_ID, privateKey: seed(), listen: LISTEN, isDenied: () => false }
-    const node = await createNode({ ...options, transports: [tcp()], gossip })
+    const node = await createLibp2pNode({ ...options, transports: [tcp()], gossip })
     stops.push(() => node.libp2p.stop())
     await node.libp2p.start()
     return node
@@ -237,7 +237,7 @@ describe('connections of a libp2p host', () => {
         readonly scoreCache: Map<string, unknown>
       }
     }
-    const scoresOf = ({ pubsub }: Node): Scored['score'] => (pubsub as unknown as Scored).score
+    const scoresOf = ({ pubsub }: Libp2pNode): Scored['score'] => (pubsub as unknown as Scored).score
 
     it('count the same for 25 validators behind one address', async () => {
       const scores = scoresOf(await raw())

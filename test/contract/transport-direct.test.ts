@@ -5,7 +5,7 @@ import { quorum } from '../../consensus/index.ts'
 import { utf8 } from '../../core/base/index.ts'
 import { createGossip, gossipService } from '../../network/gossip/gossip.ts'
 import { createHost } from '../../network/hosts/libp2p-host.ts'
-import { peerNameOf, type Transport, type Validators } from '../../network/index.ts'
+import { peerNameOf, type Transport, type GossipValidators } from '../../network/index.ts'
 import { topicName } from '../../network/names.ts'
 import { eventually } from './transport-suite.ts'
 
@@ -32,7 +32,7 @@ const textOf = (payload: Uint8Array): string => Buffer.from(payload).toString()
 const keyOf = (index: number): Uint8Array => new Uint8Array(32).fill(index + 1)
 
 /** A host that notes the messages that it has accepted, and those that it has forwarded without a request. */
-async function aHost(index: number, validators: Validators | undefined) {
+async function aHost(index: number, validators: GossipValidators | undefined) {
   let pubsub!: Pubsub
   const accepted: string[] = []
   const forwardedTo: string[] = []
@@ -67,7 +67,7 @@ async function aHost(index: number, validators: Validators | undefined) {
  */
 async function aNetwork(links: string, direct: readonly number[], older?: number) {
   const pairs = links.split(' ').map((pair) => [...pair].map(Number))
-  const validators: Validators = {
+  const validators: GossipValidators = {
     peers: new Set([0, 1, 2, 3].map((index) => peerNameOf(keyOf(index)))),
     quorum: quorum(4),
     isProposal: (payload) => textOf(payload) === 'proposal',

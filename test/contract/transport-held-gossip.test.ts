@@ -4,8 +4,8 @@ import type { Connection, Stream, StreamMuxer } from '@libp2p/interface'
 import { tcp } from '@libp2p/tcp'
 import { multiaddr } from '@multiformats/multiaddr'
 import { gossipService } from '../../network/gossip/gossip.ts'
-import { createNode, type Node, type NodeOptions } from '../../network/hosts/libp2p-node.ts'
-import { createLibp2pTransport, type Transport, type Tuning } from '../../network/index.ts'
+import { createLibp2pNode, type Libp2pNode, type Libp2pNodeOptions } from '../../network/hosts/libp2p-node.ts'
+import { createLibp2pTransport, type Transport, type TransportTuning } from '../../network/index.ts'
 import { topicName } from '../../network/names.ts'
 import { eventually } from './transport-suite.ts'
 
@@ -26,7 +26,7 @@ let greetings = 0
 const seed = (): Uint8Array => new Uint8Array(32).fill(++seeds)
 
 /** A host that forwards nothing. */
-async function host(tuning: Tuning = {}): Promise<Listener> {
+async function host(tuning: TransportTuning = {}): Promise<Listener> {
   const options = { networkId: NETWORK_ID, privateKey: seed(), listen: LISTEN, bootstrap: [], gossip: true }
   const transport = await createLibp2pTransport({ ...options, tuning })
   const heard: [string, number][] = []
@@ -40,17 +40,17 @@ async function host(tuning: Tuning = {}): Promise<Listener> {
 }
 
 /** A peer of our network without our software above libp2p. */
-async function raw(more: Partial<NodeOptions> = {}): Promise<Node> {
+async function raw(more: Partial<Libp2pNodeOptions> = {}): Promise<Libp2pNode> {
   const options = { networkId: NETWORK_ID, privateKey: seed(), listen: [], transports: [tcp()] }
-  const node = await createNode({ ...options, isDenied: () => false, ...more })
+  const node = await createLibp2pNode({ ...options, isDenied: () => false, ...more })
   stops.push(async () => node.libp2p.stop())
   await node.libp2p.start()
   return node
 }
 
-const gossiping = (): Promise<Node> => raw({ gossip: gossipService(NETWORK_ID, 0, () => 0) })
+const gossiping = (): Promise<Libp2pNode> => raw({ gossip: gossipService(NETWORK_ID, 0, () => 0) })
 
-async function join({ libp2p }: Node, { transport }: Listener): Promise<Connection> {
+async function join({ libp2p }: Libp2pNode, { transport }: Listener): Promise<Connection> {
   const connection = await libp2p.dial(multiaddr(transport.addresses()[0]!))
   await eventually('it is a member', () => transport.peers().some(({ id }) => id === `${libp2p.peerId}`))
   return connection

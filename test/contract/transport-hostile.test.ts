@@ -7,7 +7,7 @@ import { peerIdFromPrivateKey } from '@libp2p/peer-id'
 import { tcp } from '@libp2p/tcp'
 import { multiaddr } from '@multiformats/multiaddr'
 import { gossipService } from '../../network/gossip/gossip.ts'
-import { createNode, type Node } from '../../network/hosts/libp2p-node.ts'
+import { createLibp2pNode, type Libp2pNode } from '../../network/hosts/libp2p-node.ts'
 import {
   createLibp2pTransport,
   type Libp2pOptions,
@@ -54,8 +54,8 @@ describe('libp2p transport, among peers that keep to no rule', () => {
     return transport
   }
   /** A peer of our network without our software above libp2p. */
-  const raw = async (): Promise<Node> => {
-    const node = await createNode({
+  const raw = async (): Promise<Libp2pNode> => {
+    const node = await createLibp2pNode({
       networkId: NETWORK_ID,
       privateKey: seed(),
       listen: LISTEN,
@@ -67,10 +67,10 @@ describe('libp2p transport, among peers that keep to no rule', () => {
     await node.libp2p.start()
     return node
   }
-  const nameOf = (node: Node): PeerName => node.libp2p.peerId.toString()
-  const dial = (transport: Transport, node: Node): Promise<PeerName> =>
+  const nameOf = (node: Libp2pNode): PeerName => node.libp2p.peerId.toString()
+  const dial = (transport: Transport, node: Libp2pNode): Promise<PeerName> =>
     transport.dial(String(node.libp2p.getMultiaddrs()[0]))
-  const openTo = async (node: Node, transport: Transport, protocol: Protocol): Promise<Stream> => {
+  const openTo = async (node: Libp2pNode, transport: Transport, protocol: Protocol): Promise<Stream> => {
     const target = multiaddr(transport.addresses()[0]!)
     const connection = await node.libp2p.dial(target)
     await eventually('the raw peer is a member', () =>
@@ -79,7 +79,7 @@ describe('libp2p transport, among peers that keep to no rule', () => {
     return connection.newStream(protocolId(NETWORK_ID, protocol))
   }
   /** A raw peer that answers every request with these bytes and closes. */
-  const answering = async (protocol: Protocol, ...answer: readonly Uint8Array[]): Promise<Node> => {
+  const answering = async (protocol: Protocol, ...answer: readonly Uint8Array[]): Promise<Libp2pNode> => {
     const node = await raw()
     await node.libp2p.handle(protocolId(NETWORK_ID, protocol), async (stream) => {
       for (const bytes of answer) stream.send(bytes)
@@ -278,7 +278,7 @@ describe('libp2p transport, among peers that keep to no rule', () => {
   })
 
   it('T32 does not encode a message id of another length than its own', async () => {
-    const { pubsub } = await createNode({
+    const { pubsub } = await createLibp2pNode({
       networkId: NETWORK_ID,
       privateKey: seed(),
       listen: [],

@@ -1,5 +1,5 @@
 /** Networks of libp2p hosts on this machine, for the suite. */
-import { createLibp2pTransport, type Transport, type Tuning } from '../../network/index.ts'
+import { createLibp2pTransport, type Transport, type TransportTuning } from '../../network/index.ts'
 import { eventually, type TransportHarness, tuningOf } from './transport-suite.ts'
 
 export function libp2p(name: string, listen: string): TransportHarness {
@@ -11,7 +11,7 @@ export function libp2p(name: string, listen: string): TransportHarness {
     seed: Uint8Array,
     network: number,
     address: string,
-    tuning: Tuning = {},
+    tuning: TransportTuning = {},
   ): Promise<Transport> => {
     const transport = await createLibp2pTransport({
       networkId: new Uint8Array(32).fill(network),

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import { createLibp2pTransport, type Transport } from '../../network/index.ts'
-import { type Distance, fewestTrips } from '../support/network/far-away.ts'
+import { type TripCounter, fewestTrips } from '../support/network/far-away.ts'
 import { collect } from './transport-suite.ts'
 
 const NETWORK_ID = new Uint8Array(32).fill(13)
@@ -25,7 +25,7 @@ describe('a question to a peer that is far away', () => {
   /** Asks a new peer so many questions. Returns the trips of the last one. */
   const tripsOf =
     (questions: number) =>
-    async (distance: Distance): Promise<number> => {
+    async (distance: TripCounter): Promise<number> => {
       const peer = await host(['/ip4/127.0.0.1/tcp/0'])
       peer.handle('status', async function* (_from, request) {
         yield request

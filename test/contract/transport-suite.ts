@@ -7,8 +7,8 @@ import type {
   RequestHandler,
   Topic,
   Transport,
-  Tuning,
-  Verdict,
+  TransportTuning,
+  ValidationResult,
 } from '../../network/index.ts'
 import {
   MAX_BATCH_BYTES,
@@ -23,7 +23,7 @@ import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 export interface TransportHarness {
   readonly name: string
   /** Not started. One tuning for all, or one each. */
-  create(count: number, tuning?: Tuning | readonly Tuning[]): Promise<readonly Transport[]>
+  create(count: number, tuning?: TransportTuning | readonly TransportTuning[]): Promise<readonly Transport[]>
   /** Starts all of them and connects exactly these pairs. */
   connect(transports: readonly Transport[], pairs: readonly (readonly [number, number])[]): Promise<void>
   /** One with the identity and the address of a stopped one, not started. */
@@ -34,8 +34,8 @@ export interface TransportHarness {
 }
 
 /** The tuning of one of several. */
-export const tuningOf = (tuning: Tuning | readonly Tuning[] | undefined, index: number): Tuning =>
-  (Array.isArray(tuning) ? tuning[index] : (tuning as Tuning | undefined)) ?? {}
+export const tuningOf = (tuning: TransportTuning | readonly TransportTuning[] | undefined, index: number): TransportTuning =>
+  (Array.isArray(tuning) ? tuning[index] : (tuning as TransportTuning | undefined)) ?? {}
 
 const LINE_OF_4 = [
   [0, 1],
@@ -83,7 +83,7 @@ interface Listener {
   readonly handler: GossipHandler
   probed: number
 }
-function listener(verdictOf: (text: string) => Verdict = () => 'accept'): Listener {
+function listener(verdictOf: (text: string) => ValidationResult = () => 'accept'): Listener {
   const heard: string[] = []
   const self: Listener = {
     heard,
@@ -143,7 +143,7 @@ const silent =
 
 /** A limit on silence that a test can wait for, and within which a request arrives on a busy machine. */
 export const SHORT_IDLE_MS = 1000
-const quick = (protocol: Protocol, idleMs = SHORT_IDLE_MS): Tuning => ({
+const quick = (protocol: Protocol, idleMs = SHORT_IDLE_MS): TransportTuning => ({
   protocols: { [protocol]: { idleMs } },
 })
 
@@ -293,7 +293,7 @@ function gossip(harness: TransportHarness): void {
 }
 
 function requests(harness: TransportHarness): void {
-  const pair = async (tuning?: Tuning | readonly Tuning[]): Promise<readonly [Transport, Transport]> => {
+  const pair = async (tuning?: TransportTuning | readonly TransportTuning[]): Promise<readonly [Transport, Transport]> => {
     const [asking, serving] = await harness.create(2, tuning)
     await harness.connect([asking!, serving!], PAIR)
     return [asking!, serving!]
@@ -455,13 +455,13 @@ function requests(harness: TransportHarness): void {
 }
 
 function limits(harness: TransportHarness): void {
-  const pair = async (...tuning: readonly Tuning[]): Promise<readonly [Transport, Transport]> => {
+  const pair = async (...tuning: readonly TransportTuning[]): Promise<readonly [Transport, Transport]> => {
     const [asking, serving] = await harness.create(2, tuning)
     await harness.connect([asking!, serving!], PAIR)
     return [asking!, serving!]
   }
   /** A serving side that keeps to other limits than ours. */
-  const lax = (protocol: Protocol): Tuning => ({
+  const lax = (protocol: Protocol): TransportTuning => ({
     protocols: { [protocol]: { chunkBytes: 1 << 20, chunks: 1 << 20, answerBytes: 1 << 30, isList: false } },
   })
 
@@ -506,7 +506,7 @@ function limits(harness: TransportHarness): void {
   })
 
   it('a list ends early where it would exceed its limits', async () => {
-    const tuning: Tuning = { protocols: { blocks: { answerBytes: 100, chunkBytes: 40 } } }
+    const tuning: TransportTuning = { protocols: { blocks: { answerBytes: 100, chunkBytes: 40 } } }
     const [asking, serving] = await pair(tuning, tuning)
     serving.handle('blocks', serveChunks(bytes(40), bytes(40), bytes(40)))
     assert.equal((await collect(asking.request(serving.self, 'blocks', bytes(16)))).length, 2)
@@ -562,7 +562,7 @@ function limits(harness: TransportHarness): void {
   })
 
   it('T32 one peer gets so many answers at once and no more, until one is complete', async () => {
-    const tuning: Tuning = { protocols: { archive: { streams: 3, streamsPerPeer: 2 } } }
+    const tuning: TransportTuning = { protocols: { archive: { streams: 3, streamsPerPeer: 2 } } }
     const [asking, serving] = await pair({}, tuning)
     const release: (() => void)[] = []
     serving.handle('archive', async function* () {
@@ -636,7 +636,7 @@ function peers(harness: TransportHarness): void {
 
   it('T32 that broke rules are disconnected and kept out, for a while', async () => {
     let now = 1_000_000
-    const tuning: Tuning = { now: () => now, scores: { denyMs: 60_000 } }
+    const tuning: TransportTuning = { now: () => now, scores: { denyMs: 60_000 } }
     const [strict, rude] = await harness.create(2, [tuning, {}])
     rude!.handle('status', serveChunks(bytes(1)))
     await harness.connect([strict!, rude!], PAIR)

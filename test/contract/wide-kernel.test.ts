@@ -15,7 +15,7 @@ import { createTables } from '../../core/crypto/kernel/tables.ts'
 import { combine } from '../../core/crypto/kernel/wide-commitments.ts'
 import { loadWideKernel } from '../../core/crypto/kernel/wide-kernel.ts'
 import { COMBINATIONS, RIGHT_COMBINATIONS, SCALARS } from '../../core/crypto/kernel/wide-self-test.ts'
-import { isSound } from '../../core/crypto/self-test.ts'
+import { passesSelfTest } from '../../core/crypto/self-test.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { seeded } from '../support/election/builders.ts'
 import { wideKernels } from '../support/election/kernels.ts'
@@ -182,10 +182,10 @@ for (const [name, kernel] of await wideKernels())
     })
 
     it('fails the self-test if one of the functions that it replaces does nothing', () => {
-      assert.ok(isSound(own))
+      assert.ok(passesSelfTest(own))
       for (const run of [...FITTING.map(([name]) => name), 'normalise', 'sha256']) {
         const broken = createKernel({ ...kernel, functions: { ...wide, [run]: () => undefined } })
-        assert.ok(broken === undefined || !isSound(broken), run)
+        assert.ok(broken === undefined || !passesSelfTest(broken), run)
       }
     })
 

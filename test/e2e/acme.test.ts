@@ -11,7 +11,7 @@ import { settingsFile } from '../../node/home/settings.ts'
 import { RENEWAL_INFO_MS, RETRY_MS } from '../../node/web/acme/limits.ts'
 import { renewalIdOf } from '../../node/web/acme/renewal-info.ts'
 import { AcmeStore } from '../../node/web/acme/store.ts'
-import type { Certificate } from '../../node/web/certificate.ts'
+import type { TlsCertificate } from '../../node/web/certificate.ts'
 import type { AcmeSettings } from '../../node/web/index.ts'
 import { keepCertificate } from '../../node/web/pages-certificate.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
@@ -80,7 +80,7 @@ describe('a node with a certificate by ACME', () => {
         const settings = { listen: '127.0.0.1:0', address: `https://${NAME}/`, acme }
         const clock = createManualClock(Date.now())
         const stop = new AbortController()
-        const used = new Set<Certificate['cert']>()
+        const used = new Set<TlsCertificate['cert']>()
         const afterPause = async (ms: number): Promise<void> => {
           await clock.advance(ms)
           await until('the renewal pauses', async () => clock.nextTimer())

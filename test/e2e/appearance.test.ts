@@ -8,7 +8,7 @@ import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { aCouncil, aDocument, aPublishedPortrait, saveCouncilFiles } from '../support/ledger/appearance.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { ROOT } from '../support/source/source-files.ts'
-import { officialRefusals } from './official-tool.ts'
+import { officialRejections } from './official-tool.ts'
 import { psephosJson, requireBuild, until } from './processes.ts'
 import { aRoll, aTownHere, draft, skipToClosing, statusOf, untilFrozen } from './town.ts'
 
@@ -52,7 +52,7 @@ describe('an election with files', () => {
         await psephosJson(['export', uuid, '--out', path('council.bel'), ...late])
         assert.ok(readFileSync(path('council.files/question-1.pdf')).equals(document))
         assert.ok(readFileSync(path('council.files/question-1-answer-30.jpg')).equals(aPublishedPortrait(29)))
-        assert.deepEqual(officialRefusals(readFileSync(path('council.bel')), uuid), [])
+        assert.deepEqual(officialRejections(readFileSync(path('council.bel')), uuid), [])
       } finally {
         await town.close()
       }

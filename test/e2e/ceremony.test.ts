@@ -15,7 +15,7 @@ import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-cl
 import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
 import { has } from '../support/programs/needs.ts'
 import { materialFromSeeds, materialOnChain } from '../support/trustees/material.ts'
-import { officialRefusals } from './official-tool.ts'
+import { officialRejections } from './official-tool.ts'
 import { type NodeProcess, requireBuild, startTrustee, until } from './processes.ts'
 import {
   aRoll,
@@ -23,10 +23,10 @@ import {
   aTrusteeHome,
   DRAFT,
   draft,
-  type Prepared,
+  type PreparedTownElection,
   skipToOpening,
   skipToResult,
-  type Town,
+  type RunningTown,
   untilFrozen,
 } from './town.ts'
 
@@ -92,7 +92,7 @@ function aloneAt(home: string): Alone {
 
 /** All key material of the ceremony is that of the seeds, whoever was killed whenever. */
 async function compareWithSeeds(
-  town: Town,
+  town: RunningTown,
   uuid: string,
   alone: Readonly<Record<string, string>>,
 ): Promise<void> {
@@ -120,7 +120,7 @@ async function compareWithSeeds(
 }
 
 /** Kills the trustees that run alone and one daemon when the commitments are there, and restarts them. */
-async function killInCeremony(town: Town, uuid: string, alone: readonly Alone[]): Promise<void> {
+async function killInCeremony(town: RunningTown, uuid: string, alone: readonly Alone[]): Promise<void> {
   await until('the trustees have committed themselves', async () => {
     const { step } = (await town.client.election(uuid)).ceremony
     return (step !== 'certificates' && step !== 'commitments') || undefined
@@ -131,7 +131,7 @@ async function killInCeremony(town: Town, uuid: string, alone: readonly Alone[])
   await town.start(VICTIM)
 }
 
-async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> {
+async function vote(town: RunningTown, { uuid, credentials }: PreparedTownElection): Promise<void> {
   const casts = credentials.map((credential) =>
     asResult(town.client.vote(uuid, credential, [[1, 0]], MAX_WAIT_MS)),
   )
@@ -139,11 +139,11 @@ async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> 
 }
 
 /** The result comes by itself; our audit and the official tool accept the archive. */
-async function finish(town: Town, uuid: string, skipTo: SkipTo): Promise<void> {
+async function finish(town: RunningTown, uuid: string, skipTo: SkipTo): Promise<void> {
   const record = await skipToResult(town, uuid, skipTo)
   assert.deepEqual(record.result, [[2n, 0n]])
   const { archive } = await town.client.export(uuid)
   const audit = auditArchive(archive)
   assert.ok(audit.ok, JSON.stringify(audit.checks.filter(({ ok }) => !ok)))
-  if (has(BELENIOS_TOOL)) assert.deepEqual(officialRefusals(archive, uuid), [])
+  if (has(BELENIOS_TOOL)) assert.deepEqual(officialRejections(archive, uuid), [])
 }

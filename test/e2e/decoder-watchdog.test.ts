@@ -1,7 +1,7 @@
 /** The watchdog that the fuzzer's processes run under, with decoders that hang, die and grow. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import type { Verdict } from '../fuzz/types.ts'
+import type { FuzzReport } from '../fuzz/types.ts'
 import { watch } from '../fuzz/watch.ts'
 import { ROOT } from '../support/source/source-files.ts'
 
@@ -11,7 +11,7 @@ const CHILD = join(ROOT, 'test/support/fuzz/bad-child.ts')
 describe('the watchdog of decoders', () => {
   it('convicts whoever hangs, dies or grows, and goes on with the decoders after it', async () => {
     const names = ['hangs', 'good', 'dies', 'grows', 'good']
-    const told: Verdict[] = []
+    const told: FuzzReport[] = []
     const verdicts = await watch(names, PLAN, (verdict) => told.push(verdict), {
       child: CHILD,
       hangMs: 3000,

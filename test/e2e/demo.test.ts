@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
-import { officialDiffAccepts, officialRefusals } from './official-tool.ts'
+import { officialDiffAccepts, officialRejections } from './official-tool.ts'
 import { isAlive, psephos, requireBuild } from './processes.ts'
 
 interface DemoResult {
@@ -115,7 +115,7 @@ describe('psephos demo', () => {
         result.result.map(({ length }) => length),
         [5, 6, 6],
       )
-      assert.deepEqual(officialRefusals(archive, result.election), [])
+      assert.deepEqual(officialRejections(archive, result.election), [])
     }))
 
   it('runs an election of several questions, with weights, that the official tool accepts, ballot by ballot', () =>
@@ -136,7 +136,7 @@ describe('psephos demo', () => {
       )
       assert.equal(result.voters, 8)
       assert.equal(result.ballots, 10)
-      assert.deepEqual(officialRefusals(archive, result.election), [])
+      assert.deepEqual(officialRejections(archive, result.election), [])
       const halfWay = new Uint8Array(readFileSync(join(out, 'half-way.bel')))
       assert.ok(officialDiffAccepts(halfWay, archive, result.election))
       assert.ok(!officialDiffAccepts(archive, halfWay, result.election), 'the tool does tell')

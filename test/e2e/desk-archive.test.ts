@@ -13,7 +13,7 @@ import { EXTERNAL, ROOT } from '../../scripts/build/settings.ts'
 import { deskArchive, FOLDER } from '../../scripts/desk-archive/archive.ts'
 import { SYSTEMS } from '../../scripts/desk-archive/systems.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { aBrowser, ask } from '../support/desk/desk.ts'
+import { aBrowser, requestPage } from '../support/desk/desk.ts'
 import { modesIn, unpack } from '../support/desk/unpack.ts'
 import { LINUX, skipWithout } from '../support/programs/needs.ts'
 import { requireBuild, until } from './processes.ts'
@@ -122,7 +122,7 @@ describe("the archive of the clerk's desk", () => {
         await browser.send('close', {})
       }
       await until('the end of the desk', async () => (existsSync(door) ? undefined : true))
-      await assert.rejects(ask(url), { code: /^ECONN/ })
+      await assert.rejects(requestPage(url), { code: /^ECONN/ })
     })
   })
 })

@@ -4,7 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { readdir } from 'node:fs/promises'
-import { atADesk, type Browser, type Reply } from '../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, type DeskReply } from '../support/desk/desk.ts'
 import { aMortalDesk } from '../support/desk/mortal-desk.ts'
 import { LINUX, program, skipWithout } from '../support/programs/needs.ts'
 import { aFullDisk } from '../support/storage/full-disk.ts'
@@ -14,8 +14,8 @@ import { requireBuild } from './processes.ts'
 /** Ends a step at the first page that says that there is no room. */
 class NoRoom extends Error {}
 
-function careful({ open, send, ...browser }: Browser): Browser {
-  const checked = (reply: Reply): Reply => {
+function careful({ open, send, ...browser }: DeskBrowser): DeskBrowser {
+  const checked = (reply: DeskReply): DeskReply => {
     if (/A file could not be saved.*Check that the disk has free space/s.test(reply.text)) throw new NoRoom()
     return reply
   }

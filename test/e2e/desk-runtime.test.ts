@@ -11,8 +11,8 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { zipSync } from 'fflate'
-import { fetchRuntime, type Source } from '../../scripts/desk-archive/runtime.ts'
-import { SYSTEMS, type System } from '../../scripts/desk-archive/systems.ts'
+import { fetchRuntime, type RuntimeSource } from '../../scripts/desk-archive/runtime.ts'
+import { SYSTEMS, type TargetSystem } from '../../scripts/desk-archive/systems.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { serveFolder } from './static-site.ts'
 
@@ -20,9 +20,9 @@ const LINUX = 'node-v1.2.3-linux-x64.tar.gz'
 const WINDOWS = 'node-v1.2.3-win-x64.zip'
 
 interface Release {
-  readonly source: Source
-  readonly linux: System
-  readonly windows: System
+  readonly source: RuntimeSource
+  readonly linux: TargetSystem
+  readonly windows: TargetSystem
   /** What the person who waits has read. */
   readonly lines: readonly string[]
   stopServer(): Promise<void>
@@ -67,7 +67,7 @@ function withRelease(use: (release: Release) => Promise<void>): Promise<void> {
 }
 
 /** Returns the two texts in what was fetched. */
-async function textsOf(system: System, source: Source): Promise<readonly string[]> {
+async function textsOf(system: TargetSystem, source: RuntimeSource): Promise<readonly string[]> {
   const { node, licence } = await fetchRuntime(system, source)
   return [node, licence].map((bytes) => Buffer.from(bytes).toString())
 }
@@ -105,7 +105,7 @@ describe('Node.js in the archive of the desk', () => {
   it('can be put into the folder by hand if the download fails, as the error says', () =>
     withRelease(async ({ source, linux }) => {
       const file = readFileSync(join(source.downloads, '../../release', LINUX))
-      const fails = async (reason: RegExp, changes: Partial<Source> = {}, system = linux): Promise<void> => {
+      const fails = async (reason: RegExp, changes: Partial<RuntimeSource> = {}, system = linux): Promise<void> => {
         const from = { ...source, ...changes }
         await assert.rejects(fetchRuntime(system, from), ({ message }: Error) => {
           assert.match(message, reason)

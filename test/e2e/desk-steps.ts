@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { createUuid, publicCredentialsJson } from '../../core/election/index.ts'
 import type { ElectionDraft } from '../../core/ledger/index.ts'
 import { elections } from '../../core/ledger/state/state.ts'
-import { type Browser, type DeskScene, PASSPHRASE, type Reply } from '../support/desk/desk.ts'
+import { type DeskBrowser, type DeskScene, PASSPHRASE, type DeskReply } from '../support/desk/desk.ts'
 import { beginDraft, formFields, WRITTEN, wholeForm } from '../support/desk/desk-drafts.ts'
 import { soon } from '../support/desk/ending.ts'
 import { previewList } from '../support/desk/lists.ts'
@@ -42,16 +42,16 @@ export interface StepScene extends DeskScene {
   readonly closed: string
 }
 
-export interface Step {
+export interface ClerkStep {
   readonly name: string
   /** Does the step like a clerk, who first looks at the page. */
-  readonly act: (browser: Browser, scene: StepScene) => Promise<Reply>
+  readonly act: (browser: DeskBrowser, scene: StepScene) => Promise<DeskReply>
   /** The page that the clerk opens after the desk was killed. */
   readonly page: (scene: StepScene) => string
   /** Whether the step works on a full disk, because it deletes files. */
   readonly makesRoom?: boolean
   /** Nothing is doubled, and nothing half done. */
-  readonly check: (scene: StepScene, reply: Reply) => Promise<void>
+  readonly check: (scene: StepScene, reply: DeskReply) => Promise<void>
 }
 
 const LIST = Buffer.from('Name\nAda\nBen\nCy\n')
@@ -73,7 +73,7 @@ const json = async (
 ): Promise<Record<string, unknown>> =>
   JSON.parse(await readFile(join(folder, 'elections', election, file), 'utf8'))
 
-async function bringList(browser: Browser, election: string): Promise<Reply> {
+async function bringList(browser: DeskBrowser, election: string): Promise<DeskReply> {
   const { text } = await previewList(browser, { election, list: LIST })
   const seen = /name="seen" value="(\w+)"/.exec(text)?.[1] ?? ''
   return browser.send('voters', { election, does: 'take', seen })
@@ -82,7 +82,7 @@ async function bringList(browser: Browser, election: string): Promise<Reply> {
 const COUNTED = { ballots: '2', 'votes-1-1': '1', 'votes-1-2': '1', 'votes-1-3': '0' }
 
 /** Types the totals, or goes on where the desk was, and signs them. */
-async function count(browser: Browser, election: string): Promise<Reply> {
+async function count(browser: DeskBrowser, election: string): Promise<DeskReply> {
   for (let pages = 0; pages < 10; pages++) {
     const page = await browser.open(`totals?election=${election}`)
     const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1]
@@ -93,7 +93,7 @@ async function count(browser: Browser, election: string): Promise<Reply> {
   assert.fail('the desk does not take the totals')
 }
 
-export const STEPS: readonly Step[] = [
+export const STEPS: readonly ClerkStep[] = [
   {
     name: 'a draft is saved',
     act: async (browser, { written }) => {
@@ -219,7 +219,7 @@ export const STEPS: readonly Step[] = [
 ]
 
 /** Brings the elections into the states that the steps need. */
-export async function prepare(scene: DeskScene, browser: Browser): Promise<StepScene> {
+export async function prepare(scene: DeskScene, browser: DeskBrowser): Promise<StepScene> {
   const { chain, folder } = scene
   const closed = anOpenElection(chain, { draft: { ...soon(chain), ...COMMON }, voters: 4 })
   extend(

@@ -2,20 +2,20 @@
 import { strict as assert } from 'node:assert'
 import { appendFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { about, type Finding, findingsView } from '../../apps/cli/doctor/findings.ts'
-import { clockFinding, publishedAddresses } from '../../apps/cli/doctor/peer.ts'
+import { resultMakers, type DoctorResult, resultsView } from '../../apps/cli/doctor/findings.ts'
+import { checkClock, publishedAddresses } from '../../apps/cli/doctor/peer.ts'
 import { plainText } from '../../apps/cli/layout/layout.ts'
 import { toHex } from '../../core/base/index.ts'
 import { listen } from '../../node/web/listener.ts'
 import { aTownWithPages } from '../browser/town.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from '../support/programs/pebble.ts'
-import { expectRefusal, psephos, psephosJson, requireBuild } from './processes.ts'
+import { expectFailure, psephos, psephosJson, requireBuild } from './processes.ts'
 
 /** Runs the command, and expects findings that begin with these texts: "CHECK STATE BASIS: TEXT". */
 async function expectFindings(args: readonly string[], ...expected: readonly string[]): Promise<void> {
   const { exitCode, stdout, stderr } = await psephos(['doctor', ...args, '--json'])
-  const { findings = assert.fail(stderr) } = JSON.parse(stdout) as { findings?: readonly Finding[] }
+  const { findings = assert.fail(stderr) } = JSON.parse(stdout) as { findings?: readonly DoctorResult[] }
   const lines = findings.map(({ check, state, basis, text }) => `${check} ${state} ${basis}: ${text}`)
   for (const one of expected)
     assert.ok(
@@ -86,22 +86,22 @@ describe('psephos doctor', () => {
   })
 
   it('does not take a slow answer for a wrong or a right clock', () => {
-    const states = [50, 600, 601, -501, 2101, -2001].map((time) => clockFinding(time, 0, 100).state)
+    const states = [50, 600, 601, -501, 2101, -2001].map((time) => checkClock(time, 0, 100).state)
     assert.deepEqual(states, ['ok', 'ok', 'warn', 'warn', 'fail', 'fail'])
-    assert.equal(clockFinding(4000, 0, 5000).state, 'not-checked')
+    assert.equal(checkClock(4000, 0, 5000).state, 'not-checked')
   })
 
   it("keeps a server's text on one marked line of limited length", () => {
-    const finding = about('health', 'claimed').ok(`a\nok${' '.repeat(99)}\u001b[2J\r${'x'.repeat(9999)}`)
+    const finding = resultMakers('health', 'claimed').ok(`a\nok${' '.repeat(99)}\u001b[2J\r${'x'.repeat(9999)}`)
     assert.match(
-      plainText(findingsView([finding])),
+      plainText(resultsView([finding])),
       /^ok +health +the node's own word: a ok �\[2J�x{1,700}\.{3}\n\n1 ok/,
     )
   })
 
   it('refuses wrong usage before it connects', async () => {
-    await expectRefusal(['doctor'], 'usage', /--home DIR/)
-    await expectRefusal(['doctor', '--home', 'none', '--network', 'abcd'], 'usage', /64 hexadecimal/)
-    await expectRefusal(['doctor', '--home', 'none', '--peer', 'city'], 'usage', /multiaddr/)
+    await expectFailure(['doctor'], 'usage', /--home DIR/)
+    await expectFailure(['doctor', '--home', 'none', '--network', 'abcd'], 'usage', /64 hexadecimal/)
+    await expectFailure(['doctor', '--home', 'none', '--peer', 'city'], 'usage', /multiaddr/)
   })
 })

@@ -10,9 +10,9 @@ import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
 import { has } from '../support/programs/needs.ts'
-import { officialRefusals } from './official-tool.ts'
+import { officialRejections } from './official-tool.ts'
 import { requireBuild, until } from './processes.ts'
-import { anElectionOpenAtOnce, aTown, type Prepared, skipToClosing, statusOf, type Town } from './town.ts'
+import { anElectionOpenAtOnce, aTown, type PreparedTownElection, skipToClosing, statusOf, type RunningTown } from './town.ts'
 
 const VALIDATORS = 4
 /** Longer than a height takes with every round's timer running out once. */
@@ -44,8 +44,8 @@ describe('an election whose daemons die', () => {
 
 /** Casts a ballot and keeps what was reported final. */
 async function vote(
-  town: Town,
-  { uuid, credentials }: Prepared,
+  town: RunningTown,
+  { uuid, credentials }: PreparedTownElection,
   reported: Reported,
   voter: number,
   yes: boolean,
@@ -56,7 +56,7 @@ async function vote(
 }
 
 /** SIGKILLs a random daemon at a random moment while three voters vote; then two more vote without it. */
-async function killOneWhileVoting(town: Town, election: Prepared, reported: Reported): Promise<number> {
+async function killOneWhileVoting(town: RunningTown, election: PreparedTownElection, reported: Reported): Promise<number> {
   const victim = randomInt(VALIDATORS)
   const afterMs = randomInt(2000)
   const said = `daemon ${victim + 1} killed after ${afterMs} ms`
@@ -71,7 +71,7 @@ async function killOneWhileVoting(town: Town, election: Prepared, reported: Repo
 }
 
 /** Starts a killed daemon again: it reaches the height and the state root of the others. */
-async function catchUp(town: Town, victim: number): Promise<void> {
+async function catchUp(town: RunningTown, victim: number): Promise<void> {
   await town.start(victim)
   const other = town.homes[(victim + 1) % VALIDATORS] ?? ''
   await until(`daemon ${victim + 1} catches up`, async () => {
@@ -86,7 +86,7 @@ async function catchUp(town: Town, victim: number): Promise<void> {
 /**
  * T29 Without a quorum nothing is finalised; when one daemon returns it goes on, with the ballot that waited.
  */
-async function loseTwo(town: Town, election: Prepared, reported: Reported): Promise<void> {
+async function loseTwo(town: RunningTown, election: PreparedTownElection, reported: Reported): Promise<void> {
   await Promise.all([town.kill(0), town.kill(2)])
   const survivor = town.homes[1] ?? ''
   await wait(500)
@@ -107,7 +107,7 @@ async function loseTwo(town: Town, election: Prepared, reported: Reported): Prom
 }
 
 /** SIGKILLs all daemons at once. After their restart, the network goes on by itself. */
-async function loseAll(town: Town): Promise<void> {
+async function loseAll(town: RunningTown): Promise<void> {
   const places = [...town.homes.keys()]
   const { height } = await statusOf(town.homes[0] ?? '')
   await Promise.all(places.map(town.kill))
@@ -118,7 +118,7 @@ async function loseAll(town: Town): Promise<void> {
 }
 
 /** Waits for the result, and compares archive, audit and official tool with what was reported. */
-async function finish(town: Town, { uuid }: Prepared, reported: Reported): Promise<void> {
+async function finish(town: RunningTown, { uuid }: PreparedTownElection, reported: Reported): Promise<void> {
   const { record } = await town.client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)
   const { archive } = await town.client.export(uuid)
   const audit = auditArchive(archive)
@@ -131,7 +131,7 @@ async function finish(town: Town, { uuid }: Prepared, reported: Reported): Promi
   assert.ok(late === 0 || late === 1)
   const yes = [...last.values()].filter((one) => one).length
   assert.deepEqual(record.result, [[BigInt(yes + late), BigInt(last.size - yes)]])
-  if (has(BELENIOS_TOOL)) assert.deepEqual(officialRefusals(archive, uuid), [])
+  if (has(BELENIOS_TOOL)) assert.deepEqual(officialRejections(archive, uuid), [])
   const states = await until('all nodes at one height', async () => {
     const all = await Promise.all(town.homes.map(statusOf))
     return all.every(({ height }) => height === all[0]?.height) ? all : undefined

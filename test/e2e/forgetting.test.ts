@@ -23,15 +23,15 @@ import {
   openOn,
   PROTECTION,
   reachMonth,
-  type Scene,
+  type TrusteeHomesScene,
   startWithMonthKeys,
   succeeds,
   withHomes,
 } from '../support/trustees/forgetting.ts'
 import { heldBy } from '../support/trustees/material.ts'
 import { recoverKey } from '../support/trustees/old-keys.ts'
-import { expectRefusal, HERE, MAIN, psephosJson, requireBuild, startTrustee, until } from './processes.ts'
-import { anElectionOpenAtOnce, aStartedTown, skipToResult, someOffices, statusOf, type Town } from './town.ts'
+import { expectFailure, HERE, MAIN, psephosJson, requireBuild, startTrustee, until } from './processes.ts'
+import { anElectionOpenAtOnce, aStartedTown, skipToResult, someOffices, statusOf, type RunningTown } from './town.ts'
 
 const MORTAL = fileURLToPath(new URL('../support/desk/mortal-process.mjs', import.meta.url))
 
@@ -65,7 +65,7 @@ describe('four validators with month keys', () => {
             const { latest, height } = await psephosJson<{ latest: string; height: number }>(forget)
             return (latest === before && (await statusOf(home)).height >= height) || undefined
           })
-          await expectRefusal(wish, 'home-in-use', /stop it first/)
+          await expectFailure(wish, 'home-in-use', /stop it first/)
           await town.kill(i)
           await psephosJson(wish)
           // The second trustee moves to another machine.
@@ -94,7 +94,7 @@ describe('four validators with month keys', () => {
 })
 
 /** Holds an election with one Yes. */
-async function hold(town: Town, skipTo: (time: number) => void): Promise<{ uuid: string; closesAt: number }> {
+async function hold(town: RunningTown, skipTo: (time: number) => void): Promise<{ uuid: string; closesAt: number }> {
   const election = await anElectionOpenAtOnce(town, 1, skipTo)
   await town.client.vote(election.uuid, election.credentials[0]!, [[1, 0]], MAX_WAIT_MS)
   assert.deepEqual((await skipToResult(town, election.uuid, skipTo)).result, [[1n, 0n]])
@@ -165,7 +165,7 @@ interface Checks {
  * Repeats the command after each kill. Returns the states that the kills have left.
  */
 async function killAtEachStep(
-  scene: Scene,
+  scene: TrusteeHomesScene,
   [command, ...options]: readonly string[],
   { afterKill, afterRetry }: Checks,
 ): Promise<readonly string[]> {

@@ -13,7 +13,7 @@ import { program, skipWithout } from '../support/programs/needs.ts'
 import { commandsOf } from '../support/source/document-commands.ts'
 import { ROOT } from '../support/source/source-files.ts'
 import { reservePorts } from './ports.ts'
-import { type CommandRun, MAIN, psephosJson, requireBuild, until } from './processes.ts'
+import { type ProcessRun, MAIN, psephosJson, requireBuild, until } from './processes.ts'
 import { skipToClosingAt, statusOf } from './town.ts'
 
 /** What the script prints before each of its loops that wait for a time of the election. */
@@ -69,7 +69,7 @@ async function followManual(directory: string, skipTo: SkipTo): Promise<void> {
  * Runs a script with the built `psephos` on its path; it and all it started end after a long silence. When it
  * prints {@link WAITING}, it gets a line of input after `skip`.
  */
-function runScript(script: string, directory: string, skip?: () => Promise<void>): Promise<CommandRun> {
+function runScript(script: string, directory: string, skip?: () => Promise<void>): Promise<ProcessRun> {
   const bin = join(directory, 'bin')
   mkdirSync(bin)
   writeFileSync(join(bin, 'psephos'), `#!/bin/sh\nexec '${process.execPath}' '${MAIN}' "$@"\n`)

@@ -1,7 +1,7 @@
 /** Enrolment through glewlwyd, an identity provider that shares no code with the libraries of psephos. */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { takeToken } from '../../client/enrolment/desks.ts'
+import { fetchToken } from '../../client/enrolment/desks.ts'
 import { anOpenEntry } from '../support/enrolment/log-in-entries.ts'
 import { inLogInTown, LOG_IN_ELECTION } from '../support/enrolment/log-in-town.ts'
 import { redirectOf, withGlewlwyd } from '../support/programs/glewlwyd.ts'
@@ -30,7 +30,7 @@ describe('a log-in at glewlwyd', () => {
           const entry = anOpenEntry({ network: networkId, election: LOG_IN_ELECTION })
           const form = await redirectOf(`${desk}log-in?nonce=${entry.nonce}&return=${desk}&by=reference`)
           const back = await redirectOf(await logIn(form))
-          const token = await takeToken({ desk, reference: back.split('.').at(-1)! })
+          const token = await fetchToken({ desk, reference: back.split('.').at(-1)! })
           const answer = await fetch(`${desk}entries`, {
             method: 'POST',
             body: JSON.stringify(entry.with(token)),

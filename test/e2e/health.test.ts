@@ -15,7 +15,7 @@ import { has, LINUX, program } from '../support/programs/needs.ts'
 import { PROMETHEUS } from '../support/programs/prometheus.ts'
 import { MAIN, psephos, requireBuild, until } from './processes.ts'
 import { type Prometheus, startPrometheus } from './prometheus.ts'
-import { aTown, type Town } from './town.ts'
+import { aTown, type RunningTown } from './town.ts'
 
 const VALIDATORS = 4
 
@@ -117,7 +117,7 @@ async function assertRoutes(http: string): Promise<void> {
   }
 }
 
-async function untilReady(town: Town, places: readonly number[]): Promise<void> {
+async function untilReady(town: RunningTown, places: readonly number[]): Promise<void> {
   for (const place of places)
     await until(`node ${place + 1} is ready`, async () =>
       (await readinessOf(town, place)).status === 200 ? true : undefined,
@@ -125,7 +125,7 @@ async function untilReady(town: Town, places: readonly number[]): Promise<void> 
 }
 
 /** Waits until a node says it, and then looks whether `psephos status` does. */
-async function untilSaid(town: Town, place: number, words: RegExp): Promise<void> {
+async function untilSaid(town: RunningTown, place: number, words: RegExp): Promise<void> {
   const codes = new Set(['silent-validators', 'no-quorum'])
   await until(`node ${place + 1}: ${words}`, async () => {
     const { situations } = (await (await fetch(`${urlOf(town, place)}/consensus`)).json()) as Diagnostics
@@ -135,14 +135,14 @@ async function untilSaid(town: Town, place: number, words: RegExp): Promise<void
   assert.match((await psephos(['status', '--home', town.homes[place] ?? ''])).stdout, words)
 }
 
-async function readinessOf(town: Town, place: number): Promise<Readiness> {
+async function readinessOf(town: RunningTown, place: number): Promise<Readiness> {
   const answer = await fetch(`${urlOf(town, place)}/readyz`)
   const { failing } = (await answer.json()) as Readiness
   return { status: answer.status, failing }
 }
 
 /** Where a node serves HTTP. */
-function urlOf({ homes }: Town, place: number): string {
+function urlOf({ homes }: RunningTown, place: number): string {
   const file = join(homes[place] ?? '', 'node.yaml')
   return `http://${parseSettings(readFileSync(file, 'utf8'), file).httpListen}`
 }

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { toHex } from '../../core/base/index.ts'
 import { openHome, type TrusteeCard } from '../../node/index.ts'
-import { expectRefusal, HERE, psephos, psephosJson, requireBuild, startNode, until } from './processes.ts'
+import { expectFailure, HERE, psephos, psephosJson, requireBuild, startNode, until } from './processes.ts'
 import { statusOf, testnet } from './town.ts'
 
 const PASSPHRASE = 'the passphrase of the town'
@@ -41,9 +41,9 @@ describe('keys at rest', () => {
   })
 
   it('an encrypted node refuses to start without its passphrase or with a wrong one', async () => {
-    await expectRefusal(['start', '--home', home], 'passphrase-missing', /give --passphrase-file FILE/)
+    await expectFailure(['start', '--home', home], 'passphrase-missing', /give --passphrase-file FILE/)
     const wrong = ['start', '--home', home, '--passphrase-file', other]
-    await expectRefusal(wrong, 'passphrase-wrong', /network\.key/, { program: HERE })
+    await expectFailure(wrong, 'passphrase-wrong', /network\.key/, { program: HERE })
   })
 
   it('starts with the passphrase out of a file, and tells its status without one', async () => {
@@ -82,12 +82,12 @@ describe('keys at rest', () => {
     const { roll } = await psephosJson<{ roll: string }>(['credentials', 'generate', ...election, ...letters])
     const key = join(town, 'registrar-1.key')
     const publish = ['roll', 'publish', 'aaaaaaaaaaaaaa', roll, '--key', key, '--home', home]
-    await expectRefusal(publish, 'passphrase-missing', /registrar-1\.key/)
-    await expectRefusal([...publish, '--passphrase-file', other], 'passphrase-wrong', /registrar-1\.key/)
+    await expectFailure(publish, 'passphrase-missing', /registrar-1\.key/)
+    await expectFailure([...publish, '--passphrase-file', other], 'passphrase-wrong', /registrar-1\.key/)
     const node = await startNode(home, ['--passphrase-file', passphrase], HERE)
     try {
       await until('the node finalises', async () => (await statusOf(home)).height || undefined)
-      await expectRefusal([...publish, '--passphrase-file', passphrase], 'unknown-election', /./)
+      await expectFailure([...publish, '--passphrase-file', passphrase], 'unknown-election', /./)
     } finally {
       assert.equal(await node.stop(), 0)
     }
@@ -109,10 +109,10 @@ describe('keys at rest', () => {
       ...genesis,
       ...passphrases,
     ]
-    await expectRefusal(restore, 'old-not-stopped', /--old-is-stopped/)
+    await expectFailure(restore, 'old-not-stopped', /--old-is-stopped/)
     const restored = await psephosJson<{ card: TrusteeCard }>([...restore, '--old-is-stopped'])
     assert.deepEqual(restored.card, card)
     assert.deepEqual(JSON.parse(readFileSync(at('new/card.json'), 'utf8')), card)
-    await expectRefusal([...restore, '--old-is-stopped'], 'trustee-exists', /never overwritten/)
+    await expectFailure([...restore, '--old-is-stopped'], 'trustee-exists', /never overwritten/)
   })
 })

@@ -8,7 +8,7 @@ import { createServer } from 'node:https'
 import type { AddressInfo, Server } from 'node:net'
 import { buffer } from 'node:stream/consumers'
 import { createSecureContext } from 'node:tls'
-import { Device } from '../../apps/cli/load/device.ts'
+import { SimulatedBrowser } from '../../apps/cli/load/device.ts'
 import { deviceOf } from '../bench/crowd/devices.ts'
 import { LOCAL_CERTIFICATE } from '../support/node/tls-server.ts'
 
@@ -43,12 +43,12 @@ for (const [version, aServer] of Object.entries(SERVERS))
     describe(`an imitated browser with ${version} and the TLS of ${tls}`, () => {
       let server: Server
       let node: URL
-      let device: Device
+      let device: SimulatedBrowser
       beforeEach(async () => {
         server = aServer()
         await once(server.listen(0, '127.0.0.1'), 'listening')
         node = new URL(`https://127.0.0.1:${(server.address() as AddressInfo).port}/`)
-        device = new Device(options)
+        device = new SimulatedBrowser(options)
       })
       afterEach(() => {
         device.close()

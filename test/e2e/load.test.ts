@@ -5,19 +5,19 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Fates, WindowFigures } from '../../apps/cli/load/book.ts'
-import type { Share } from '../../apps/cli/load/offer.ts'
+import type { OutcomeCounts, WindowFigures } from '../../apps/cli/load/book.ts'
+import type { PeerSubmitCounts } from '../../apps/cli/load/offer.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { expectRefusal, HERE, MAIN, psephos, psephosJson } from './processes.ts'
+import { expectFailure, HERE, MAIN, psephos, psephosJson } from './processes.ts'
 import { aroundSuite } from './suite.ts'
-import { anElectionOpenAtOnce, type Prepared } from './town.ts'
+import { anElectionOpenAtOnce, type PreparedTownElection } from './town.ts'
 
-type Report = Fates & {
+type Report = OutcomeCounts & {
   readonly ok: boolean
   readonly window: WindowFigures
-  readonly peers: readonly Share[]
+  readonly peers: readonly PeerSubmitCounts[]
 }
 
 const VOTERS = 110
@@ -25,7 +25,7 @@ const SETTLE = ['--settle', `${MAX_WAIT_MS / 1000}`]
 
 describe('a load on two validators', () => {
   let town: PagesTown
-  let election: Prepared
+  let election: PreparedTownElection
   let directory: string
   let home: string
   let ballots: string
@@ -75,8 +75,8 @@ describe('a load on two validators', () => {
     const load = ['--skip', '100', '--rate', '10', '--seconds', '1', '--warm-up', '0', ...SETTLE]
     const crowd = (pages: string): readonly string[] => run(...load, '--pages', pages).with(1, 'crowd')
     const wrong = `${town.pages[0]}elsewhere/`
-    await expectRefusal(crowd(wrong), 'no-peer', /elsewhere\/ does not answer a voter/)
-    await expectRefusal(crowd('town hall'), 'no-peer', /is not a web address/)
+    await expectFailure(crowd(wrong), 'no-peer', /elsewhere\/ does not answer a voter/)
+    await expectFailure(crowd('town hall'), 'no-peer', /is not a web address/)
     const report = await psephosJson<{ voters: number; receipts: number }>(crowd(town.pages.join()), {
       program: MAIN,
     })
@@ -102,24 +102,24 @@ describe('a load on two validators', () => {
   })
 
   it('refuses what cannot be: ballots of another election, too few of them, a file that is damaged', async () => {
-    await expectRefusal(
+    await expectFailure(
       run('--rate', '200'),
       'too-few-ballots',
       /has 110 ballots, but 200 a second need 13000/,
     )
     const other = ['load', 'run', 'NoSuchElection1', '--ballots', ballots, '--rate', '1', '--home', home]
-    await expectRefusal(other, 'wrong-election', new RegExp(election.uuid))
-    await expectRefusal(
+    await expectFailure(other, 'wrong-election', new RegExp(election.uuid))
+    await expectFailure(
       ['load', 'run', election.uuid, '--ballots', election.roll, '--rate', '1', '--home', home],
       'ballots-malformed',
       /is not a file of prepared ballots/,
     )
     const prepare = ['load', 'prepare', election.uuid, '--out', ballots, '--home', home, '--credentials']
     const voters = join(town.directory, 'voters.csv')
-    await expectRefusal([...prepare, voters], 'credentials-invalid', /line 1: there is no valid credential/)
+    await expectFailure([...prepare, voters], 'credentials-invalid', /line 1: there is no valid credential/)
     const credentials = join(town.directory, `letters-${election.uuid}`, 'credentials.csv')
-    await expectRefusal([...prepare, credentials, '--count', '111'], 'too-few-credentials', /has 110/)
-    await expectRefusal([...prepare, credentials], 'file-exists', /load\.ballots/)
+    await expectFailure([...prepare, credentials, '--count', '111'], 'too-few-credentials', /has 110/)
+    await expectFailure([...prepare, credentials], 'file-exists', /load\.ballots/)
     assert.ok(readFileSync(ballots).length > 0)
   })
 })

@@ -18,14 +18,14 @@ import {
   type IdentityProvider,
   logInByForm,
 } from '../support/enrolment/identity-provider.ts'
-import { officialRefusals } from './official-tool.ts'
-import { type CommandRun, type NodeProcess, psephosJson, startDesk } from './processes.ts'
-import { DRAFT, type Town } from './town.ts'
+import { officialRejections } from './official-tool.ts'
+import { type ProcessRun, type NodeProcess, psephosJson, startDesk } from './processes.ts'
+import { DRAFT, type RunningTown } from './town.ts'
 
 const DESKS: readonly number[] = [1, 2, 3]
 
 export interface LogInOffice {
-  readonly town: Town
+  readonly town: RunningTown
   readonly provider: IdentityProvider
   /** Names on the list of voters, which are also those at the provider. */
   readonly voters: readonly string[]
@@ -46,14 +46,14 @@ export interface LogInTimes {
 }
 
 /** An election under way. */
-export interface Enrolling {
+export interface EnrollingElection {
   readonly uuid: string
   readonly exchange: string
   readonly startedAt: number
   readonly times: LogInTimes
 }
 
-export interface OpenDesk {
+export interface SpawnedEnrolmentServer {
   readonly address: string
   readonly config: string
   readonly process: NodeProcess
@@ -68,7 +68,7 @@ export const desksFrom = (port: number): readonly string[] =>
  * log in, and are not on the list; `twins` are on two lines.
  */
 export async function aLogInOffice(
-  town: Town,
+  town: RunningTown,
   {
     voters,
     others = [],
@@ -99,7 +99,7 @@ export async function draftExchanged(
   { town, home, path, voters }: LogInOffice,
   times: LogInTimes,
   file: object = DRAFT,
-): Promise<Enrolling> {
+): Promise<EnrollingElection> {
   const startedAt = Date.now()
   const at = (seconds: number): string => new Date(startedAt + seconds * 1000).toISOString()
   const [[opensAt, closesAt], [from, to]] = [times.exchange, times.vote]
@@ -119,8 +119,8 @@ export async function draftExchanged(
 /** Starts a server for each registrar. All of them know each other. */
 export async function openDesks(
   { provider, registrars, home, town, path, port, pages }: LogInOffice,
-  { uuid, startedAt, times }: Enrolling,
-): Promise<readonly OpenDesk[]> {
+  { uuid, startedAt, times }: EnrollingElection,
+): Promise<readonly SpawnedEnrolmentServer[]> {
   const addresses = desksFrom(port)
   const clientOf = (desk: number): string => `desk-${desk}`
   return Promise.all(
@@ -168,7 +168,7 @@ export async function enrolByCommand(
   { home }: Pick<LogInOffice, 'home'>,
   name: string,
   options: readonly string[],
-): Promise<CommandRun> {
+): Promise<ProcessRun> {
   let [stdout, stderr] = ['', '']
   let browsing: Promise<void> | undefined
   const exitCode = await runCommandLine(['credentials', 'enrol', ...options, ...home], {
@@ -200,8 +200,8 @@ async function browse(door: string, name: string): Promise<void> {
  */
 export async function rollOfTickets(
   { path, voters }: LogInOffice,
-  { uuid, exchange, startedAt, times }: Enrolling,
-  desks: readonly OpenDesk[],
+  { uuid, exchange, startedAt, times }: EnrollingElection,
+  desks: readonly SpawnedEnrolmentServer[],
 ): Promise<string> {
   await wait(Math.max(0, startedAt + times.enrolled * 1000 - Date.now()))
   const evidence = await Promise.all(
@@ -255,14 +255,14 @@ export async function settled({ town }: LogInOffice, uuid: string, phase: Phase)
  */
 export async function checkArchives(
   { town, voters }: LogInOffice,
-  { uuid, exchange }: Enrolling,
+  { uuid, exchange }: EnrollingElection,
   credentials: readonly string[],
 ): Promise<void> {
   const archives = await Promise.all(
     [uuid, exchange].map(async (one) => (await town.client.export(one)).archive),
   )
   for (const [i, one] of [uuid, exchange].entries()) {
-    assert.deepEqual(officialRefusals(archives[i]!, one), [])
+    assert.deepEqual(officialRejections(archives[i]!, one), [])
     assert.ok(auditArchive(archives[i]!).ok)
   }
   const yes = Math.ceil(voters.length / 2)
@@ -281,7 +281,7 @@ export async function checkArchives(
 /** No log of a node or server says who enrolled, or what they handed in. */
 export function checkLogs(
   { town }: LogInOffice,
-  desks: readonly OpenDesk[],
+  desks: readonly SpawnedEnrolmentServer[],
   voters: readonly LoggedVoter[],
 ): void {
   const processes = [...town.nodes.values(), ...desks.map((desk) => desk.process)]

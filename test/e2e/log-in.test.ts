@@ -16,18 +16,18 @@ import {
   checkArchives,
   checkLogs,
   draftExchanged,
-  type Enrolling,
+  type EnrollingElection,
   enrolByCommand,
   type LogInOffice,
   type LogInTimes,
-  type OpenDesk,
+  type SpawnedEnrolmentServer,
   openDesks,
   rollOfTickets,
   settled,
   signRoll,
 } from './log-in-office.ts'
 import { reservePorts } from './ports.ts'
-import { type CommandRun, psephos, psephosJson, requireBuild } from './processes.ts'
+import { type ProcessRun, psephos, psephosJson, requireBuild } from './processes.ts'
 import { aTownHere, skipToClosing, untilFrozen } from './town.ts'
 
 const VOTERS: readonly string[] = ['ada', 'ben', 'cleo', 'dora']
@@ -90,12 +90,12 @@ async function holdElection(office: LogInOffice, skipTo: SkipTo): Promise<void> 
 /** Has all voters enrol, and one of them twice. Returns the files of the credentials that count. */
 async function enrolAll(
   office: LogInOffice,
-  { uuid }: Enrolling,
-  desks: readonly OpenDesk[],
+  { uuid }: EnrollingElection,
+  desks: readonly SpawnedEnrolmentServer[],
   skipTo: SkipTo,
 ): Promise<readonly string[]> {
   const [own, second, third] = desks.map(({ address }) => address)
-  const enrol = (name: string, desk = own, file = `${name}-${uuid}.txt`): Promise<CommandRun> =>
+  const enrol = (name: string, desk = own, file = `${name}-${uuid}.txt`): Promise<ProcessRun> =>
     enrolByCommand(office, name, ['--election', uuid, '--log-in', desk ?? '', '--out', office.path(file)])
   const lost = await enrol('ada', own, `lost-${uuid}.txt`)
   assert.equal(lost.exitCode, 0, lost.stderr)
@@ -118,7 +118,7 @@ async function enrolAll(
 
 /** Everybody is on the roll. The lost credential is not. */
 async function checkRoll({ home, path }: LogInOffice, uuid: string, files: readonly string[]): Promise<void> {
-  const check = (file: string): Promise<CommandRun> =>
+  const check = (file: string): Promise<ProcessRun> =>
     psephos(['credentials', 'check', uuid, '--credential', file, ...home])
   const lost = await check(path(`lost-${uuid}.txt`))
   assert.match(lost.stderr, /unknown-credential: .*show \S+enrolment\.json to .*the town hall/)

@@ -9,14 +9,14 @@ import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { anOffice } from '../support/node/founders.ts'
 import { reservePorts } from './ports.ts'
 import { psephos, psephosJson, until } from './processes.ts'
-import { aTownHere, type Town } from './town.ts'
+import { aTownHere, type RunningTown } from './town.ts'
 
 interface Decisions {
   readonly decided: boolean
   readonly motions: readonly { readonly from: number; readonly isLatest?: true }[]
 }
 
-function inTown(options: readonly string[], use: (town: Town) => Promise<void>): Promise<void> {
+function inTown(options: readonly string[], use: (town: RunningTown) => Promise<void>): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const town = await aTownHere(join(directory, 'town'), 2, options)
     await use(town).finally(() => town.close())
@@ -24,7 +24,7 @@ function inTown(options: readonly string[], use: (town: Town) => Promise<void>):
 }
 
 /** Lets both validators admit a registrar, and returns the motion, the decision and the first preview. */
-async function admitClerk({ directory, homes, client }: Town, ...options: readonly string[]) {
+async function admitClerk({ directory, homes, client }: RunningTown, ...options: readonly string[]) {
   const card = anOffice('registrar', 'Clerk', new Date(Date.now() - 1000).toISOString())
   const file = join(directory, 'clerk.json')
   await writeFile(file, encodeCard(card))

@@ -8,9 +8,9 @@ import { join } from 'node:path'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { reservePorts } from './ports.ts'
-import { expectRefusal, HERE, type NodeProcess, psephos, psephosJson, startNode, until } from './processes.ts'
+import { expectFailure, HERE, type NodeProcess, psephos, psephosJson, startNode, until } from './processes.ts'
 import { aroundSuite } from './suite.ts'
-import { anElectionOpenAtOnce, aTownHere, statusOf, type Town } from './town.ts'
+import { anElectionOpenAtOnce, aTownHere, statusOf, type RunningTown } from './town.ts'
 
 interface Head {
   readonly height: number
@@ -39,7 +39,7 @@ async function addressOf(home: string): Promise<string> {
 
 describe('without a vote', () => {
   let directory: string
-  let town: Town
+  let town: RunningTown
   let skipTo: SkipTo
   aroundSuite((runTests) =>
     withDirectoryAndClock(async (temporary, skip) => {
@@ -112,7 +112,7 @@ describe('without a vote', () => {
   })
 })
 
-async function firstStart(town: Town, home: string): Promise<NodeProcess> {
+async function firstStart(town: RunningTown, home: string): Promise<NodeProcess> {
   const peer = await addressOf(town.homes[0] ?? '')
   const listen = `/ip4/127.0.0.1/tcp/${await reservePorts(1)}`
   const options = ['--observe', '--genesis', town.genesis, '--peer', peer, '--listen', listen]
@@ -132,7 +132,7 @@ async function firstStart(town: Town, home: string): Promise<NodeProcess> {
 }
 
 /** A client that knows only the observer gets everything from it. */
-async function serves(town: Town, home: string, uuid: string, out: string): Promise<void> {
+async function serves(town: RunningTown, home: string, uuid: string, out: string): Promise<void> {
   const only = ['--genesis', town.genesis, '--peer', await addressOf(home)]
   const exported = await psephosJson<{ ballots: number }>(['export', uuid, '--out', out, ...only])
   assert.equal(exported.ballots, 1)
@@ -141,13 +141,13 @@ async function serves(town: Town, home: string, uuid: string, out: string): Prom
 }
 
 /** The addresses of the other validators are in the genesis file. */
-async function outlivesItsPeer(town: Town, home: string, credential: string, uuid: string): Promise<void> {
+async function outlivesItsPeer(town: RunningTown, home: string, credential: string, uuid: string): Promise<void> {
   await town.kill(0)
   await town.client.vote(uuid, credential, [[0, 1]], MAX_WAIT_MS)
   await reaches(home, town.homes[1] ?? '')
 }
 
-async function secondStart(town: Town, home: string, observer: NodeProcess): Promise<NodeProcess> {
+async function secondStart(town: RunningTown, home: string, observer: NodeProcess): Promise<NodeProcess> {
   const address = await addressOf(home)
   await observer.kill()
   const again = await startNode(home, ['--observe'], HERE)
@@ -156,10 +156,10 @@ async function secondStart(town: Town, home: string, observer: NodeProcess): Pro
   return again
 }
 
-async function refusals(town: Town, home: string, directory: string): Promise<void> {
+async function refusals(town: RunningTown, home: string, directory: string): Promise<void> {
   const start = ['start', '--log-level', 'silent', '--home']
   const refuses = (args: readonly string[], code: string, message: RegExp): Promise<void> =>
-    expectRefusal(args, code, message, { program: HERE })
+    expectFailure(args, code, message, { program: HERE })
   const observe = (...words: string[]): string[] => [...start, ...words, '--observe']
   const other = join(directory, 'other')
   await psephosJson(['testnet', other])
@@ -179,13 +179,13 @@ async function refusals(town: Town, home: string, directory: string): Promise<vo
 }
 
 /** Restarts a validator, which ends a rest of the network. */
-async function wake(town: Town): Promise<void> {
+async function wake(town: RunningTown): Promise<void> {
   await town.kill(2)
   await town.start(2)
 }
 
 /** Two heads, a line each, and then an end in order. */
-async function watches(town: Town, store: string): Promise<void> {
+async function watches(town: RunningTown, store: string): Promise<void> {
   const line = /^\S.* {2}height (\d+) {2}\S+Z {2}[0-9a-f]{16} {2}by [2-4] peers$/gm
   const args = ['light', 'watch', '--genesis', town.genesis, '--store', store, '--json']
   let waking: Promise<void> | undefined
@@ -205,13 +205,13 @@ async function watches(town: Town, store: string): Promise<void> {
   assert.equal(head.height, heights.at(-1))
 }
 
-async function refuseStores(town: Town, directory: string, store: string): Promise<void> {
+async function refuseStores(town: RunningTown, directory: string, store: string): Promise<void> {
   const other = join(directory, 'other-town')
   await psephosJson(['testnet', other, '--validators', '1'])
   const genesis = join(other, 'genesis.json')
   const sync = ['light', 'sync', '--store']
-  await expectRefusal([...sync, store, '--genesis', genesis], 'wrong-network', /store is of network/)
-  await expectRefusal(
+  await expectFailure([...sync, store, '--genesis', genesis], 'wrong-network', /store is of network/)
+  await expectFailure(
     [...sync, join(directory, 'other-light'), '--genesis', genesis, '--peer', town.addresses[0] ?? ''],
     'no-peer',
     /no peer answers/,
@@ -219,5 +219,5 @@ async function refuseStores(town: Town, directory: string, store: string): Promi
   const full = join(directory, 'full-store')
   mkdirSync(full)
   writeFileSync(join(full, 'letter.txt'), 'no store')
-  await expectRefusal([...sync, full, '--genesis', town.genesis], 'store-foreign', /something else/)
+  await expectFailure([...sync, full, '--genesis', town.genesis], 'store-foreign', /something else/)
 }

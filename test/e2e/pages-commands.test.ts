@@ -5,8 +5,8 @@ import { mkdtemp } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { expectRefusal, psephos, psephosJson, requireBuild } from './processes.ts'
-import { type Sent, type StaticSite, serveFolder } from './static-site.ts'
+import { expectFailure, psephos, psephosJson, requireBuild } from './processes.ts'
+import { type StaticResponse, type StaticSite, serveFolder } from './static-site.ts'
 
 interface Exported {
   readonly done: boolean
@@ -114,7 +114,7 @@ describe('psephos pages', () => {
   it('names a changed file, a missing one, and headers that are gone or weaker, with what they mean', async () => {
     const names = readdirSync(folder)
     const [changed = '', missing = ''] = names.filter((name) => name.startsWith('part-'))
-    const site = await serveFolder(folder, (name, sent): Sent => {
+    const site = await serveFolder(folder, (name, sent): StaticResponse => {
       if (name === missing) return { ...sent, status: 404 }
       const { 'referrer-policy': _, ...headers } = sent.headers
       const policy = headers['content-security-policy']?.replace("script-src 'self'", 'script-src *') ?? ''
@@ -214,13 +214,13 @@ describe('psephos pages', () => {
   it('refuses settings with which the pages would not work, and names the option', async () => {
     const genesis = ['--genesis', join(town, 'one', 'genesis.json')]
     const refused = (more: readonly string[], message: RegExp): Promise<void> =>
-      expectRefusal(['pages', 'export', join(town, 'no'), ...more], 'usage', message)
+      expectFailure(['pages', 'export', join(town, 'no'), ...more], 'usage', message)
     await refused([], /--home DIR, or --genesis FILE/)
     await refused(genesis, /need nodes to ask: .* --host/)
     await refused([...genesis, '--host', 'city'], /--host city: expected a web address/)
     const secure = ['--address', 'https://vote.city.example/']
     await refused([...genesis, ...secure, '--host', 'http://node.city.example'], /--host http:.*has no TLS/)
     await refused([...genesis, '--host', ...HOSTS, '--email', 'x'], /--office NAME/)
-    await expectRefusal(['pages', 'check', 'http://city.example'], 'page-invalid', /use https/)
+    await expectFailure(['pages', 'check', 'http://city.example'], 'page-invalid', /use https/)
   })
 })

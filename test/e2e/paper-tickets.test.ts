@@ -10,10 +10,10 @@ import type { ElectionRecord } from '../../core/ledger/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { psephos, psephosJson, requireBuild } from './processes.ts'
-import { aTownHere, DRAFT, draft, publish, skipToClosing, type Town, untilFrozen } from './town.ts'
+import { aTownHere, DRAFT, draft, publish, skipToClosing, type RunningTown, untilFrozen } from './town.ts'
 
 /** Waits until voting begins, or for the result. Fails if the election was abandoned, or is already over. */
-async function reaches({ client }: Town, uuid: string, phase: 'open' | 'tallied'): Promise<ElectionRecord> {
+async function reaches({ client }: RunningTown, uuid: string, phase: 'open' | 'tallied'): Promise<ElectionRecord> {
   const before: readonly string[] = [
     'draft',
     'frozen',
@@ -38,7 +38,7 @@ describe('a voter on paper whose credential nobody knows', () => {
     }))
 })
 
-async function holdElection(town: Town, directory: string, skipTo: SkipTo): Promise<void> {
+async function holdElection(town: RunningTown, directory: string, skipTo: SkipTo): Promise<void> {
   const path = (name: string): string => join(directory, name)
   const start = Date.now()
   const hour = (count: number): number => start + count * 3_600_000

@@ -13,14 +13,14 @@ import { networkIdOf } from '../../core/ledger/index.ts'
 import { loadKey } from '../../node/keys/keys.ts'
 import { close, openDesk } from '../browser/desk/clerk.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { aBrowser, type Browser } from '../support/desk/desk.ts'
+import { aBrowser, type DeskBrowser } from '../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields } from '../support/desk/desk-drafts.ts'
 import { previewList } from '../support/desk/lists.ts'
 import { settingsOf } from '../support/desk/mail-desk.ts'
 import { aMailServer } from '../support/office/mail-server.ts'
 import { requireBuild } from './processes.ts'
 
-function inPractice(browser: Browser): Browser {
+function inPractice(browser: DeskBrowser): DeskBrowser {
   return {
     ...browser,
     open: (page) => browser.open(`practice/${page}`),
@@ -28,7 +28,7 @@ function inPractice(browser: Browser): Browser {
   }
 }
 
-async function assertSeparate(real: Browser, path: string): Promise<void> {
+async function assertSeparate(real: DeskBrowser, path: string): Promise<void> {
   for (const page of ['key', 'key-file', 'card', 'backup', 'invitation', 'reply', 'reply-file'])
     assert.equal((await inPractice(real).open(page)).status, 404, page)
   const key = await loadKey(join(path, 'keys/registrar/registrar.key'), 'registrar')
@@ -50,7 +50,7 @@ async function assertSeparate(real: Browser, path: string): Promise<void> {
   await assert.rejects(voter.elections().finally(() => voter.close()))
 }
 
-async function prepareOwnElection(desk: Browser): Promise<void> {
+async function prepareOwnElection(desk: DeskBrowser): Promise<void> {
   const election = await aDraftAtTheDesk(desk)
   const checking = await desk.open(`publish?election=${election}`)
   assert.doesNotMatch(checking.text, /type="password"/)
@@ -63,7 +63,7 @@ async function prepareOwnElection(desk: Browser): Promise<void> {
   assert.match((await desk.send('codes', codes)).text, /You have signed the list(?!.*other registrars)/s)
 }
 
-async function assertMarkedMails(desk: Browser, election: string): Promise<void> {
+async function assertMarkedMails(desk: DeskBrowser, election: string): Promise<void> {
   const server = await aMailServer()
   try {
     await desk.send('mail-server', { ...settingsOf(server), election })
@@ -83,7 +83,7 @@ describe("the desk's practice", () => {
     inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'practice')
       let { url, desk } = await openDesk(directory)
-      const restart = async (): Promise<Browser> => {
+      const restart = async (): Promise<DeskBrowser> => {
         await close(desk, 'SIGKILL')
         ;({ url, desk } = await openDesk(directory))
         return aBrowser(url)

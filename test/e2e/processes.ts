@@ -14,7 +14,7 @@ import { runCommandLine } from '../../apps/cli/run.ts'
 import { MIN_SCRYPT_N } from '../../node/keys/limits.ts'
 import { assertFields } from '../promises/json-fields.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { rememberSignatures } from '../support/consensus/remembered-signatures.ts'
+import { memoizeSignatures } from '../support/consensus/remembered-signatures.ts'
 import { runCommand } from '../unit/cli/command-line.ts'
 
 /** The executable of the build. */
@@ -27,7 +27,7 @@ export const MAIN: string = fileURLToPath(new URL('../../dist/program/main.js', 
 export const HERE = 'this process'
 
 /** What a command printed and how it ended. */
-export interface CommandRun {
+export interface ProcessRun {
   readonly exitCode: number | null
   readonly stdout: string
   readonly stderr: string
@@ -42,7 +42,7 @@ export function requireBuild(): void {
 }
 
 /** How a command is run. All but `stdin` need a process of its own. */
-export interface RunOptions {
+export interface ProcessRunOptions {
   readonly stdin?: string
   /** After this time the process is killed. */
   readonly limitMs?: number
@@ -57,13 +57,13 @@ export interface RunOptions {
 const ALWAYS_ALONE = /^(?:demo|start|trustee run)\b/
 
 /** Runs `psephos` to its end, in a process of its own if the command or an option needs one. */
-export function psephos(args: readonly string[], options: RunOptions = {}): Promise<CommandRun> {
+export function psephos(args: readonly string[], options: ProcessRunOptions = {}): Promise<ProcessRun> {
   const { stdin, ...others } = options
   const isAlone = ALWAYS_ALONE.test(args.join(' ')) || Object.keys(others).length > 0
   return isAlone && options.program !== HERE ? runAlone(args, options) : runCommand(args, stdin)
 }
 
-function runAlone(args: readonly string[], options: RunOptions): Promise<CommandRun> {
+function runAlone(args: readonly string[], options: ProcessRunOptions): Promise<ProcessRun> {
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, [options.program ?? MAIN, ...args], {
       cwd: options.cwd,
@@ -94,7 +94,7 @@ function runAlone(args: readonly string[], options: RunOptions): Promise<Command
 }
 
 /** Runs `psephos --json` and gives the one object that it printed; fails where the command does. */
-export async function psephosJson<T>(args: readonly string[], options: RunOptions = {}): Promise<T> {
+export async function psephosJson<T>(args: readonly string[], options: ProcessRunOptions = {}): Promise<T> {
   const run = await psephos([...args, '--json'], options)
   assert.equal(run.exitCode, 0, `psephos ${args.join(' ')}: ${run.stderr}${run.stdout}`)
   assert.equal(run.stdout.trimEnd().split('\n').length, 1, 'one JSON object on stdout')
@@ -104,11 +104,11 @@ export async function psephosJson<T>(args: readonly string[], options: RunOption
 }
 
 /** Expects a refusal: exit code, one line with this code, the same in JSON, and no stack. */
-export async function expectRefusal(
+export async function expectFailure(
   args: readonly string[],
   code: string,
   message: RegExp,
-  options: RunOptions = {},
+  options: ProcessRunOptions = {},
 ): Promise<void> {
   const run = await psephos([...args, '--json'], options)
   const said = `psephos ${args.join(' ')}: ${run.stderr}${run.stdout}`
@@ -212,7 +212,7 @@ export async function startProcess(
 }
 
 async function startHere(home: string, args: readonly string[]): Promise<NodeProcess> {
-  rememberSignatures()
+  memoizeSignatures()
   const stopping = new AbortController()
   let log = ''
   const stderr = { write: (text: string) => (log += text) }

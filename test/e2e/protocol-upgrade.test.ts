@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { decide } from './decide.ts'
-import { expectRefusal, psephos, psephosJson, requireBuild, until } from './processes.ts'
+import { expectFailure, psephos, psephosJson, requireBuild, until } from './processes.ts'
 import { someOffices, statusOf, untilBlocksOrRest } from './town.ts'
 
 /** Enough for two more commands before the effect. */
@@ -69,7 +69,7 @@ describe('an upgrade of the protocol that a daemon does not know', () => {
       assert.match(ended.stderr, /"level":"warn",.*install a release that knows the next protocol version/)
       const reason = new RegExp(`upgrade-needed: protocol version ${UNKNOWN} holds from height ${at} on`)
       assert.match(ended.stderr, new RegExp(`\\nerror: ${reason.source}`))
-      await expectRefusal(['start', '--home', home], 'upgrade-needed', reason)
+      await expectFailure(['start', '--home', home], 'upgrade-needed', reason)
       const { exitCode, stdout: findings } = await psephos(['repair', '--home', home])
       assert.equal(exitCode, 0, findings)
     }))

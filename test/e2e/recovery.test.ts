@@ -15,10 +15,10 @@ import { HERE, type NodeProcess, psephos, psephosJson, startProcess, until } fro
 import {
   anElectionOpenAtOnce,
   aTownHere,
-  type OpenElection,
+  type OpenTownElection,
   skipToResult,
   statusOf,
-  type Town,
+  type RunningTown,
 } from './town.ts'
 
 interface Printed {
@@ -61,7 +61,7 @@ function edit(home: string, from: RegExp, to: string): void {
   writeFileSync(path, settings.replace(from, to))
 }
 
-async function vote(town: Town, { uuid, letters }: OpenElection, voter: number): Promise<string> {
+async function vote(town: RunningTown, { uuid, letters }: OpenTownElection, voter: number): Promise<string> {
   const receipt = join(town.directory, `${voter}.receipt`)
   const ballot = ['--credential', letters[voter] ?? '', '--answers', '[[1,0]]', '--receipt', receipt]
   await psephosJson(['vote', uuid, ...ballot, '--home', town.homes[0] ?? ''])

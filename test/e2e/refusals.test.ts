@@ -10,7 +10,7 @@ import { decodeOutcomes, encodeTransactionBatch } from '../../network/index.ts'
 import { systemRandom } from '../../node/index.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { expectRefusal, psephos, psephosJson } from './processes.ts'
+import { expectFailure, psephos, psephosJson } from './processes.ts'
 import { aroundSuite } from './suite.ts'
 import {
   anAbandonedElection,
@@ -18,15 +18,15 @@ import {
   aTown,
   DRAFT,
   draft,
-  type Prepared,
+  type PreparedTownElection,
   statusOf,
-  type Town,
+  type RunningTown,
 } from './town.ts'
 
 describe('bad input', () => {
-  let town: Town
+  let town: RunningTown
   let skipTo: SkipTo
-  let election: Prepared
+  let election: PreparedTownElection
   let directory: string
   let home: string
 
@@ -56,19 +56,19 @@ describe('bad input', () => {
 
   it('a vote with an unknown credential, or with none', async () => {
     const stranger = file('stranger.txt', createCredential(systemRandom))
-    await expectRefusal(vote(stranger, '[[1,0]]'), 'unknown-credential', /roll of election/)
-    await expectRefusal(
+    await expectFailure(vote(stranger, '[[1,0]]'), 'unknown-credential', /roll of election/)
+    await expectFailure(
       vote(file('words.txt', 'my vote'), '[[1,0]]'),
       'unknown-credential',
       /typing error in the credential/,
     )
-    await expectRefusal(vote(join(directory, 'missing.txt'), '[[1,0]]'), 'file-not-found', /missing\.txt/)
+    await expectFailure(vote(join(directory, 'missing.txt'), '[[1,0]]'), 'file-not-found', /missing\.txt/)
   })
 
   it('answers that break min or max, or are none', async () => {
     const [letter = ''] = election.letters
     for (const answers of ['[[1,1]]', '[[2,-1]]', '[[1,0],[1,0]]', 'yes'])
-      await expectRefusal(vote(letter, answers), 'answers-invalid', /./)
+      await expectFailure(vote(letter, answers), 'answers-invalid', /./)
   })
 
   it('a vote in an election that is unknown, or not open yet', async () => {
@@ -83,10 +83,10 @@ describe('bad input', () => {
       '--home',
       home,
     ]
-    await expectRefusal(unknown, 'unknown-election', /NoSuchElection1/)
+    await expectFailure(unknown, 'unknown-election', /NoSuchElection1/)
     const uuid = await draft(town, { ...DRAFT, opensAt: '+30m' })
     const early = ['vote', uuid, '--credential', letter, '--answers', '[[1,0]]', '--home', home]
-    await expectRefusal(early, 'not-open', /opens at 20/)
+    await expectFailure(early, 'not-open', /opens at 20/)
   })
 
   it('T05 T09 a malformed ballot, and a forged one, handed to a node past the commands', async () => {
@@ -120,24 +120,24 @@ describe('bad input', () => {
     const drafting = (name: string, json: object, key = town.administratorKey): readonly string[] => {
       return ['election', 'draft', file(name, JSON.stringify(json)), '--key', key, '--home', home]
     }
-    await expectRefusal(
+    await expectFailure(
       drafting('unknown.json', { ...DRAFT, colour: 'red' }),
       'draft-invalid',
       /unknown field "colour"/,
     )
-    await expectRefusal(
+    await expectFailure(
       drafting('times.json', { ...DRAFT, closesAt: '+1s' }),
       'draft-invalid',
       /"closesAt": Voting must end after/,
     )
-    await expectRefusal(
+    await expectFailure(
       drafting('stranger.json', DRAFT, town.registrarKeys[0]),
       'unknown-administrator',
       /belongs to no administrator/,
     )
     const taken = { ...DRAFT, uuid: election.uuid }
-    await expectRefusal(drafting('taken.json', taken), 'election-exists', /./)
-    await expectRefusal(
+    await expectFailure(drafting('taken.json', taken), 'election-exists', /./)
+    await expectFailure(
       ['election', 'draft', file('text.json', 'not JSON'), '--key', town.administratorKey, '--home', home],
       'file-malformed',
       /text\.json: it has no fields/,
@@ -152,22 +152,22 @@ describe('bad input', () => {
       const path = file(name, JSON.stringify(roll))
       return ['roll', 'publish', uuid, path, '--key', town.registrarKeys[0], '--home', home]
     }
-    await expectRefusal(
+    await expectFailure(
       publish('twice.json', [first, second, second]),
       'roll-duplicate',
       /twice\.json: line 3 repeats/,
     )
-    await expectRefusal(publish('unsorted.json', [second, first]), 'roll-unsorted', /unsorted\.json: line 2/)
+    await expectFailure(publish('unsorted.json', [second, first]), 'roll-unsorted', /unsorted\.json: line 2/)
     // Of the texts beside a credential, about one in sixteen is a credential, too.
     const beside = [...'0123456789abcdef'].map((digit) => third.slice(0, -1) + digit)
     const off = beside.find((text) => !pointFromHex(text).ok)
-    await expectRefusal(
+    await expectFailure(
       publish('off.json', [off]),
       'point-(?:malformed|outside-subgroup)',
       /off\.json: line 1/,
     )
-    await expectRefusal(publish('zero.json', [`${first},0`]), 'roll-malformed', /zero\.json/)
-    await expectRefusal(publish('object.json', {}), 'roll-malformed', /object\.json/)
+    await expectFailure(publish('zero.json', [`${first},0`]), 'roll-malformed', /zero\.json/)
+    await expectFailure(publish('object.json', {}), 'roll-malformed', /object\.json/)
     const again = [
       'roll',
       'publish',
@@ -178,15 +178,15 @@ describe('bad input', () => {
       '--home',
       home,
     ]
-    await expectRefusal(again, 'roll-exists', /accepted roll cannot be replaced/)
+    await expectFailure(again, 'roll-exists', /accepted roll cannot be replaced/)
     const unknown = ['roll', 'sign', uuid, election.roll, '--key', town.registrarKeys[1], '--home', home]
-    await expectRefusal(unknown, 'roll-unknown', /nobody has published this roll/)
+    await expectFailure(unknown, 'roll-unknown', /nobody has published this roll/)
   })
 
   it('a signature under the roll of an election that was abandoned meanwhile', async () => {
     const uuid = await anAbandonedElection(town, skipTo)
     const late = ['roll', 'sign', uuid, election.roll, '--key', town.registrarKeys[1], '--home', home]
-    await expectRefusal(late, 'refused', /was abandoned: .*; it needs a new draft/)
+    await expectFailure(late, 'refused', /was abandoned: .*; it needs a new draft/)
   })
 
   it('a damaged archive, and an export over a file that it does not extend', async () => {
@@ -199,7 +199,7 @@ describe('bad input', () => {
     assert.equal(run.exitCode, 1)
     assert.match(run.stderr, /^error: (?:archive-malformed|audit-failed): [^\n]*\n$/)
     const other = file('other.bel', 'a file of somebody')
-    await expectRefusal(
+    await expectFailure(
       ['export', election.uuid, '--out', other, '--home', home],
       'file-exists',
       /other\.bel/,
@@ -212,10 +212,10 @@ describe('bad input', () => {
     const rival = join(directory, 'rival')
     await psephosJson(['testnet', rival, '--validators', '1', '--base-port', port])
     const start = ['start', '--log-level', 'silent', '--home']
-    await expectRefusal([...start, join(rival, 'node-1')], 'address-in-use', new RegExp(port))
-    await expectRefusal([...start, home], 'home-in-use', /./)
-    await expectRefusal([...start, join(directory, 'nothing')], 'home-missing', /nothing/)
-    await expectRefusal(['status', '--home', join(rival, 'node-1')], 'no-peer|unreachable|wrong-network', /./)
+    await expectFailure([...start, join(rival, 'node-1')], 'address-in-use', new RegExp(port))
+    await expectFailure([...start, home], 'home-in-use', /./)
+    await expectFailure([...start, join(directory, 'nothing')], 'home-missing', /nothing/)
+    await expectFailure(['status', '--home', join(rival, 'node-1')], 'no-peer|unreachable|wrong-network', /./)
   })
 
   it('a home of another network, a database of another schema version; and nothing is lost by any of it', async () => {
@@ -234,11 +234,11 @@ describe('bad input', () => {
     const start = ['start', '--log-level', 'silent', '--home', home]
 
     copyFileSync(join(directory, 'rival', 'genesis.json'), genesis)
-    await expectRefusal(start, 'wrong-network', /./)
+    await expectFailure(start, 'wrong-network', /./)
     copyFileSync(kept, genesis)
 
     await changeSchemaVersion(home, (version) => version + 1)
-    await expectRefusal(start, 'wrong-schema', /schema version/)
+    await expectFailure(start, 'wrong-schema', /schema version/)
     await changeSchemaVersion(home, (version) => version - 1)
 
     await town.start(0)

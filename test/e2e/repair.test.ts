@@ -8,8 +8,8 @@ import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expectRefusal, HERE, psephos, psephosJson, requireBuild, startNode, until } from './processes.ts'
-import { aTownHere, statusOf, type Town, untilBlocksOrRest } from './town.ts'
+import { expectFailure, HERE, psephos, psephosJson, requireBuild, startNode, until } from './processes.ts'
+import { aTownHere, statusOf, type RunningTown, untilBlocksOrRest } from './town.ts'
 
 const VICTIM = 3
 const OTHER = 0
@@ -49,7 +49,7 @@ const BREAKS: readonly Break[] = [
 
 describe('a validator', () => {
   let directory: string
-  let town: Town
+  let town: RunningTown
   before(async () => {
     requireBuild()
     directory = await mkdtemp(join(tmpdir(), 'psephos-test-'))
@@ -62,7 +62,7 @@ describe('a validator', () => {
 
   it('T31 whose home is damaged is refused, repaired, and votes again without contradicting itself', async () => {
     const home = town.homes[VICTIM] ?? ''
-    await expectRefusal(['repair', '--home', home], 'home-in-use', /stop the psephos/)
+    await expectFailure(['repair', '--home', home], 'home-in-use', /stop the psephos/)
     for (const one of BREAKS) await breakAndRepair(town, home, one)
     await loseEverything(town, home)
     await expectNoContradiction(town)
@@ -95,12 +95,12 @@ describe('a validator', () => {
   })
 })
 
-async function breakAndRepair(town: Town, home: string, one: Break): Promise<void> {
+async function breakAndRepair(town: RunningTown, home: string, one: Break): Promise<void> {
   const data = join(home, 'data')
   await town.kill(VICTIM)
   assert.deepEqual((await repair(home)).steps, [], 'a kill alone is nothing to repair')
   one.break(data)
-  await expectRefusal(['start', '--home', home], one.code, /psephos repair --home /, { program: HERE })
+  await expectFailure(['start', '--home', home], one.code, /psephos repair --home /, { program: HERE })
   const before = contentsOf(data)
   const dry = await repair(home)
   assert.deepEqual({ ...dry.found, ...one.found }, dry.found, one.what)
@@ -115,12 +115,12 @@ async function breakAndRepair(town: Town, home: string, one: Break): Promise<voi
 }
 
 /** Without guards and database only the network knows, so the node asks it. */
-async function loseEverything(town: Town, home: string): Promise<void> {
+async function loseEverything(town: RunningTown, home: string): Promise<void> {
   await town.kill(VICTIM)
   const data = join(home, 'data')
   flip(join(data, 'journal'), 3)
   flip(join(data, 'last-signed'), 3)
-  await expectRefusal(['start', '--home', home], 'storage-damaged', /psephos repair --home /)
+  await expectFailure(['start', '--home', home], 'storage-damaged', /psephos repair --home /)
   rmSync(join(data, 'chain'), { recursive: true })
   const { steps, setAside } = await repair(home, '--yes')
   assert.match(steps.join(), /mark the home as restored/)
@@ -133,7 +133,7 @@ function repair(home: string, ...options: readonly string[]): Promise<Report> {
 }
 
 /** Starts it; the others hear it vote at a height that begins from now on. */
-async function votesAgain(town: Town): Promise<void> {
+async function votesAgain(town: RunningTown): Promise<void> {
   const other = town.homes[OTHER] ?? ''
   const { height } = await statusOf(other)
   await town.start(VICTIM)
@@ -143,7 +143,7 @@ async function votesAgain(town: Town): Promise<void> {
   })
 }
 
-async function expectNoContradiction(town: Town): Promise<void> {
+async function expectNoContradiction(town: RunningTown): Promise<void> {
   for (const home of town.homes)
     for (const validator of (await statusOf(home)).validators)
       assert.equal(validator.contradiction, undefined, `${home}: ${validator.name}`)
@@ -180,7 +180,7 @@ async function expectInUse(home: string): Promise<void> {
 }
 
 /** The height at which the others last heard the validator. */
-async function heardHeight(town: Town): Promise<number> {
+async function heardHeight(town: RunningTown): Promise<number> {
   const { validators } = await statusOf(town.homes[OTHER] ?? '')
   return validators[VICTIM]?.lastHeard?.height ?? 0
 }

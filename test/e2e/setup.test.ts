@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { startDesk } from '../../apps/desk/index.ts'
 import type { Custody } from '../../client/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { aBrowser, type Browser, PASSPHRASE } from '../support/desk/desk.ts'
+import { aBrowser, type DeskBrowser, PASSPHRASE } from '../support/desk/desk.ts'
 import { aDraftAtTheDesk } from '../support/desk/desk-drafts.ts'
 import { reservePorts } from './ports.ts'
 import { isAlive, MAIN, psephos, psephosJson, requireBuild, until } from './processes.ts'
@@ -80,7 +80,7 @@ describe('a network that begins alone', () => {
     }))
 })
 
-async function admitClerk(browser: Browser, city: Institution, replyFile: string): Promise<void> {
+async function admitClerk(browser: DeskBrowser, city: Institution, replyFile: string): Promise<void> {
   const invitation = await readFile(city.invitation)
   const forged = Buffer.from(invitation.toString().replace('Votes', 'Vote'))
   const id = city.network
@@ -124,7 +124,7 @@ async function settingsIn(folder: string): Promise<{ readonly peers: readonly st
   return JSON.parse(await readFile(join(folder, 'desk.json'), 'utf8'))
 }
 
-function shows(browser: Browser, page: string, words: RegExp): Promise<string> {
+function shows(browser: DeskBrowser, page: string, words: RegExp): Promise<string> {
   return until(`${page} says ${words}`, async () => {
     const { text } = await browser.open(page)
     return words.test(text) ? text : undefined

@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net'
 import { extname, join } from 'node:path'
 
 /** What the server sends for a path. */
-export interface Sent {
+export interface StaticResponse {
   readonly status: number
   readonly headers: Readonly<Record<string, string>>
   readonly content: Uint8Array | string
@@ -32,7 +32,7 @@ const TYPES: Readonly<Record<string, string>> = {
 /** Serves a folder below a path. `change` replaces what would be sent for a file. */
 export async function serveFolder(
   folder: string,
-  change: (name: string, sent: Sent) => Sent = (_, sent) => sent,
+  change: (name: string, sent: StaticResponse) => StaticResponse = (_, sent) => sent,
   path = '/',
 ): Promise<StaticSite> {
   const server = createServer((request, response) => {
@@ -54,9 +54,9 @@ export async function serveFolder(
   }
 }
 
-const MISSING: Sent = { status: 404, headers: {}, content: 'not here' }
+const MISSING: StaticResponse = { status: 404, headers: {}, content: 'not here' }
 
-function read(folder: string, url: string, name: string): Sent {
+function read(folder: string, url: string, name: string): StaticResponse {
   try {
     const headers = { 'content-type': TYPES[extname(name)] ?? 'text/plain', ...headersFor(folder, url) }
     return { status: 200, headers, content: readFileSync(join(folder, name)) }

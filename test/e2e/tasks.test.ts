@@ -1,10 +1,10 @@
 /** Tasks and releases of real daemons. `test/release/alerts.test.ts` has each kind of task. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import type { Finding } from '../../apps/cli/doctor/findings.ts'
-import { askReport } from '../../apps/cli/operating/report.ts'
+import type { DoctorResult } from '../../apps/cli/doctor/findings.ts'
+import { fetchReport } from '../../apps/cli/operating/report.ts'
 import { type Daemon, startDaemon } from '../../node/daemon.ts'
-import type { Task } from '../../node/health/tasks.ts'
+import type { OperatorTask } from '../../node/health/tasks.ts'
 import { saveNote } from '../../node/home/notes.ts'
 import { createLogger, openHome } from '../../node/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -34,16 +34,16 @@ describe('a task of the operator', () => {
         await untilFiring('PsephosTaskNow damage')
         for (const command of [['status'], ['top', '--once']])
           assert.match((await psephos([...command, '--home', home])).stdout, printed)
-        const { tasks } = await psephosJson<{ tasks: readonly Task[] }>(['status', '--home', home])
+        const { tasks } = await psephosJson<{ tasks: readonly OperatorTask[] }>(['status', '--home', home])
         assert.deepEqual(
           tasks.map(({ command }) => command),
           [`psephos repair --home ${home}`],
         )
         assert.match(JSON.stringify(await statusOf(home)), /block 7/)
-        const told = await askReport(town.transport, await town.transport.dial(town.addresses[0]!))
+        const told = await fetchReport(town.transport, await town.transport.dial(town.addresses[0]!))
         assert.doesNotMatch(JSON.stringify(told), /block 7|damage/)
         const doctor = await psephos(['doctor', '--home', home, '--json'])
-        const { findings } = JSON.parse(doctor.stdout) as { findings: readonly Finding[] }
+        const { findings } = JSON.parse(doctor.stdout) as { findings: readonly DoctorResult[] }
         const found = findings.find(({ advice }) => advice === tasks[0]?.command)
         assert.deepEqual([found?.check, found?.state, doctor.exitCode], ['health', 'fail', 1])
 
@@ -100,8 +100,8 @@ describe('the release of a node', () => {
         const declined = await runCommand([...propose, '--home', first], '', aPerson('no'))
         assert.match(declined.stderr, /would stop at height 99999.*node-1 knows.*stand still.*not-confirmed/s)
         await psephosJson([...propose, '--home', first])
-        const motionsOf = async (home: string): Promise<readonly Task[]> => {
-          const { tasks } = await psephosJson<{ tasks: readonly Task[] }>(['status', '--home', home])
+        const motionsOf = async (home: string): Promise<readonly OperatorTask[]> => {
+          const { tasks } = await psephosJson<{ tasks: readonly OperatorTask[] }>(['status', '--home', home])
           return tasks.filter(({ code }) => code === 'motion')
         }
         const awaited = await until('the motion waits', async () => (await motionsOf(second))[0])

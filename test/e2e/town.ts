@@ -7,7 +7,7 @@ import { randomBytes } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Client, Trust } from '../../client/index.ts'
+import type { Client, TrustRoot } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { closingOf, type ElectionRecord, networkIdOf, parseGenesis } from '../../core/ledger/index.ts'
 import { createLibp2pTransport, type Transport } from '../../network/index.ts'
@@ -15,13 +15,13 @@ import { type Diagnostics, readHome } from '../../node/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { createClient } from '../support/client/client.ts'
 import { reservePorts } from './ports.ts'
-import { HERE, MAIN, type NodeProcess, psephosJson, type RunOptions, startNode, until } from './processes.ts'
+import { HERE, MAIN, type NodeProcess, psephosJson, type ProcessRunOptions, startNode, until } from './processes.ts'
 
 /** Homes, keys and a client of a network; whether its nodes run is another matter. */
-export interface Offices {
+export interface TownOffices {
   readonly directory: string
   readonly genesis: string
-  readonly trust: Trust
+  readonly trust: TrustRoot
   readonly administratorKey: string
   /** Of two registrars; both must sign a roll. */
   readonly registrarKeys: readonly [string, string]
@@ -35,7 +35,7 @@ export interface Offices {
 }
 
 /** A running network. */
-export interface Town extends Offices {
+export interface RunningTown extends TownOffices {
   /** Running nodes by their place; a killed one is taken out. */
   readonly nodes: Map<number, NodeProcess>
   start(place: number): Promise<void>
@@ -59,8 +59,8 @@ export async function someOffices(
   directory: string,
   validators: number,
   options: readonly string[] = [],
-  { registrarNames, ...run }: RunOptions & { readonly registrarNames?: readonly string[] } = {},
-): Promise<Offices> {
+  { registrarNames, ...run }: ProcessRunOptions & { readonly registrarNames?: readonly string[] } = {},
+): Promise<TownOffices> {
   const made = await psephosJson<{
     genesis: string
     administrator: string
@@ -116,7 +116,7 @@ export async function aTown(
   directory: string,
   validators: number,
   options: readonly string[] = [],
-): Promise<Town> {
+): Promise<RunningTown> {
   return aStartedTown(await someOffices(directory, validators, options))
 }
 
@@ -126,7 +126,7 @@ export async function aTownHere(
   validators: number,
   options: readonly string[] = [],
   processes: readonly number[] = [],
-): Promise<Town> {
+): Promise<RunningTown> {
   const offices = await someOffices(directory, validators, options)
   return aStartedTown(
     offices,
@@ -138,10 +138,10 @@ export async function aTownHere(
  * Starts the nodes of a network, each with the program of its place if it has one there, and waits until all
  * have finalised a block.
  */
-export async function aStartedTown(offices: Offices, programs: readonly string[] = []): Promise<Town> {
+export async function aStartedTown(offices: TownOffices, programs: readonly string[] = []): Promise<RunningTown> {
   const { homes, transport } = offices
   const nodes = new Map<number, NodeProcess>()
-  const town: Town = {
+  const town: RunningTown = {
     ...offices,
     nodes,
     start: async (place) => {
@@ -199,7 +199,7 @@ export interface TrusteeHome {
 
 /** Makes the home of a trustee in the town's network; its keys lie as the options say. */
 export async function aTrusteeHome(
-  town: Offices,
+  town: TownOffices,
   name: string,
   options: readonly string[] = ['--unencrypted'],
 ): Promise<TrusteeHome> {
@@ -210,7 +210,7 @@ export async function aTrusteeHome(
 }
 
 /** The fields that tests change. */
-export interface DraftFile {
+export interface TownDraftFile {
   readonly name: string
   readonly questions: readonly object[]
   readonly opensAt: string
@@ -218,7 +218,7 @@ export interface DraftFile {
 }
 
 /** An election's draft as a file; times are written as people write them. */
-export const DRAFT: DraftFile = {
+export const DRAFT: TownDraftFile = {
   name: 'The bridge',
   questions: [{ question: 'Shall it be built?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }],
   opensAt: '+1h',
@@ -226,14 +226,14 @@ export const DRAFT: DraftFile = {
 }
 
 /** What the offices of a town made for one election. */
-export interface Prepared {
+export interface PreparedTownElection {
   readonly uuid: string
   readonly credentials: readonly string[]
   readonly letters: readonly string[]
   readonly roll: string
 }
 
-export interface OpenElection extends Prepared {
+export interface OpenTownElection extends PreparedTownElection {
   readonly closesAt: number
 }
 
@@ -241,7 +241,7 @@ export interface OpenElection extends Prepared {
 const TIMEOUT = ['--timeout', `${MAX_WAIT_MS / 1000}`]
 
 /** Drafts an election with the commands. */
-export async function draft(town: Offices, file: object = DRAFT): Promise<string> {
+export async function draft(town: TownOffices, file: object = DRAFT): Promise<string> {
   const path = join(town.directory, 'draft.json')
   writeFileSync(path, JSON.stringify(file))
   const args = ['election', 'draft', path, '--key', town.administratorKey, '--home', town.homes[0] ?? '']
@@ -251,7 +251,7 @@ export async function draft(town: Offices, file: object = DRAFT): Promise<string
 /**
  * Makes credentials and publishes the roll of a drafted election with the commands; both registrars sign it.
  */
-export async function aRoll(town: Offices, uuid: string, voters: number): Promise<Prepared> {
+export async function aRoll(town: TownOffices, uuid: string, voters: number): Promise<PreparedTownElection> {
   const list = join(town.directory, 'voters.csv')
   const out = join(town.directory, `letters-${uuid}`)
   writeFileSync(list, Array.from({ length: voters }, (_, i) => `voter ${i + 1}\n`).join(''))
@@ -266,7 +266,7 @@ export async function aRoll(town: Offices, uuid: string, voters: number): Promis
 }
 
 /** Has one registrar publish a roll, and both sign it. */
-export async function publish(town: Offices, uuid: string, roll: string): Promise<void> {
+export async function publish(town: TownOffices, uuid: string, roll: string): Promise<void> {
   const sign = (command: string, key: string): Promise<{ accepted: boolean; signatures: number }> =>
     psephosJson(['roll', command, uuid, roll, '--key', key, '--home', town.homes[0] ?? '', ...TIMEOUT])
   const [first, second] = town.registrarKeys
@@ -276,13 +276,13 @@ export async function publish(town: Offices, uuid: string, roll: string): Promis
 }
 
 /** Waits until an election has its key and its roll, so that a test may skip to its opening. */
-export async function untilFrozen({ client }: Offices, uuid: string): Promise<void> {
+export async function untilFrozen({ client }: TownOffices, uuid: string): Promise<void> {
   await client.waitFor(uuid, ({ phase }) => phase === 'frozen', MAX_WAIT_MS)
 }
 
 /** Skips to the opening of an election as soon as it has its key and its roll, and waits until it is open. */
 export async function skipToOpening(
-  town: Offices,
+  town: TownOffices,
   uuid: string,
   skipTo: (time: number) => unknown,
 ): Promise<void> {
@@ -293,11 +293,11 @@ export async function skipToOpening(
 
 /** Drafts an election, publishes its roll with the commands, and skips to its opening. */
 export async function anElectionOpenAtOnce(
-  town: Offices,
+  town: TownOffices,
   voters: number,
   skipTo: (time: number) => unknown,
   file: object = DRAFT,
-): Promise<OpenElection> {
+): Promise<OpenTownElection> {
   const uuid = await draft(town, file)
   const prepared = await aRoll(town, uuid, voters)
   await skipToOpening(town, uuid, skipTo)
@@ -305,7 +305,7 @@ export async function anElectionOpenAtOnce(
 }
 
 /** Drafts an election without a roll, and skips to its opening, at which it is abandoned. Returns its id. */
-export async function anAbandonedElection(town: Offices, skipTo: (time: number) => unknown): Promise<string> {
+export async function anAbandonedElection(town: TownOffices, skipTo: (time: number) => unknown): Promise<string> {
   const uuid = await draft(town, { ...DRAFT, name: 'Abandoned vote', opensAt: '+10m' })
   await skipTo((await town.client.election(uuid)).record.draft.opensAt)
   await town.client.waitFor(uuid, ({ phase }) => phase === 'abandoned', MAX_WAIT_MS)
@@ -348,7 +348,7 @@ export async function skipToClosing(
 
 /** Skips to the closing of an election, and returns its record as soon as it has a result. */
 export async function skipToResult(
-  town: Offices,
+  town: TownOffices,
   uuid: string,
   skipTo: (time: number) => unknown,
 ): Promise<ElectionRecord> {

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
 import { appendFileSync, closeSync, constants, openSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Task } from '../../node/health/tasks.ts'
+import type { OperatorTask } from '../../node/health/tasks.ts'
 import type { Diagnostics } from '../../node/index.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -44,7 +44,7 @@ describe('a validator', () => {
       try {
         const tasks = await until('blocks, and a task for each port', async () => {
           const { stdout } = await psephos(['status', '--home', home, '--json'])
-          const { height = 0, tasks = [] } = JSON.parse(stdout) as { height?: number; tasks?: Task[] }
+          const { height = 0, tasks = [] } = JSON.parse(stdout) as { height?: number; tasks?: OperatorTask[] }
           return height > 0 && tasks.filter(({ code }) => code === 'port').length === 2 ? tasks : undefined
         })
         assert.deepEqual(

@@ -13,9 +13,9 @@ import { openLevelDatabase } from '../../storage/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
-import { officialRefusals } from './official-tool.ts'
+import { officialRejections } from './official-tool.ts'
 import {
-  expectRefusal,
+  expectFailure,
   HERE,
   MAIN,
   type NodeProcess,
@@ -31,11 +31,11 @@ import {
   aTrusteeHome,
   DRAFT,
   draft,
-  type Prepared,
+  type PreparedTownElection,
   skipToClosing,
   skipToOpening,
   statusOf,
-  type Town,
+  type RunningTown,
   type TrusteeHome,
   untilFrozen,
 } from './town.ts'
@@ -99,7 +99,7 @@ describe('an election whose trustees die', () => {
 })
 
 /** Makes and starts all of them; one has its keys encrypted. */
-async function startAll(town: Town): Promise<Trustees> {
+async function startAll(town: RunningTown): Promise<Trustees> {
   const file = join(town.directory, 'passphrase.txt')
   writeFileSync(file, 'a passphrase for the paper\n')
   const options: Readonly<Record<string, readonly string[]>> = { Paper: ['--passphrase-file', file] }
@@ -118,7 +118,7 @@ async function startAll(town: Town): Promise<Trustees> {
 }
 
 /** A trustee's home has the newest head that it has verified, and which tally it has decrypted. */
-async function checkHome({ client }: Town, { home }: TrusteeHome, uuid: string): Promise<void> {
+async function checkHome({ client }: RunningTown, { home }: TrusteeHome, uuid: string): Promise<void> {
   const { genesis, networkId } = await readHome(home)
   const database = await openLevelDatabase(join(home, 'data', 'light'))
   const store = unwrap(await openLightStore({ genesis, networkId }, database))
@@ -142,12 +142,12 @@ async function kill({ running }: Trustees, name: Name): Promise<void> {
 
 /** A home has one process: neither a second trustee nor a daemon may run in it. */
 async function refuseTwice({ home }: TrusteeHome): Promise<void> {
-  await expectRefusal(['trustee', 'run', '--home', home], 'home-in-use', /in use by another process/)
-  await expectRefusal(['start', '--home', home, '--log-level', 'silent'], 'home-in-use', /in use/)
+  await expectFailure(['trustee', 'run', '--home', home], 'home-in-use', /in use by another process/)
+  await expectFailure(['start', '--home', home, '--log-level', 'silent'], 'home-in-use', /in use/)
 }
 
 /** Four trustees and a mandatory validator make a key; one share is lost for good as soon as it is there. */
-async function makeKey(town: Town, trustees: Trustees): Promise<Prepared> {
+async function makeKey(town: RunningTown, trustees: Trustees): Promise<PreparedTownElection> {
   const uuid = await draft(town, {
     ...DRAFT,
     mandatoryTrustees: ['node-2'],
@@ -162,7 +162,7 @@ async function makeKey(town: Town, trustees: Trustees): Promise<Prepared> {
   return prepared
 }
 
-async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> {
+async function vote(town: RunningTown, { uuid, credentials }: PreparedTownElection): Promise<void> {
   const casts = credentials.map((credential) =>
     asResult(town.client.vote(uuid, credential, [[1, 0]], MAX_WAIT_MS)),
   )
@@ -173,7 +173,7 @@ async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> 
  * Two of three partial decryptions and the mandatory one are there: the election waits, and everybody can see
  * for whom.
  */
-async function waitForThreshold(town: Town, { homes }: Trustees, uuid: string): Promise<void> {
+async function waitForThreshold(town: RunningTown, { homes }: Trustees, uuid: string): Promise<void> {
   const home = town.homes[0] ?? ''
   await town.client.waitFor(uuid, ({ decryptions }) => decryptions.length === 3, MAX_WAIT_MS)
   const shown = await psephosJson<Shown>(['election', 'show', uuid, '--home', home])
@@ -215,18 +215,18 @@ async function waitForThreshold(town: Town, { homes }: Trustees, uuid: string): 
     said,
     'a trustee asks the network',
   )
-  await expectRefusal(['election', 'result', uuid, '--home', home], 'not-tallied', /of: Paper, Notary/)
+  await expectFailure(['election', 'result', uuid, '--home', home], 'not-tallied', /of: Paper, Notary/)
   const later = await town.client.election(uuid)
   assert.equal(later.record.decryptions.length, 3, 'and nothing goes on without them')
 }
 
 /** The result comes by itself; our audit and the official tool accept the archive. */
-async function tally(town: Town, uuid: string): Promise<void> {
+async function tally(town: RunningTown, uuid: string): Promise<void> {
   const isTallied = ({ phase }: { readonly phase: string }): boolean => phase === 'tallied'
   const { record } = await town.client.waitFor(uuid, isTallied, MAX_WAIT_MS)
   assert.deepEqual(record.result, [[2n, 0n]])
   const { archive } = await town.client.export(uuid)
   const audit = auditArchive(archive)
   assert.ok(audit.ok, JSON.stringify(audit.checks.filter(({ ok }) => !ok)))
-  assert.deepEqual(officialRefusals(archive, uuid), [])
+  assert.deepEqual(officialRejections(archive, uuid), [])
 }

@@ -10,20 +10,20 @@ import { close, openDesk } from '../browser/desk/clerk.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { aBrowser, type Browser, PASSPHRASE } from '../support/desk/desk.ts'
+import { aBrowser, type DeskBrowser, PASSPHRASE } from '../support/desk/desk.ts'
 import { aDraftAtTheDesk, dayIn, formFields } from '../support/desk/desk-drafts.ts'
 import { previewList } from '../support/desk/lists.ts'
 import { settingsOf } from '../support/desk/mail-desk.ts'
 import { aMailServer } from '../support/office/mail-server.ts'
 import { MAIN, psephosJson, requireBuild, until } from './processes.ts'
-import { aTownHere, skipToOpening, skipToResult, type Town } from './town.ts'
+import { aTownHere, skipToOpening, skipToResult, type RunningTown } from './town.ts'
 
 const WINDOWS = ['--import', new URL('../support/desk/windows-process.mjs', import.meta.url).href]
 const LIST = Buffer.from('Name;E-mail\nAda;ada@athens.example\nBen;ben@athens.example\nCy;\n')
 const CODE = /\w{5}-\w{6}-\w{5}-\w{6}/g
 
 /** Joins the network, takes the keys, publishes an election, and signs its list. Returns its id. */
-async function prepare(browser: Browser, town: Town): Promise<string> {
+async function prepare(browser: DeskBrowser, town: RunningTown): Promise<string> {
   await browser.send('network', { genesis: readFileSync(town.genesis), id: toHex(town.trust.networkId) })
   const keys = { administrator: town.administratorKey, registrar: town.registrarKeys[0] }
   for (const [office, path] of Object.entries(keys))
@@ -43,7 +43,7 @@ async function prepare(browser: Browser, town: Town): Promise<string> {
 }
 
 /** Prints the letters, sends a notice by e-mail, and returns the codes in the letters. */
-async function tellVoters(browser: Browser, election: string): Promise<readonly string[]> {
+async function tellVoters(browser: DeskBrowser, election: string): Promise<readonly string[]> {
   const settings = { language: 'en', page: 'http://127.0.0.1/vote/', contact: 'Town hall' }
   await browser.send('letters', { election, does: 'settings', ...settings })
   const letters = await browser.open(`letters-file?election=${election}&batch=1`)

@@ -6,10 +6,10 @@ import fc from 'fast-check'
 import { fromUtf8, utf8 } from '../../core/base/index.ts'
 import { isWellFormed } from '../../core/election/formats/json.ts'
 import { ANY_CHARACTER } from '../support/basics/any-character.ts'
-import { type Dice, dice } from '../support/consensus/random.ts'
+import { type SeededDice, dice } from '../support/consensus/random.ts'
 import { mutatedBytes } from './mutate-bytes.ts'
 import { mutatedJson } from './mutate-json.ts'
-import type { Target } from './types.ts'
+import type { FuzzTarget } from './types.ts'
 
 /** The share of inputs that owe nothing to a sample. */
 const ARBITRARY_SHARE = 0.05
@@ -20,7 +20,7 @@ const SOME_TEXT = fc.oneof(fc.string({ unit: ANY_CHARACTER }), fc.string({ unit:
 const SOME_JSON = fc.json({ maxDepth: 6 }).map(textBytes)
 
 /** The input of this number. */
-export function inputOf(target: Target, seed: number, number: number): Uint8Array {
+export function inputOf(target: FuzzTarget, seed: number, number: number): Uint8Array {
   const chance = dice(mixed(seed, hash(target.name), number))
   if (chance.chance(ARBITRARY_SHARE)) return anything(target, chance)
   const sample = chance.pick(target.samples)!
@@ -33,7 +33,7 @@ export function inputOf(target: Target, seed: number, number: number): Uint8Arra
   return mutatedBytes(sample, other, chance, target.form === 'ssz')
 }
 
-function anything({ form }: Target, chance: Dice): Uint8Array {
+function anything({ form }: FuzzTarget, chance: SeededDice): Uint8Array {
   const arbitrary =
     form === 'json' ? fc.oneof(SOME_JSON, SOME_TEXT) : form === 'text' ? SOME_TEXT : SOME_BYTES
   return fc.sample(arbitrary, { numRuns: 1, seed: chance.between(0, 0x7fff_ffff) })[0]!

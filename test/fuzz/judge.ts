@@ -1,7 +1,7 @@
 /** Feeds one target with inputs and says which promises were broken. */
 import { equalBytes, fromUtf8, toHex, utf8 } from '../../core/base/index.ts'
 import { inputOf } from './inputs.ts'
-import type { Fault, Plan, Said, Target, Verdict } from './types.ts'
+import type { FuzzFailure, FuzzPlan, DecodeOutcome, FuzzTarget, FuzzReport } from './types.ts'
 
 /**
  * An input that takes longer is a hang, unless a plan says otherwise: on a machine that does something else
@@ -22,7 +22,7 @@ const MAX_REFUSALS = 1000
 const WARM_SHARE = 0.2
 
 /** Told before each input, so that somebody else can say which one it was. */
-export type Progress = (number: number) => void
+export type FuzzProgress = (number: number) => void
 
 interface Tally {
   readonly slowMs: number
@@ -30,15 +30,15 @@ interface Tally {
   readonly refusals: Set<string>
   worstMs: number
   worstInput: number
-  readonly faults: Fault[]
+  readonly faults: FuzzFailure[]
 }
 
 /** All inputs of a plan. */
 export async function judge(
-  target: Target,
-  { seed, inputs: wanted, slowMs = SLOW_MS }: Plan,
-  progress: Progress = () => undefined,
-): Promise<Verdict> {
+  target: FuzzTarget,
+  { seed, inputs: wanted, slowMs = SLOW_MS }: FuzzPlan,
+  progress: FuzzProgress = () => undefined,
+): Promise<FuzzReport> {
   const inputs = Math.max(1, Math.ceil(wanted * (target.share?.of ?? 1)))
   const tally: Tally = { slowMs, taken: 0, refusals: new Set(), worstMs: 0, worstInput: 0, faults: [] }
   await judgeSamples(target)
@@ -74,7 +74,7 @@ export async function judge(
 }
 
 /** One input alone, as a replay. Where it hangs, it hangs. */
-export async function judgeOne(target: Target, seed: number, number: number): Promise<readonly Fault[]> {
+export async function judgeOne(target: FuzzTarget, seed: number, number: number): Promise<readonly FuzzFailure[]> {
   const tally: Tally = {
     slowMs: SLOW_MS,
     taken: 0,
@@ -91,7 +91,7 @@ export async function judgeOne(target: Target, seed: number, number: number): Pr
  * Samples are real: one that is refused is a mistake of whoever gave it, and fuzzing with it would show
  * nothing.
  */
-async function judgeSamples(target: Target): Promise<void> {
+async function judgeSamples(target: FuzzTarget): Promise<void> {
   if (target.samples.length === 0) throw new Error(`${target.name}: no samples`)
   for (const [index, sample] of target.samples.entries()) {
     const said = await target.take(sample)
@@ -101,11 +101,11 @@ async function judgeSamples(target: Target): Promise<void> {
   }
 }
 
-async function judgeInput(target: Target, seed: number, number: number, tally: Tally): Promise<void> {
+async function judgeInput(target: FuzzTarget, seed: number, number: number, tally: Tally): Promise<void> {
   const input = inputOf(target, seed, number)
   const copy = input.slice()
   const start = performance.now()
-  let said: Said
+  let said: DecodeOutcome
   try {
     const answer = target.take(input)
     said = answer instanceof Promise ? await answer : answer
@@ -137,7 +137,7 @@ async function judgeInput(target: Target, seed: number, number: number, tally: T
 
 /** The time of an input is the least of a few measurements. */
 async function judgeTime(
-  target: Target,
+  target: FuzzTarget,
   input: Uint8Array,
   number: number,
   first: number,
@@ -170,7 +170,7 @@ const kindOf = (why: string): string => fromUtf8(utf8(why.replace(/[\d"'`].*/s, 
  * Milliseconds of the processor where it cannot wait for anything: what others do on the machine is not its
  * doing.
  */
-async function timeOf(target: Target, input: Uint8Array): Promise<number> {
+async function timeOf(target: FuzzTarget, input: Uint8Array): Promise<number> {
   const [start, before] = [performance.now(), process.cpuUsage()]
   const answer = target.take(input)
   const { user, system } = process.cpuUsage(before)

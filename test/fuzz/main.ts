@@ -9,7 +9,7 @@ import { toHex } from '../../core/base/index.ts'
 import { inputOf } from './inputs.ts'
 import { judgeOne } from './judge.ts'
 import { allTargets } from './registry.ts'
-import type { Target, Verdict } from './types.ts'
+import type { FuzzTarget, FuzzReport } from './types.ts'
 import { watch } from './watch.ts'
 
 const USAGE =
@@ -67,7 +67,7 @@ async function main(): Promise<void> {
 }
 
 /** One input again: its bytes, and what the decoder does with it. */
-async function replay(target: Target, seed: number, number: number): Promise<void> {
+async function replay(target: FuzzTarget, seed: number, number: number): Promise<void> {
   process.stdout.write(`${toHex(inputOf(target, seed, number))}\n`)
   const faults = await judgeOne(target, seed, number)
   for (const { promise, detail } of faults) process.stderr.write(`${promise}: ${detail}\n`)
@@ -82,10 +82,10 @@ async function replay(target: Target, seed: number, number: number): Promise<voi
 async function inJobs(
   jobs: number,
   names: readonly string[],
-  run: (some: readonly string[]) => Promise<readonly Verdict[]>,
-): Promise<readonly Verdict[]> {
+  run: (some: readonly string[]) => Promise<readonly FuzzReport[]>,
+): Promise<readonly FuzzReport[]> {
   const waiting = [...names]
-  const verdicts: Verdict[] = []
+  const verdicts: FuzzReport[] = []
   const work = async (): Promise<void> => {
     while (waiting.length > 0) verdicts.push(...(await run(waiting.splice(0, BATCH))))
   }
@@ -102,7 +102,7 @@ function count(name: string, text: string, least: number): number {
 
 /** A line as it happens; faults with the command that makes the input again. */
 function tell(
-  { decoder, taken, refusals, inputsPerSecond, worstMs, grownBytes = 0, faults }: Verdict,
+  { decoder, taken, refusals, inputsPerSecond, worstMs, grownBytes = 0, faults }: FuzzReport,
   seed: number,
 ): void {
   const figures = `${String(inputsPerSecond).padStart(7)}/s  ${taken} taken, ${refusals} refusals, longest ${worstMs} ms, ${Math.round(grownBytes / 1024)} KiB more`

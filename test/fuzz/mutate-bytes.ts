@@ -3,7 +3,7 @@
  * with SSZ's offsets. Each is a function of the dice. What they aim at: a length or offset that is believed
  * before it is compared, a loop without an end, memory that is asked for in advance, a second encoding.
  */
-import type { Dice } from '../support/consensus/random.ts'
+import type { SeededDice } from '../support/consensus/random.ts'
 
 /** More than the longest path through a decoder needs, little enough for 100,000 inputs. */
 const MAX_INPUT_BYTES = 1 << 20
@@ -12,13 +12,13 @@ const EXTREME_NUMBERS = [0, 1, 3, 4, 0x7fff_ffff, 0x8000_0000, 0xffff_fffe, 0xff
 /** One input in so many is far longer than anything real. */
 const EXTREME_LENGTH_ODDS = 1 / 1000
 
-type Mutation = (bytes: Uint8Array, dice: Dice, other: Uint8Array) => Uint8Array
+type Mutation = (bytes: Uint8Array, dice: SeededDice, other: Uint8Array) => Uint8Array
 
 /** One to four mutations of a sample; `other` is another one to splice with. */
 export function mutatedBytes(
   sample: Uint8Array,
   other: Uint8Array,
-  dice: Dice,
+  dice: SeededDice,
   hasOffsets: boolean,
 ): Uint8Array {
   if (dice.chance(EXTREME_LENGTH_ODDS)) return extremelyLong(sample, dice)
@@ -29,7 +29,7 @@ export function mutatedBytes(
 }
 
 /** A real beginning, and then much more than there can be. */
-function extremelyLong(sample: Uint8Array, dice: Dice): Uint8Array {
+function extremelyLong(sample: Uint8Array, dice: SeededDice): Uint8Array {
   const bytes = new Uint8Array(dice.between(MAX_INPUT_BYTES >> 4, MAX_INPUT_BYTES))
   if (dice.chance(0.5)) bytes.fill(dice.pick(EXTREME_BYTES)!)
   else
@@ -39,7 +39,7 @@ function extremelyLong(sample: Uint8Array, dice: Dice): Uint8Array {
   return bytes
 }
 
-const place = (bytes: Uint8Array, dice: Dice): number => dice.between(0, Math.max(0, bytes.length - 1))
+const place = (bytes: Uint8Array, dice: SeededDice): number => dice.between(0, Math.max(0, bytes.length - 1))
 
 function joined(...parts: readonly Uint8Array[]): Uint8Array {
   const all = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0))
@@ -51,12 +51,12 @@ function joined(...parts: readonly Uint8Array[]): Uint8Array {
   return all
 }
 
-function piece(bytes: Uint8Array, dice: Dice): Uint8Array {
+function piece(bytes: Uint8Array, dice: SeededDice): Uint8Array {
   const from = place(bytes, dice)
   return bytes.subarray(from, from + dice.between(1, dice.chance(0.8) ? 40 : 4000))
 }
 
-function noise(dice: Dice): Uint8Array {
+function noise(dice: SeededDice): Uint8Array {
   const bytes = new Uint8Array(dice.between(1, 40))
   return bytes.map(() => dice.between(0, 255))
 }

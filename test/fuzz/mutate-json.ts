@@ -3,7 +3,7 @@
  * named like what objects inherit; numbers get huge or another writing; strings get long, or characters that
  * have no UTF-8; arrays and objects get deep.
  */
-import type { Dice } from '../support/consensus/random.ts'
+import type { SeededDice } from '../support/consensus/random.ts'
 
 type Path = readonly (string | number)[]
 type Json = unknown
@@ -63,7 +63,7 @@ const trees = new Map<string, { readonly json: Json; readonly paths: readonly Pa
 const MAX_TREES = 4096
 
 /** One to three mutations of a JSON text; a text that is none stays as it is. */
-export function mutatedJson(sample: string, other: string, dice: Dice): string {
+export function mutatedJson(sample: string, other: string, dice: SeededDice): string {
   const tree = treeOf(sample)
   if (tree === undefined) return sample
   const raws: string[] = []
@@ -122,7 +122,7 @@ function changedAt(json: Json, path: Path, depth: number, change: (node: Json) =
   return json
 }
 
-function changed(node: Json, dice: Dice, raw: (text: string) => Json, other: string): Json {
+function changed(node: Json, dice: SeededDice, raw: (text: string) => Json, other: string): Json {
   if (dice.chance(DEEP_ODDS)) return raw(deep(dice))
   if (dice.chance(0.3)) return raw(dice.pick(RAW)!)
   if (dice.chance(0.1)) {
@@ -136,7 +136,7 @@ function changed(node: Json, dice: Dice, raw: (text: string) => Json, other: str
   return raw(dice.pick(RAW)!)
 }
 
-function deep(dice: Dice): string {
+function deep(dice: SeededDice): string {
   const [open, close] = dice.pick([
     ['[', ']'],
     ['{"a":', '}'],
@@ -150,7 +150,7 @@ function nodeAt(json: Json, path: Path): Json {
   return path.reduce<Json>((node, step) => (node as Record<string | number, Json>)[step], json)
 }
 
-function changedText(text: string, dice: Dice, raw: (text: string) => Json): Json {
+function changedText(text: string, dice: SeededDice, raw: (text: string) => Json): Json {
   if (dice.chance(LONG_ODDS)) return (text || 'x').repeat(Math.ceil(LONG / (text.length || 1)))
   const at = dice.between(0, text.length)
   switch (dice.between(0, 6)) {
@@ -175,7 +175,7 @@ function changedText(text: string, dice: Dice, raw: (text: string) => Json): Jso
   }
 }
 
-function changedNumber(value: number, dice: Dice, raw: (text: string) => Json): Json {
+function changedNumber(value: number, dice: SeededDice, raw: (text: string) => Json): Json {
   switch (dice.between(0, 4)) {
     case 0:
       return value + 1
@@ -190,7 +190,7 @@ function changedNumber(value: number, dice: Dice, raw: (text: string) => Json): 
   }
 }
 
-function changedArray(items: readonly Json[], dice: Dice): Json {
+function changedArray(items: readonly Json[], dice: SeededDice): Json {
   const at = dice.between(0, Math.max(0, items.length - 1))
   switch (dice.between(0, 5)) {
     case 0:
@@ -208,7 +208,7 @@ function changedArray(items: readonly Json[], dice: Dice): Json {
   }
 }
 
-function changedObject(node: Readonly<Record<string, Json>>, dice: Dice, raw: (text: string) => Json): Json {
+function changedObject(node: Readonly<Record<string, Json>>, dice: SeededDice, raw: (text: string) => Json): Json {
   const entries = Object.entries(node)
   const at = dice.between(0, Math.max(0, entries.length - 1))
   const entry = entries[at]

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { concat, fromHex } from '../../core/base/index.ts'
 import { type ArchiveEntry, ballotId } from '../../core/election/index.ts'
 import { decodeTransaction, isEncodedBallot, type Transaction } from '../../core/ledger/index.ts'
-import { type View, viewOf } from '../support/client/certified-peers.ts'
+import { type PeerView, viewOf } from '../support/client/certified-peers.ts'
 import { aWholeElection, type WholeElection } from '../support/election/whole-election.ts'
 import {
   aStage,
@@ -20,14 +20,14 @@ import {
 import { ROOT } from '../support/source/source-files.ts'
 
 /** Everything that was recorded. */
-export interface Recordings {
+export interface FuzzRecordings {
   /** On the chain: with a threshold ceremony, a trustee left out, and a result. */
   readonly tallied: CeremonyStage
   /** The same kind, decrypting; and one in the middle of its ceremony. */
   readonly decrypting: CeremonyStage
   readonly dealing: CeremonyStage
   /** What a peer says at the end of the first one. */
-  readonly view: View
+  readonly view: PeerView
   /** Off the chain: board and archive of two elections, the second with weights. */
   readonly whole: WholeElection
   readonly weighted: WholeElection
@@ -41,15 +41,15 @@ export interface Recordings {
   textsOf(kind: ArchiveEntry['kind'], isWanted: (text: string) => boolean): readonly string[]
 }
 
-let made: Recordings | undefined
+let made: FuzzRecordings | undefined
 
 /** The recordings of this process. */
-export function recordings(): Recordings {
+export function recordings(): FuzzRecordings {
   made ??= record()
   return made
 }
 
-function record(): Recordings {
+function record(): FuzzRecordings {
   const tallied = aTalliedStage()
   const decrypting = aStage(2, 1, { hasRoll: true })
   playTo(decrypting, 'done')
@@ -124,7 +124,7 @@ export function hexBytes(hex: string): Uint8Array {
 }
 
 /** A pair that is on the tallied board: a ballot's id and the credential of its voter. */
-export function aVoterOf({ tallied }: Recordings): {
+export function aVoterOf({ tallied }: FuzzRecordings): {
   readonly uuid: string
   readonly ballotId: Uint8Array
   readonly credential: Uint8Array

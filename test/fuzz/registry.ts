@@ -15,18 +15,18 @@ import { chainDecoders, paperDecoders, stateDecoders } from './targets/ledger.ts
 import { lightDecoders } from './targets/light.ts'
 import { peoplesLists } from './targets/lists.ts'
 import { logIns } from './targets/log-ins.ts'
-import { answers, gossip } from './targets/network.ts'
+import { responses, gossip } from './targets/network.ts'
 import { commandFiles, homeFiles, preparedBallots, reports } from './targets/node.ts'
-import { basePieces, consensusPieces, cryptoPieces } from './targets/pieces.ts'
+import { baseDecoders, consensusDecoders, cryptoDecoders } from './targets/pieces.ts'
 import { questionTypes } from './targets/question-types.ts'
 import { repaired } from './targets/repair.ts'
 import { requestDecoders } from './targets/requests.ts'
 import { returnCodes } from './targets/return-codes.ts'
 import { signedThings } from './targets/signed.ts'
-import { databaseDecoders, journalDecoders } from './targets/storage.ts'
+import { databaseDecoders, walDecoders } from './targets/storage.ts'
 import { streams } from './targets/streams.ts'
 import { webInputs } from './targets/web.ts'
-import type { Target } from './types.ts'
+import type { FuzzTarget } from './types.ts'
 
 /** Functions that are named like decoders and are exercised by the targets of others, and why. */
 export const EXCEPTIONS: Readonly<Record<string, string>> = {
@@ -200,18 +200,18 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/pages/vote/kinds/kinds.ts openKinds': "nothing: the page's own texts",
 }
 
-let made: Promise<readonly Target[]> | undefined
+let made: Promise<readonly FuzzTarget[]> | undefined
 
 /** All targets, in the order of the folders; made once. */
-export function allTargets(): Promise<readonly Target[]> {
+export function allTargets(): Promise<readonly FuzzTarget[]> {
   made ??= make()
   return made
 }
 
-async function make(): Promise<readonly Target[]> {
+async function make(): Promise<readonly FuzzTarget[]> {
   return [
-    ...basePieces(),
-    ...cryptoPieces(),
+    ...baseDecoders(),
+    ...cryptoDecoders(),
     ...compactForms(),
     ...accelerators(),
     ...boardFiles(),
@@ -224,12 +224,12 @@ async function make(): Promise<readonly Target[]> {
     ...requestDecoders(),
     ...paperDecoders(),
     ...companions(),
-    ...consensusPieces(),
+    ...consensusDecoders(),
     ...gossip(),
-    ...answers(),
+    ...responses(),
     ...streams(),
     ...signedThings(),
-    ...journalDecoders(),
+    ...walDecoders(),
     ...(await databaseDecoders()),
     ...(await lightDecoders()),
     ...(await repaired()),

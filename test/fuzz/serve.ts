@@ -5,10 +5,10 @@
  */
 import { openSync, writeSync } from 'node:fs'
 import { judge } from './judge.ts'
-import type { Target } from './types.ts'
+import type { FuzzTarget } from './types.ts'
 
 /** Feeds those of the targets that are named. */
-export async function serve(targets: readonly Target[], argv: readonly string[]): Promise<never> {
+export async function serve(targets: readonly FuzzTarget[], argv: readonly string[]): Promise<never> {
   const [path = '', seed = '', inputs = '', ...names] = argv
   const file = openSync(path, 'w')
   const place = new Uint32Array(2)

@@ -1,7 +1,7 @@
 /** How targets are made of decoders: of bytes, of text, of a JSON value. */
 import { type Result, utf8 } from '../../core/base/index.ts'
 import { textOf } from './inputs.ts'
-import type { Form, Said, Target } from './types.ts'
+import type { InputForm, DecodeOutcome, FuzzTarget } from './types.ts'
 
 type Refused = { readonly code: string; readonly detail?: string }
 type Encode<T> = (value: T) => Uint8Array
@@ -13,10 +13,10 @@ interface Named {
 
 /** A decoder of bytes; of SSZ unless said otherwise. With an encoder, what is taken must be canonical. */
 export function ofBytes<T>(
-  named: Named & { readonly form?: Form; readonly samples: readonly Uint8Array[] },
+  named: Named & { readonly form?: InputForm; readonly samples: readonly Uint8Array[] },
   decode: (bytes: Uint8Array) => Result<T, Refused> | T | undefined,
   encode?: Encode<T>,
-): Target {
+): FuzzTarget {
   return {
     ...about(named),
     form: named.form ?? 'ssz',
@@ -27,10 +27,10 @@ export function ofBytes<T>(
 
 /** A decoder of text: JSON unless said otherwise. */
 export function ofText<T>(
-  named: Named & { readonly form?: Form; readonly samples: readonly string[] },
+  named: Named & { readonly form?: InputForm; readonly samples: readonly string[] },
   parse: (text: string) => Result<T, Refused> | T | undefined,
   write?: (value: T) => string,
-): Target {
+): FuzzTarget {
   return {
     ...about(named),
     form: named.form ?? 'json',
@@ -48,7 +48,7 @@ export function ofText<T>(
 export function ofJson(
   named: Named & { readonly samples: readonly unknown[] },
   parse: (json: unknown) => Result<unknown, Refused>,
-): Target {
+): FuzzTarget {
   return ofText({ ...named, samples: named.samples.map((sample) => JSON.stringify(sample)) }, (text) => {
     let json: unknown
     try {
@@ -74,7 +74,7 @@ export function declared<T>(error: new (...args: never[]) => Error, run: () => T
 export async function declaredLater(
   error: new (...args: never[]) => Error,
   run: () => Promise<Uint8Array | undefined>,
-): Promise<Said> {
+): Promise<DecodeOutcome> {
   try {
     const again = await run()
     return again === undefined ? { isTaken: true } : { isTaken: true, again }
@@ -84,7 +84,7 @@ export async function declaredLater(
   }
 }
 
-function said<T>(decoded: Result<T, Refused> | T | undefined, encode: Encode<T> | undefined): Said {
+function said<T>(decoded: Result<T, Refused> | T | undefined, encode: Encode<T> | undefined): DecodeOutcome {
   if (decoded === undefined) return { isTaken: false, why: 'undefined' }
   const value = isResult(decoded) ? (decoded.ok ? decoded.value : refusal(decoded.error)) : decoded
   if (value instanceof Refusal) return { isTaken: false, why: value.text }
@@ -110,6 +110,6 @@ function isResult<T>(value: Result<T, Refused> | T): value is Result<T, Refused>
   )
 }
 
-function about({ name, covers }: Named): Pick<Target, 'name' | 'covers'> {
+function about({ name, covers }: Named): Pick<FuzzTarget, 'name' | 'covers'> {
   return { name, covers: typeof covers === 'string' ? [covers] : covers }
 }

@@ -10,22 +10,22 @@
  */
 
 /** What a decoder said. `again`: what was taken, written again by the encoder. `why`: the refusal. */
-export type Said =
+export type DecodeOutcome =
   | { readonly isTaken: true; readonly again?: Uint8Array }
   | { readonly isTaken: false; readonly why: string }
 
 /**
  * What inputs are made of: `ssz` has offsets to play with, `json` a tree, `text` characters, `bytes` neither.
  */
-export type Form = 'ssz' | 'bytes' | 'text' | 'json'
+export type InputForm = 'ssz' | 'bytes' | 'text' | 'json'
 
 /** One decoder. */
-export interface Target {
+export interface FuzzTarget {
   /** In words, unique. */
   readonly name: string
   /** The exported functions that it exercises: `core/ledger/blocks/block.ts decodeBlock`. */
   readonly covers: readonly string[]
-  readonly form: Form
+  readonly form: InputForm
   /** Real values, all of which must be taken: mutations of them get past the first checks. */
   readonly samples: readonly Uint8Array[]
   /**
@@ -34,11 +34,11 @@ export interface Target {
    */
   readonly share?: { readonly of: number; readonly why: string }
   /** Feeds the decoder. Throws where the decoder does. */
-  take(input: Uint8Array): Said | Promise<Said>
+  take(input: Uint8Array): DecodeOutcome | Promise<DecodeOutcome>
 }
 
 /** A broken promise. */
-export interface Fault {
+export interface FuzzFailure {
   readonly promise:
     | 'throws'
     | 'slow'
@@ -53,7 +53,7 @@ export interface Fault {
 }
 
 /** What came out for one target. */
-export interface Verdict {
+export interface FuzzReport {
   readonly decoder: string
   readonly inputs: number
   /** Why these were fewer than planned; absent where they were not. */
@@ -70,11 +70,11 @@ export interface Verdict {
   readonly worstInput: number
   /** Bytes that the heap has grown by; absent where the collector could not be called. */
   readonly grownBytes?: number
-  readonly faults: readonly Fault[]
+  readonly faults: readonly FuzzFailure[]
 }
 
 /** Which inputs: all numbers below `inputs`, of this seed. */
-export interface Plan {
+export interface FuzzPlan {
   readonly seed: number
   readonly inputs: number
   /** An input that takes longer is a hang. Default: a second. */

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { WITH_LOADER } from '../support/source/loader.ts'
-import type { Fault, Plan, Verdict } from './types.ts'
+import type { FuzzFailure, FuzzPlan, FuzzReport } from './types.ts'
 
 /**
  * How long an input may hold the process up. Well above the second that it may take, because others share the
@@ -23,7 +23,7 @@ const HEAP_MIB = 1024
 const CHILD = join(import.meta.dirname, 'child.ts')
 
 /** A process that runs decoders: its command, for tests that plant another one. */
-export interface WatchOptions {
+export interface WatchdogOptions {
   readonly child?: string
   readonly hangMs?: number
 }
@@ -31,12 +31,12 @@ export interface WatchOptions {
 /** Verdicts for all these targets, told as they come. */
 export async function watch(
   names: readonly string[],
-  plan: Plan,
-  onVerdict: (verdict: Verdict) => void,
-  options: WatchOptions = {},
-): Promise<readonly Verdict[]> {
-  const verdicts: Verdict[] = []
-  const tell = (verdict: Verdict): void => {
+  plan: FuzzPlan,
+  onVerdict: (verdict: FuzzReport) => void,
+  options: WatchdogOptions = {},
+): Promise<readonly FuzzReport[]> {
+  const verdicts: FuzzReport[] = []
+  const tell = (verdict: FuzzReport): void => {
     verdicts.push(verdict)
     onVerdict(verdict)
   }
@@ -51,7 +51,7 @@ export async function watch(
   return verdicts
 }
 
-function convicted(decoder: string, { inputs }: Plan, fault: Fault): Verdict {
+function convicted(decoder: string, { inputs }: FuzzPlan, fault: FuzzFailure): FuzzReport {
   const nothing = {
     taken: 0,
     refusals: 0,
@@ -66,10 +66,10 @@ function convicted(decoder: string, { inputs }: Plan, fault: Fault): Verdict {
 /** Runs one process to its end; the fault that ended it early. */
 function runChild(
   names: readonly string[],
-  { seed, inputs }: Plan,
-  onVerdict: (verdict: Verdict) => void,
-  { child = CHILD, hangMs = HANG_MS }: WatchOptions,
-): Promise<Fault | undefined> {
+  { seed, inputs }: FuzzPlan,
+  onVerdict: (verdict: FuzzReport) => void,
+  { child = CHILD, hangMs = HANG_MS }: WatchdogOptions,
+): Promise<FuzzFailure | undefined> {
   return inTemporaryDirectory(async (directory) => {
     const progress = join(directory, 'progress')
     const flags = ['--expose-gc', `--max-old-space-size=${HEAP_MIB}`, WITH_LOADER]
@@ -83,7 +83,7 @@ function runChild(
     running.stderr.on('data', (chunk: Uint8Array) => {
       errors = (errors + new TextDecoder().decode(chunk)).slice(-2000)
     })
-    createInterface({ input: running.stdout }).on('line', (line) => onVerdict(JSON.parse(line) as Verdict))
+    createInterface({ input: running.stdout }).on('line', (line) => onVerdict(JSON.parse(line) as FuzzReport))
     let seen = ''
     let since = Date.now()
     let isHung = false

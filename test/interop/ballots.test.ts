@@ -27,7 +27,7 @@ import {
   aVoter,
   seeded,
   signedBy,
-  type Voter,
+  type TestVoter,
   withAnswer,
 } from '../support/election/builders.ts'
 import {
@@ -58,7 +58,7 @@ function prepare(
   directory: ToolDirectory,
   questions: string,
   description = 'd',
-): { election: Election; voters: Voter[] } {
+): { election: Election; voters: TestVoter[] } {
   const uuid = createUuid(seeded('interop'))
   directory.must(['setup', 'generate-trustee-key', '--group', 'Ed25519'])
   const keys = directory.list().filter((name) => name.endsWith('.pubkey'))

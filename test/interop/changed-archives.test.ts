@@ -5,14 +5,14 @@ import { type ArchiveEntry, writeArchive } from '../../core/election/index.ts'
 import { archiveTimestamp, boardEntries, resultOf, statusOf } from '../../core/ledger/index.ts'
 import { unpack } from '../support/election/archive-files.ts'
 import { isContinuationByTool, refusedByTool } from '../support/election/oracle.ts'
-import { aChangeableElection, aChangedElection, type Changeable } from '../support/ledger/changed-election.ts'
+import { aChangeableElection, aChangedElection, type ChangeableElection } from '../support/ledger/changed-election.ts'
 import { atSecond, replacing } from '../support/ledger/changes.ts'
 import { extend, recordOf } from '../support/ledger/ledger-builders.ts'
 import { aCountedElectionWithReturnCodes } from '../support/ledger/return-codes.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { aClosedElection, declare, strikeLateAndRelease } from './ended-elections.ts'
 
-type Held = Pick<Changeable, 'chain' | 'uuid'>
+type Held = Pick<ChangeableElection, 'chain' | 'uuid'>
 
 /** Returns the election's archive, which the official tool must accept. */
 async function accepted({ chain, uuid }: Held): Promise<Uint8Array> {

@@ -16,7 +16,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, parse } from 'node:path'
 import { SaxesParser } from 'saxes'
 import { readList } from '../../apps/office/reading/tables/read.ts'
-import type { Sheet } from '../../apps/office/reading/tables/table.ts'
+import type { TableSheet } from '../../apps/office/reading/tables/table.ts'
 
 type Attributes = Readonly<Record<string, string>>
 
@@ -95,7 +95,7 @@ function isEqual(read: string, { text, attributes }: Shown): boolean {
 }
 
 /** Lists the cells that differ. A cell is `named` if psephos reports it as unclear. */
-function differences(sheets: readonly Sheet[], xml: string): readonly { isNamed: boolean; text: string }[] {
+function differences(sheets: readonly TableSheet[], xml: string): readonly { isNamed: boolean; text: string }[] {
   // LibreOffice renames a sheet "sheet1" to "sheet1 -1".
   const ownName = (name: string): string =>
     sheets.some((sheet) => sheet.name === name) ? name : name.replace(/ -1$/, '')

@@ -3,7 +3,7 @@
  * elections are compared for each method.
  */
 import { strict as assert } from 'node:assert'
-import { type Agreement, COMPARISONS } from '../support/counting/tool-counts.ts'
+import { type ToolComparison, COMPARISONS } from '../support/counting/tool-counts.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
 const ELECTIONS = Number(process.env.PSEPHOS_ELECTIONS ?? 15)
@@ -18,7 +18,7 @@ describe('counting like belenios-tool method', function () {
 
   for (const [method, compare] of Object.entries(COMPARISONS))
     it(`gives the same by ${method}, apart from the rounding errors of the tool`, async () => {
-      const found: Agreement[] = []
+      const found: ToolComparison[] = []
       for (let first = 0; first < ELECTIONS; first += AT_ONCE) {
         const some = Array.from({ length: Math.min(AT_ONCE, ELECTIONS - first) }, (_, i) => first + i)
         found.push(...(await Promise.all(some.map((i) => compare(`election ${i}`)))))

@@ -12,7 +12,7 @@ import {
   resultFigures,
   statusOf,
 } from '../../core/ledger/index.ts'
-import { agreed, aVote, placesOf, published, replacing } from '../support/ledger/changes.ts'
+import { agreed, aVote, rollIndexesOf, published, replacing } from '../support/ledger/changes.ts'
 import { aDraftWith } from '../support/ledger/companions.ts'
 import { aChange, aMotionFor, anApproval } from '../support/ledger/governance-builders.ts'
 import {
@@ -45,10 +45,10 @@ function aVotedElection(version: number, provisions: Provisions): Election {
   const { uuid } = draft
   const signature = published(chain, draft)
   if (version >= 5) {
-    extend(chain, [signature(3, placesOf(SPARES))])
+    extend(chain, [signature(3, rollIndexesOf(SPARES))])
     extend(chain, [anAct(chain, uuid, 'registrar 3', { kind: 'roll', step: 1 }, true)])
   }
-  extend(chain, [signature(1, placesOf(SPARES)), signature(2, placesOf(SPARES))])
+  extend(chain, [signature(1, rollIndexesOf(SPARES)), signature(2, rollIndexesOf(SPARES))])
   extend(chain, [], draft.opensAt)
   extend(chain, [
     aVote(chain, uuid, 0, 'No'),

@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { gunzipSync } from 'node:zlib'
-import { checkpointFile, parseCheckpoint, type Trust } from '../../client/index.ts'
+import { checkpointFile, parseCheckpoint, type TrustRoot } from '../../client/index.ts'
 import { sentLightBlock } from '../../client/light/block.ts'
-import { verifyWay } from '../../client/light/way.ts'
+import { verifySequential } from '../../client/light/way.ts'
 import { fromBase64, fromHex, toBase64, toHex, unwrap } from '../../core/base/index.ts'
 import { ballotId } from '../../core/election/index.ts'
 import {
@@ -26,7 +26,7 @@ import {
   verifyBallot,
   verifyElection,
 } from '../../core/ledger/index.ts'
-import { withAnswerer } from '../../network/index.ts'
+import { withHttpResponder } from '../../network/index.ts'
 import { SILENT } from '../../node/index.ts'
 import { startThread } from '../../node/thread.ts'
 import type {
@@ -38,7 +38,7 @@ import type {
 } from '../../node/web/api/chain-types.ts'
 import type { ApiFailure, ElectionDetails } from '../../node/web/api/types.ts'
 import { startWeb } from '../../node/web/index.ts'
-import { officialRefusals } from '../e2e/official-tool.ts'
+import { officialRejections } from '../e2e/official-tool.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { flipped } from '../support/client/certified-peers.ts'
 import { createClient } from '../support/client/client.ts'
@@ -52,7 +52,7 @@ import {
   castThrough,
   type NodeNetwork,
   nameOf,
-  placeIn,
+  chainViewIn,
 } from '../support/node/node-network.ts'
 import { assertDocumented } from '../support/node/openapi.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
@@ -85,7 +85,7 @@ interface Scene {
 async function holdElection(network: NodeNetwork): Promise<Scene> {
   await network.start(1, aDisk())
   const [changes, from] = [[aChange('validator', { joining: nameOf(1) })], network.height(0) + 12]
-  await network.submit(0, aMotionFor(placeIn(network), nameOf(0), { kind: 'offices', changes, from }))
+  await network.submit(0, aMotionFor(chainViewIn(network), nameOf(0), { kind: 'offices', changes, from }))
   await network.runUntil(() => network.height(0) > from, MAX_WAIT_MS, 'the new validator')
   const { uuid } = await anOpenElection(network, 3, 1, 10_000)
   const ids: string[] = []
@@ -107,13 +107,13 @@ describe('the chain as JSON', () => {
   const cleanups: (() => unknown)[] = []
   let [directory, url] = ['', '']
   let scene: Scene
-  let trust: Trust
+  let trust: TrustRoot
 
   before(async () => {
     directory = await mkdtemp(join(tmpdir(), 'psephos-json-'))
     const network = aNodeNetwork(1, undefined, undefined, { noticeBlocks: 4 })
     cleanups.push(() => rm(directory, { recursive: true }), network.stopAll)
-    const { transport, answer } = withAnswerer(network.hub.transport(nameOf(0)))
+    const { transport, answer } = withHttpResponder(network.hub.transport(nameOf(0)))
     await network.start(0, { transport })
     scene = await holdElection(network)
     const [pages, genesis] = [join(directory, 'pages'), genesisFile(network.genesis)]
@@ -148,7 +148,7 @@ describe('the chain as JSON', () => {
     const { changes } = unwrap(parseCheckpoint(await get('checkpoint.json'), trust))
     const path = changes.filter((one) => one.header.height < height).map(sentLightBlock)
     const head = { header: fromBase64(header)!, certificate: fromBase64(signatures)! }
-    return unwrap(verifyWay({ path, validators: [] }, head, trust)).header
+    return unwrap(verifySequential({ path, validators: [] }, head, trust)).header
   }
 
   it('has a head that follows from the genesis file, unless a byte is changed', async () => {
@@ -270,7 +270,7 @@ describe('the chain as JSON', () => {
   it('has an archive that belenios-tool accepts', async function () {
     requireBeleniosTool(this)
     const archive = gunzipSync(await get(`api/elections/${scene.uuid}/archive.bel.gz`))
-    assert.deepEqual(officialRefusals(archive, scene.uuid, 1), [])
+    assert.deepEqual(officialRejections(archive, scene.uuid, 1), [])
   })
 
   /** Returns the first block with a transaction of this kind. */

@@ -28,7 +28,7 @@ import {
   beleniosOf,
   cast,
   closeElection,
-  type ElectionOptions,
+  type ChainElectionOptions,
   extend,
   recordOf,
   type TestChain,
@@ -55,7 +55,7 @@ async function archiveOf(chain: TestChain, uuid: string): Promise<Uint8Array> {
 
 /** An election with these ballots, archived at each step from the opening to the result. */
 async function archives(
-  options: ElectionOptions,
+  options: ChainElectionOptions,
   ballots: readonly (readonly [voter: number, answers: readonly (readonly number[])[]])[],
 ): Promise<{ readonly uuid: string; readonly chain: TestChain; readonly all: readonly Uint8Array[] }> {
   const chain = aChain()
@@ -87,7 +87,7 @@ describe('an election that the ledger ran, before the official tool', () => {
     requireBeleniosTool(this)
   })
 
-  const cases: readonly (readonly [string, ElectionOptions, Parameters<typeof archives>[1], unknown])[] = [
+  const cases: readonly (readonly [string, ChainElectionOptions, Parameters<typeof archives>[1], unknown])[] = [
     [
       'with weights, a blank vote and one voter who voted twice',
       { draft: { questions: QUESTIONS, administratorName: 'Ada' }, weights: [1n, 20n, 300n] },

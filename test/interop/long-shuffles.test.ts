@@ -5,7 +5,7 @@ import { MIN_SUBSET_PAIRS } from '../../core/crypto/kernel/limits.ts'
 import { auditArchive, ownedDecryptionJson, payloadHash, writeArchive } from '../../core/election/index.ts'
 import {
   compactDecryption,
-  decryptionFault,
+  decryptionError,
   decryptionText,
   encodeRow,
   flatResult,
@@ -60,7 +60,7 @@ describe('the official tool', () => {
     board.append('EndShuffles')
     const tally = shuffledRows(shuffle, 1)
     const decryption = makeDecryption(election, tally, keys[0]!, seeded('decryption'))
-    assert.equal(decryptionFault(election, tally, election.publicKey, decryption), undefined)
+    assert.equal(decryptionError(election, tally, election.publicKey, decryption), undefined)
     const compact = compactDecryption(election, election.publicKey, decryption)
     publish('PartialDecryption', textOf(decryptionText(questions, tally, compact)))
     const result = unwrap(flatResult(questions, trustees, tally, [{ owner: 1, decryption }], BigInt(voters)))

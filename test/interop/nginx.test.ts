@@ -14,7 +14,7 @@ import { startWeb } from '../../node/web/index.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aWatchedChain } from '../support/client/watching-peers.ts'
-import { anEnrolmentDesk } from '../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentServer } from '../support/enrolment/enrolment-desk.ts'
 import { forbiddenIn, type LoggedVoter } from '../support/enrolment/forbidden-in-logs.ts'
 import { anIdentityProvider, logInByForm } from '../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../support/enrolment/log-in-entries.ts'
@@ -38,7 +38,7 @@ describe('nginx with the configuration of the manual', () => {
       const provider = await anIdentityProvider({ ada: { email: 'ada@athens.example', groups: GROUPS } })
       const [port = 0] = await freePorts(1)
       const nginx = await startNginx(join(directory, 'nginx'), block, port)
-      const desk = await anEnrolmentDesk({
+      const desk = await anEnrolmentServer({
         provider,
         port,
         voters: 'name,email\nAda,ada@athens.example\n',

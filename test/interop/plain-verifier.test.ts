@@ -21,8 +21,8 @@ import {
   transactionsRoot,
 } from '../../core/ledger/index.ts'
 import { type CertifiedHead, encodeCertifiedBlock } from '../../network/index.ts'
-import { Refusal } from '../plain-verifier/basics.ts'
-import { type Evidence, verify } from '../plain-verifier/verify.ts'
+import { VerificationError } from '../plain-verifier/basics.ts'
+import { type PlainEvidence, verify } from '../plain-verifier/verify.ts'
 import { aCertifiedBlock, certify, flipped, sent } from '../support/client/certified-peers.ts'
 import { rehashed, unpack } from '../support/election/archive-files.ts'
 import { aFalseDecryption } from '../support/election/false-factors.ts'
@@ -44,9 +44,9 @@ import { answersOf } from '../support/ledger/mixing-builders.ts'
 import {
   anEmptyElection,
   aRankedElection,
-  askPeer,
+  queryPeer,
   aWeightedElection,
-  type Held,
+  type HeldElection,
   withBoard,
   withRecord,
 } from '../support/ledger/plain-evidence.ts'
@@ -70,27 +70,27 @@ const NO = [
   [0, 1],
 ]
 
-const recordIn = ({ chain, uuid }: Held) => recordOf(chain, uuid)
-const headerOf = ({ chain }: Held) => chain.blocks.at(-1)!.header
+const recordIn = ({ chain, uuid }: HeldElection) => recordOf(chain, uuid)
+const headerOf = ({ chain }: HeldElection) => chain.blocks.at(-1)!.header
 
-function withHead({ chain, uuid, evidence }: Held, head: CertifiedHead): Evidence {
+function withHead({ chain, uuid, evidence }: HeldElection, head: CertifiedHead): PlainEvidence {
   return { ...evidence, election: sent({ head, ...proveElection(chain.state, uuid) }, encodeElectionProof) }
 }
 
 /** Replaces the first match in the archive. */
 function withText(
-  held: Held,
+  held: HeldElection,
   pattern: RegExp,
   text: string,
   changes: Parameters<typeof withBoard>[2] = {},
-): Evidence {
+): PlainEvidence {
   const files = unpack(held.evidence.archive)
   const at = files.findIndex((file) => pattern.test(file.text))
   return withBoard(held, rehashed(files, at, files[at]!.text.replace(pattern, text)), changes)
 }
 
 /** Drops the first event of a type from the archive. */
-function withoutEvent(held: Held, type: string): Evidence {
+function withoutEvent(held: HeldElection, type: string): PlainEvidence {
   const files = unpack(held.evidence.archive)
   const at = files.findIndex(({ text }) => text.includes(`"type":"${type}"`))
   return withBoard(held, files.toSpliced(at, 1))
@@ -98,10 +98,10 @@ function withoutEvent(held: Held, type: string): Evidence {
 
 /** Changes or drops the transactions of a kind, in blocks that a quorum signs. */
 function withActs<Kind extends Transaction['kind']>(
-  { chain, evidence }: Held,
+  { chain, evidence }: HeldElection,
   kind: Kind,
   change: (act: Extract<Transaction, { kind: Kind }>) => readonly Transaction[],
-): Evidence {
+): PlainEvidence {
   const blocks = chain.blocks
     .filter(({ transactions }) => !transactions.every(isEncodedBallot))
     .map((block): Block => {
@@ -118,10 +118,10 @@ type Signature = Extract<Transaction, { kind: 'request' }>
 
 /** Changes or drops the signatures under requests for these kinds of act. */
 function withRequests(
-  held: Held,
+  held: HeldElection,
   kinds: readonly Act['kind'][],
   change: (signature: Signature) => readonly Transaction[] = () => [],
-): Evidence {
+): PlainEvidence {
   return withActs(held, 'request', (one) =>
     kinds.includes(one.request.parts[0]!.act.kind) ? change(one) : [one],
   )
@@ -131,7 +131,7 @@ function withRequests(
  * Trustee 2 sends false factors with proofs that Belenios accepts, and the best factor proof that it can
  * make.
  */
-function withFalseFactors(held: Held): Evidence {
+function withFalseFactors(held: HeldElection): PlainEvidence {
   const { chain, uuid } = held
   const { draft, safeguards } = recordIn(held)
   const [election, tally] = [anyBeleniosOf(chain, uuid), mixedTallyOf(chain.state, uuid)!]
@@ -145,7 +145,7 @@ function withFalseFactors(held: Held): Evidence {
 }
 
 /** Voter 0 signs its first ballot after a change of the first response in one of its proofs. */
-function withFalseProof(held: Held, proof: string): Evidence {
+function withFalseProof(held: HeldElection, proof: string): PlainEvidence {
   const files = unpack(held.evidence.archive)
   const at = files.findIndex(({ text }) => text.startsWith('{"election_uuid"'))
   const changed = files[at]!.text.replace(
@@ -169,7 +169,7 @@ const falseProofs = (...proofs: readonly string[]): readonly Falsification[] =>
     /answer has a false proof/,
   ])
 
-type Falsification = readonly [what: string, falsify: (held: Held) => Evidence, refusal: RegExp]
+type Falsification = readonly [what: string, falsify: (held: HeldElection) => PlainEvidence, refusal: RegExp]
 
 const OF_WEIGHTED: readonly Falsification[] = [
   [
@@ -336,15 +336,15 @@ const signerOf = ({ registrar }: Signature): string =>
 
 /** Replaces the signature of registrar 1 under an act. */
 function withFirstSignature(
-  held: Held,
+  held: HeldElection,
   kind: Act['kind'],
   change: (own: Signature) => readonly Transaction[],
-): Evidence {
+): PlainEvidence {
   return withRequests(held, [kind], (one) => (signerOf(one) === 'registrar 1' ? change(one) : [one]))
 }
 
 /** All signers of an act sign other figures. */
-function withOtherFigures(held: Held, kind: 'release' | 'declare'): Evidence {
+function withOtherFigures(held: HeldElection, kind: 'release' | 'declare'): PlainEvidence {
   return withRequests(held, [kind], (one) => {
     const parts = one.request.parts.map(({ uuid, act }) => ({
       uuid,
@@ -355,20 +355,20 @@ function withOtherFigures(held: Held, kind: 'release' | 'declare'): Evidence {
 }
 
 /** Two registrars sign one more act, right after the last signature under another. */
-function withActAfter(held: Held, kind: Act['kind'], act: Act): Evidence {
+function withActAfter(held: HeldElection, kind: Act['kind'], act: Act): PlainEvidence {
   return withFirstSignature(held, kind, (own) => {
     const request = { ...own.request, parts: [{ uuid: held.uuid, act }] }
     return [own, ...REGISTRARS.slice(0, 2).map((name) => aRequestSignature(held.chain, name, request))]
   })
 }
 
-function withEnding(held: Held, change: (ending: Required<Ending>) => Ending): Evidence {
+function withEnding(held: HeldElection, change: (ending: Required<Ending>) => Ending): PlainEvidence {
   return withRecord(held, { ending: change(recordIn(held).ending as Required<Ending>) })
 }
 
 const forgeriesOf = (kind: 'release' | 'declare', noun: string): readonly Falsification[] => {
   const tooFew = new RegExp(`too few registrars signed the ${noun}`)
-  const resigned = (h: Held, change: (own: Signature) => readonly Transaction[]) =>
+  const resigned = (h: HeldElection, change: (own: Signature) => readonly Transaction[]) =>
     withFirstSignature(h, kind, change)
   return [
     [`a ${noun} that one registrar signed`, (h) => resigned(h, () => []), tooFew],
@@ -467,7 +467,7 @@ const OF_RELEASED: readonly Falsification[] = [
 ]
 
 /** The printer signs another key, and a quorum certifies it. */
-function withReturnKey(held: Held, changes: Partial<ReturnKey>): Evidence {
+function withReturnKey(held: HeldElection, changes: Partial<ReturnKey>): PlainEvidence {
   const returnKey = { ...recordIn(held).returnKey!, ...changes }
   const { blocks } = withActs(held, 'returnKey', () => [returnKeyBy(held.chain, held.uuid, returnKey)])
   return { ...withRecord(held, { returnKey }), blocks }
@@ -495,7 +495,7 @@ const OF_RETURN_CODES: readonly Falsification[] = [
 ]
 
 /** Returns the blocks with the key moved before the first signature under the roll. */
-function withEarlyKey(held: Held): Evidence['blocks'] {
+function withEarlyKey(held: HeldElection): PlainEvidence['blocks'] {
   const { chain, uuid } = held
   const key = returnKeyBy(chain, uuid, recordIn(held).returnKey!)
   const early = withActs(held, 'rollChunk', (chunk) => [chunk, key]).blocks
@@ -503,7 +503,7 @@ function withEarlyKey(held: Held): Evidence['blocks'] {
 }
 
 /** The last registrar signs the accepted roll with another fingerprint, or with none. */
-function withLastRegister(held: Held, fingerprint?: Uint8Array): Evidence {
+function withLastRegister(held: HeldElection, fingerprint?: Uint8Array): PlainEvidence {
   return withActs(held, 'rollSignature', (act) => {
     const { signature: _signature, fingerprint: _fingerprint, ...body } = act
     const isLast = toHex(act.registrar) === toHex(keyOf('registrar 3')) && act.step === 1
@@ -525,13 +525,13 @@ const OF_MADE: readonly Falsification[] = [
   ],
 ]
 
-function itRefuses(falsifications: readonly Falsification[], held: () => Held): void {
+function itRefuses(falsifications: readonly Falsification[], held: () => HeldElection): void {
   for (const [what, falsify, refusal] of falsifications)
     it(`refuses ${what}`, () => {
       const evidence = falsify(held())
       assert.throws(
         () => verify(evidence),
-        (error) => error instanceof Refusal && refusal.test(error.message),
+        (error) => error instanceof VerificationError && refusal.test(error.message),
       )
     })
 }
@@ -550,7 +550,7 @@ describe('the plain verifier', () => {
 
   it('reads a companion and the details of paper totals, and notices other ones', async () => {
     const { chain, uuid } = aRuledElection(true)
-    const held = await askPeer(chain, uuid)
+    const held = await queryPeer(chain, uuid)
     const piles = ['03', '000102', '02000000', '010000', '01000000'].join('')
     assert.deepEqual(verify(held.evidence).paper?.details, {
       weight: 4,
@@ -564,7 +564,7 @@ describe('the plain verifier', () => {
   })
 
   describe('with a weighted election, paper and a change of validators', () => {
-    let held: Held
+    let held: HeldElection
     before(async () => {
       const votes = [
         { voter: 0, answers: YES },
@@ -597,10 +597,10 @@ describe('the plain verifier', () => {
   })
 
   describe('with a late strike, a release, a successor and a declaration', () => {
-    let held: Held
+    let held: HeldElection
     before(async () => {
       const { chain, uuid } = aDeclaredElection()
-      held = await askPeer(chain, uuid)
+      held = await queryPeer(chain, uuid)
     })
 
     it('reaches the result, the paper totals and the lot', () => {
@@ -614,10 +614,10 @@ describe('the plain verifier', () => {
   })
 
   describe('with a maker of the codes who replaces a signed roll', () => {
-    let held: Held
+    let held: HeldElection
     before(async () => {
       const { chain, uuid } = aMakersElection()
-      held = await askPeer(chain, uuid)
+      held = await queryPeer(chain, uuid)
     })
 
     it('reaches the result', () => assert.deepEqual(verify(held.evidence).result, [[1, 0]]))
@@ -626,10 +626,10 @@ describe('the plain verifier', () => {
   })
 
   describe('with an election of protocol version 4', () => {
-    let held: Held
+    let held: HeldElection
     before(async () => {
       const { chain, uuid } = anOlderElection()
-      held = await askPeer(chain, uuid)
+      held = await queryPeer(chain, uuid)
     })
 
     it('reaches the result, and the paper totals that were agreed last', () => {
@@ -641,10 +641,10 @@ describe('the plain verifier', () => {
   })
 
   describe('with replaced, added and removed voters', () => {
-    let held: Held
+    let held: HeldElection
     before(async () => {
       const { chain, uuid } = aChangedElection('plain')
-      held = await askPeer(chain, uuid)
+      held = await queryPeer(chain, uuid)
     })
 
     it('reaches the result that was counted in the clear', () => {
@@ -655,10 +655,10 @@ describe('the plain verifier', () => {
   })
 
   describe('with return codes and a voter on paper', () => {
-    let held: Held
+    let held: HeldElection
     before(async () => {
       const { chain, uuid } = aCountedElectionWithReturnCodes()
-      held = await askPeer(chain, uuid)
+      held = await queryPeer(chain, uuid)
     })
 
     it('reaches the result that was counted in the clear', () => {
@@ -669,7 +669,7 @@ describe('the plain verifier', () => {
   })
 
   describe('with lists and rankings', () => {
-    let held: Held
+    let held: HeldElection
     before(async () => {
       held = await aRankedElection([0, 2, 1], [2])
     })
@@ -690,7 +690,7 @@ describe('the plain verifier', () => {
 
     it('reaches the result of a count that validators reviewed, and refuses other votes', async () => {
       const { chain, uuid } = await workInTurn(aClosedCount(), [1, 2, 3, 1])
-      const own = await askPeer(chain, uuid)
+      const own = await queryPeer(chain, uuid)
       assert.deepEqual(
         verify(own.evidence).result[2]!.toSorted(),
         [0, 1, 2].map((i) => answersOf(i)[2]).sort(),

@@ -12,7 +12,7 @@ import { promisify } from 'node:util'
 import { decodeCertificate, encodeCertificate } from '../../consensus/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { genesisFile } from '../../core/ledger/index.ts'
-import { withAnswerer } from '../../network/index.ts'
+import { withHttpResponder } from '../../network/index.ts'
 import { SILENT } from '../../node/index.ts'
 import { startThread } from '../../node/thread.ts'
 import { startWeb } from '../../node/web/index.ts'
@@ -27,7 +27,7 @@ import {
   castThrough,
   type NodeNetwork,
   nameOf,
-  placeIn,
+  chainViewIn,
 } from '../support/node/node-network.ts'
 import { skipWithout } from '../support/programs/needs.ts'
 import { ROOT } from '../support/source/source-files.ts'
@@ -45,7 +45,7 @@ const flipped = (bytes: Uint8Array, index: number): Uint8Array => bytes.with(ind
 async function admit(network: NodeNetwork, index: number): Promise<void> {
   await network.start(index, aDisk())
   const [changes, from] = [[aChange('validator', { joining: nameOf(index) })], network.height(0) + 12]
-  const motion = aMotionFor(placeIn(network), nameOf(0), { kind: 'offices', changes, from })
+  const motion = aMotionFor(chainViewIn(network), nameOf(0), { kind: 'offices', changes, from })
   assert.equal(await network.submit(0, motion), 'accepted')
   await network.runUntil(() => network.height(0) > from, MAX_WAIT_MS, 'the new validator')
 }
@@ -72,7 +72,7 @@ describe('the light client in Python', () => {
     directory = await mkdtemp(join(tmpdir(), 'psephos-python-'))
     const network = aNodeNetwork(1, undefined, undefined, { noticeBlocks: 4 })
     cleanups.push(() => rm(directory, { recursive: true }), network.stopAll)
-    const { transport, answer } = withAnswerer(network.hub.transport(nameOf(0)))
+    const { transport, answer } = withHttpResponder(network.hub.transport(nameOf(0)))
     await network.start(0, { transport })
     await admit(network, 1)
     uuid = (await anOpenElection(network, 3, 1, 10_000)).uuid

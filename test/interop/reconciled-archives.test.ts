@@ -13,19 +13,19 @@ import {
   closeElection,
   recordOf,
 } from '../support/ledger/ledger-builders.ts'
-import { askPeer, type Held, withRecord } from '../support/ledger/plain-evidence.ts'
-import { RECONCILED, type Reconciled, SEALED, UNSTRUCK } from '../support/ledger/reconciled.ts'
+import { queryPeer, type HeldElection, withRecord } from '../support/ledger/plain-evidence.ts'
+import { RECONCILED, type ReconciledElection, SEALED, UNSTRUCK } from '../support/ledger/reconciled.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
-function hold({ play }: Reconciled): Promise<Held> {
+function hold({ play }: ReconciledElection): Promise<HeldElection> {
   const chain = aChain()
   play(chain)
-  return askPeer(chain, aDraft().uuid)
+  return queryPeer(chain, aDraft().uuid)
 }
 
 for (const one of RECONCILED)
   describe(`an election in which ${one.name}`, () => {
-    let held: Held
+    let held: HeldElection
     before(async () => {
       held = await hold(one)
     })
@@ -68,7 +68,7 @@ describe('the plain verifier, with a reconciled election', () => {
     closeElection(chain, uuid)
     end.decryptBy(chain, uuid)
     end.agreeOn(chain, uuid, end.declaring(), ['registrar 4', 'registrar 5'])
-    assert.deepEqual(verify((await askPeer(chain, uuid)).evidence).declaration?.signers, [0, 1])
+    assert.deepEqual(verify((await queryPeer(chain, uuid)).evidence).declaration?.signers, [0, 1])
   })
 
   it('refuses a record that hides a voiding, or that strikes were taken back', async () => {

@@ -1,15 +1,15 @@
 /** Gives the elections of a simulated run to the official tool and to the plain verifier. */
 import { statusOf } from '../../core/ledger/index.ts'
 import { verify } from '../plain-verifier/verify.ts'
-import { type RunOptions, runElection } from '../simulator/elections/run.ts'
+import { type ElectionRunOptions, runElection } from '../simulator/elections/run.ts'
 import { SAFE_VERSION } from '../simulator/elections/world/cast.ts'
 import { exchangesIn } from '../simulator/elections/world/contests.ts'
-import type { World } from '../simulator/elections/world/world.ts'
+import type { ElectionWorld } from '../simulator/elections/world/world.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
 import { evidenceOf } from '../support/ledger/plain-evidence.ts'
 
 /** What the verifiers say of one archive. */
-export interface Judged {
+export interface JudgedArchive {
   /** The election's status, and `copy` or `motion` if it is one. */
   readonly what: string
   readonly isVerifiedPlainly: boolean
@@ -20,10 +20,10 @@ export interface Judged {
  * Runs a seed, and judges the archive of each election that has opened. Throws if the run has a violation.
  */
 export async function judgeArchives(
-  options: Pick<RunOptions, 'seed' | 'profile'>,
-): Promise<readonly Judged[]> {
-  const judged: Judged[] = []
-  const inspect = async (world: World): Promise<void> => {
+  options: Pick<ElectionRunOptions, 'seed' | 'profile'>,
+): Promise<readonly JudgedArchive[]> {
+  const judged: JudgedArchive[] = []
+  const inspect = async (world: ElectionWorld): Promise<void> => {
     for (const contest of world.contests) {
       const role = contest.original ? 'copy' : contest.part === 'motion' ? 'motion' : 'election'
       for (const { uuid } of exchangesIn(contest)) judged.push(...(await judge(world, uuid, 'exchange')))
@@ -36,7 +36,7 @@ export async function judgeArchives(
   return judged
 }
 
-async function judge(world: World, uuid: string, role: string): Promise<readonly Judged[]> {
+async function judge(world: ElectionWorld, uuid: string, role: string): Promise<readonly JudgedArchive[]> {
   const { site, plan } = world
   const record = world.record(uuid)
   if (record?.board === undefined) return []

@@ -2,8 +2,8 @@ import { strict as assert } from 'node:assert'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { journey } from './support/journey.ts'
-import { AGREE, CONFIRM, choosing, type Person } from './support/person.ts'
-import { DRAFTED, Town } from './support/town.ts'
+import { AGREE, CONFIRM, choosing, type TerminalUser } from './support/person.ts'
+import { DRAFTED, JourneyTown } from './support/town.ts'
 
 const RESULT = /Yes 0 .*No 1 |No 1 .*Yes 0 /
 
@@ -12,7 +12,7 @@ describe('the guides to elections and for auditors', () => {
     // The README's journey has four validators. With hours for minutes, no command is late on a slow machine.
     clerk.uses({ '--validators 4': '--validators 2', '+5m': '+5h', '+30m': '+30h' })
     await clerk.starts(clerk.looksUp('elections', 'testnet'), 'is running')
-    const town = new Town(clerk, 'town/node-1')
+    const town = new JourneyTown(clerk, 'town/node-1')
     await town.hasBlock()
 
     await clerk.follows('elections', 'cat > election.yaml')
@@ -42,14 +42,14 @@ describe('the guides to elections and for auditors', () => {
   })
 })
 
-async function prepare(clerk: Person): Promise<void> {
+async function prepare(clerk: TerminalUser): Promise<void> {
   await clerk.follows('elections', 'election draft', CONFIRM)
   clerk.uses({ UUID: await clerk.sees(DRAFTED) })
   await clerk.follows('elections', 'credentials generate', CONFIRM)
   await clerk.follows('elections', 'roll publish', CONFIRM)
 }
 
-async function audit(auditor: Person, town: Town): Promise<void> {
+async function audit(auditor: TerminalUser, town: JourneyTown): Promise<void> {
   auditor.computer.write('genesis.json', await (await fetch(`${town.page}genesis.json`)).text())
   await auditor.follows('auditors', 'psephos export')
   await auditor.follows('auditors', 'psephos records')
@@ -61,7 +61,7 @@ async function audit(auditor: Person, town: Town): Promise<void> {
   await auditor.isRefused(auditor.looksUp('auditors', 'verify declaration.html'), 'error:')
 }
 
-async function rehearse(clerk: Person, town: Town): Promise<void> {
+async function rehearse(clerk: TerminalUser, town: JourneyTown): Promise<void> {
   clerk.uses({ './letters': './rehearsal', '--rate 100 --seconds 30': '--rate 2 --seconds 1' })
   await clerk.runs("(echo name; seq -f 'Voter %g' 24) > voters.csv")
   await prepare(clerk)

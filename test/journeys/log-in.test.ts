@@ -3,7 +3,7 @@ import { stringify } from 'yaml'
 import { reservePorts } from '../e2e/ports.ts'
 import { anIdentityProvider, CLIENT_SECRET, logInByForm } from '../support/enrolment/identity-provider.ts'
 import { journey } from './support/journey.ts'
-import { AGREE, CONFIRM, choosing, type Person } from './support/person.ts'
+import { AGREE, CONFIRM, choosing, type TerminalUser } from './support/person.ts'
 import { aTown } from './support/town.ts'
 
 describe('the guide to log-ins', () => {
@@ -50,7 +50,7 @@ describe('the guide to log-ins', () => {
   })
 })
 
-async function writeSettings(clerk: Person, issuer: string, page: string): Promise<void> {
+async function writeSettings(clerk: TerminalUser, issuer: string, page: string): Promise<void> {
   const { computer } = clerk
   const listen = `127.0.0.1:${await reservePorts(1)}`
   const settings = {
@@ -74,7 +74,7 @@ async function writeSettings(clerk: Person, issuer: string, page: string): Promi
 }
 
 /** Logs in at the address that a command prints, and pastes the browser's last address. */
-async function logIn(person: Person, command: string, lastPath?: string): Promise<void> {
+async function logIn(person: TerminalUser, command: string, lastPath?: string): Promise<void> {
   person.terminal.type(person.fill(command))
   const address = await person.sees(/this address in a browser.*? (http\S+) .*paste/i)
   await person.terminal.answer(/paste .*: $/i, (await logInByForm(address, 'ada', lastPath)).href)

@@ -1,7 +1,7 @@
 import { parse, stringify } from 'yaml'
 import { reservePorts } from '../e2e/ports.ts'
 import { journey } from './support/journey.ts'
-import { AGREE, CONFIRM, NEW_PASSPHRASE, PASSPHRASE, type Person } from './support/person.ts'
+import { AGREE, CONFIRM, NEW_PASSPHRASE, PASSPHRASE, type TerminalUser } from './support/person.ts'
 import { DRAFT, DRAFTED } from './support/town.ts'
 import { until } from './support/until.ts'
 
@@ -37,7 +37,7 @@ describe('an institution', () => {
   })
 })
 
-async function found(founder: Person, port: number): Promise<void> {
+async function found(founder: TerminalUser, port: number): Promise<void> {
   const { computer } = founder
   founder.uses({
     7001: `${port}`,
@@ -64,7 +64,7 @@ async function found(founder: Person, port: number): Promise<void> {
   computer.write('election.yaml', stringify(DRAFT))
 }
 
-async function admitUniversity(city: Person): Promise<void> {
+async function admitUniversity(city: TerminalUser): Promise<void> {
   const init = city.looksUp('validators', 'init --home university')
   await city.runs(init.replace('--unencrypted', ''), ...NEW_PASSPHRASE)
   await city.runs('psephos genesis join --newcomer --home university genesis.json')
@@ -74,7 +74,7 @@ async function admitUniversity(city: Person): Promise<void> {
 }
 
 /** Waits for the height of the decision on the screen. */
-async function takesEffect(city: Person): Promise<void> {
+async function takesEffect(city: TerminalUser): Promise<void> {
   const height = Number(await city.sees(/from height (\d+) on/))
   const { httpListen } = parse(city.computer.read('city/node.yaml'))
   await until('the decision takes effect', async () => {

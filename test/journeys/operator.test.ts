@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { reservePorts } from '../e2e/ports.ts'
 import { journey } from './support/journey.ts'
 import { AGREE, NEW_PASSPHRASE } from './support/person.ts'
-import { Town } from './support/town.ts'
+import { JourneyTown } from './support/town.ts'
 
 describe('an operator', () => {
   journey('operator', 'sets up a node, admits a clerk, and recovers from a lost disk', async (operator) => {
@@ -21,7 +21,7 @@ describe('an operator', () => {
       AGREE,
     )
     const node = await operator.starts(terminal.advice('psephos start'), 'is ready')
-    const town = new Town(operator, 'City hall')
+    const town = new JourneyTown(operator, 'City hall')
     await town.hasBlock()
     await operator.pastes('psephos setup')
     const [doctor, admit] = [terminal.advice('psephos doctor'), terminal.advice('psephos admit')]

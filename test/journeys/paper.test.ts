@@ -2,9 +2,9 @@ import { strict as assert } from 'node:assert'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { journey } from './support/journey.ts'
-import { AGREE, CONFIRM, type Person } from './support/person.ts'
-import type { Answer } from './support/terminal.ts'
-import { aTown, DRAFT, type Town } from './support/town.ts'
+import { AGREE, CONFIRM, type TerminalUser } from './support/person.ts'
+import type { PromptReply } from './support/terminal.ts'
+import { aTown, DRAFT, type JourneyTown } from './support/town.ts'
 
 const TIED = ['Pool ($5,000)', 'Rob "Bo" Ek', 'Path $(touch ran)', "O'Neil!", '- none -']
 
@@ -64,7 +64,7 @@ interface Ward {
 }
 
 /** Prepares a single election, only by the advice that its draft prints. */
-async function tryOut(clerk: Person, town: Town): Promise<void> {
+async function tryOut(clerk: TerminalUser, town: JourneyTown): Promise<void> {
   clerk.computer.write('voters.csv', 'name\nAda\nBen\nCleo\n')
   await town.drafts()
   const publish = clerk.terminal.advice('psephos roll publish').replace('REGISTRAR', 'registrar-1')
@@ -73,7 +73,7 @@ async function tryOut(clerk: Person, town: Town): Promise<void> {
   await clerk.runs(publish, CONFIRM)
 }
 
-async function draftPoll(clerk: Person): Promise<{ poll: string; north: Ward; south: Ward }> {
+async function draftPoll(clerk: TerminalUser): Promise<{ poll: string; north: Ward; south: Ward }> {
   const terms = { paper: true, reconcile: true, leastBallots: 2, withdrawals: true, latestClosing: '+20h' }
   const draft = { ...DRAFT, ...terms, questions: [MAYOR], electorates: ['North', 'South'] }
   clerk.computer.write('election.yaml', JSON.stringify(draft))
@@ -85,12 +85,12 @@ async function draftPoll(clerk: Person): Promise<{ poll: string; north: Ward; so
   }
 }
 
-function turnTo(clerk: Person, { uuid, voters }: Ward): void {
+function turnTo(clerk: TerminalUser, { uuid, voters }: Ward): void {
   clerk.computer.write('voters.csv', `name\n${voters.join('\n')}\n`)
   clerk.uses({ UUID: uuid, './letters': `"May vote/${uuid}"` })
 }
 
-async function signRoll(clerk: Person, ward: Ward): Promise<void> {
+async function signRoll(clerk: TerminalUser, ward: Ward): Promise<void> {
   turnTo(clerk, ward)
   await clerk.follows('elections', 'credentials generate', CONFIRM)
   await clerk.follows('elections', 'roll publish', CONFIRM)
@@ -104,19 +104,19 @@ function ranking(choice: number): readonly number[] {
   return MAYOR.answers.map((_, i) => Number(i === choice))
 }
 
-async function vote(clerk: Person, choices: Readonly<Record<string, number>>): Promise<void> {
+async function vote(clerk: TerminalUser, choices: Readonly<Record<string, number>>): Promise<void> {
   const command = clerk.looksUp('elections', 'psephos vote')
   for (const [voter, choice] of Object.entries(choices))
     await clerk.runs(`${command.replace('1-Ada', voter)} --answers '[[${ranking(choice)}]]'`)
 }
 
-async function strike(clerk: Person, list: string, ...answers: readonly Answer[]): Promise<void> {
+async function strike(clerk: TerminalUser, list: string, ...answers: readonly PromptReply[]): Promise<void> {
   clerk.computer.write('station-3.csv', list)
   for (const command of byBoth(clerk.looksUp('paper', 'roll strike')))
     await clerk.runs(command, ...answers, CONFIRM, AGREE)
 }
 
-async function countPaper(clerk: Person, ward: Ward, choices: readonly number[]): Promise<void> {
+async function countPaper(clerk: TerminalUser, ward: Ward, choices: readonly number[]): Promise<void> {
   turnTo(clerk, ward)
   const names = MAYOR.answers.map((name) => `"${name.replaceAll('"', '""')}"`)
   clerk.computer.write('mayor.csv', [names, ...choices.map(ranking)].join('\n'))
@@ -126,7 +126,7 @@ async function countPaper(clerk: Person, ward: Ward, choices: readonly number[])
 }
 
 /** The sealed ballot could break the tie, so the registrars must accept that before they draw the lot. */
-async function declare(clerk: Person): Promise<void> {
+async function declare(clerk: TerminalUser): Promise<void> {
   await clerk.isRefused(clerk.looksUp('ending', 'election declare'), 'difference-open')
   const accepting = clerk.looksUp('ending', '--accept-difference')
   await clerk.isRefused(accepting, 'has a tie')
@@ -141,7 +141,7 @@ function byBoth(command: string): readonly string[] {
   return [command, command.replace('registrar-1', 'registrar-2')]
 }
 
-async function changePlans(clerk: Person): Promise<void> {
+async function changePlans(clerk: TerminalUser): Promise<void> {
   clerk.uses({ '2027-05-02 22:00': new Date(clerk.computer.now() + 8 * 3_600_000).toISOString() })
   await clerk.follows('changes', 'change closing', AGREE)
   await clerk.follows('changes', 'change list')

@@ -8,7 +8,7 @@ import fc from 'fast-check'
 import { createKernelArithmetic } from '../../core/crypto/kernel/kernel-arithmetic.ts'
 import { KERNEL_KINDS, type KernelKind } from '../../core/crypto/kernel/kinds.ts'
 import { createKernelMemory, KernelMemory } from '../../core/crypto/kernel/memory.ts'
-import { isSound } from '../../core/crypto/self-test.ts'
+import { passesSelfTest } from '../../core/crypto/self-test.ts'
 import { compileKernel, HARDLY_OPTIMISED } from '../../scripts/build-kernel.ts'
 
 const P = 2n ** 255n - 19n
@@ -291,7 +291,7 @@ describe('an engine that rounds a multiply-add twice', () => {
     const binary = await compileKernel('fused', ['--use', 'ROUND_TWICE=ASC_TARGET', HARDLY_OPTIMISED])
     assert.equal(createKernelMemory('fused', binary), undefined)
     const memory = new KernelMemory(new WebAssembly.Module(binary), 'fused')
-    assert.ok(!isSound(createKernelArithmetic(memory)))
+    assert.ok(!passesSelfTest(createKernelArithmetic(memory)))
   })
 })
 

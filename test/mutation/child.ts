@@ -1,12 +1,12 @@
-/** The process behind a `Tester`. Its first message has the changed modules, and each other one is a `Job`. */
+/** The process behind a `Tester`. Its first message has the changed modules, and each other one is a `TesterJob`. */
 import { on } from 'node:events'
 import { register } from 'node:module'
 import { performance } from 'node:perf_hooks'
 import { pathToFileURL } from 'node:url'
 import { Worker } from 'node:worker_threads'
 import Mocha from 'mocha'
-import type { Sources } from './mutants.ts'
-import type { Cost, Job, Report } from './tester.ts'
+import type { SourceTexts } from './mutants.ts'
+import type { TesterCost, TesterJob, TesterReport } from './tester.ts'
 
 /** Ends the process at a limit of processor time. It is a thread, because a mutant may loop forever. */
 const WATCHDOG = `
@@ -43,7 +43,7 @@ function processorMs(): number {
 
 let countedMs = 0
 /** Returns the time that was used, and the mutants that were reached, since the last call. */
-function lap(): Cost {
+function lap(): TesterCost {
   for (const [id, times] of unfinished) if (times > 0) reached.add(id)
   unfinished.clear()
   const cost = { ms: processorMs() - countedMs, reached: [...reached] }
@@ -64,7 +64,7 @@ async function suiteOf(file: string): Promise<Mocha> {
   return suites.get(file)!
 }
 
-async function run({ file, titles, mutant, isFromStart }: Job): Promise<Report> {
+async function run({ file, titles, mutant, isFromStart }: TesterJob): Promise<TesterReport> {
   lap()
   $mutation.id = isFromStart ? mutant : undefined
   const mocha = await suiteOf(file)
@@ -72,7 +72,7 @@ async function run({ file, titles, mutant, isFromStart }: Job): Promise<Report> 
   const loading = lap()
   const escaped = titles?.map((title) => title.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'))
   mocha.grep(escaped === undefined ? /^/ : new RegExp(`^(?:${escaped.join('|')})$`))
-  const tests: Report['tests'][number][] = []
+  const tests: TesterReport['tests'][number][] = []
   // A hook prepares several tests, so the mutants that it reaches count for all later tests of the file.
   const prepared = new Set<string>()
   let failure: string | undefined
@@ -96,10 +96,10 @@ async function run({ file, titles, mutant, isFromStart }: Job): Promise<Report> 
 process.on('disconnect', () => process.exit())
 const messages = on(process, 'message')
 process.send!('ready')
-const [modules]: [Sources] = (await messages.next()).value
+const [modules]: [SourceTexts] = (await messages.next()).value
 const data = new Map(Object.entries(modules).map(([file, code]) => [pathToFileURL(file).href, code]))
 register('./hooks.ts', import.meta.url, { data })
-for await (const [job] of messages as AsyncIterable<[Job]>) {
+for await (const [job] of messages as AsyncIterable<[TesterJob]>) {
   deadline[0] = processorMs() + job.limitMs
   // A mutant may also wait forever. Idle time leaves out the time in which work waits for a processor.
   const begun = performance.eventLoopUtilization()

@@ -1,6 +1,6 @@
 /** Chooses the tests for a mutant, and finds one that fails with the mutant and passes without it. */
 import type { Mutant } from './mutants.ts'
-import { type Cost, type Job, type Report, runAlone, Tester } from './tester.ts'
+import { type TesterCost, type TesterJob, type TesterReport, runAlone, Tester } from './tester.ts'
 
 /** Maximum processor time of the tests that a mutant gets in one round, as measured without the mutant. */
 const BUDGET_MS = 40_000
@@ -10,26 +10,26 @@ const SHARED_BUDGET_MS = 4000
 export const FILE_LIMIT_MS = 300_000
 
 /** A test file, and its run without any mutant. */
-export interface Baseline extends Report {
+export interface BaselineRun extends TesterReport {
   readonly file: string
   readonly text: string
 }
 
-export interface Catch {
+export interface MutantCatch {
   readonly file: string
   readonly failure: string
 }
 
-export interface Trial extends Job {
+export interface MutantTrial extends TesterJob {
   readonly ms: number
   /** Whether the tests themselves reach the mutant, and not only the loading of modules. */
   readonly isDirect: boolean
 }
 
 /** Returns the tests that may notice a mutant, by file. Cheap and near files come first. */
-export function trialsOf(mutant: Mutant, baselines: readonly Baseline[]): readonly Trial[] {
+export function trialsOf(mutant: Mutant, baselines: readonly BaselineRun[]): readonly MutantTrial[] {
   const words = mutant.file.split(/\W/).slice(1, -1)
-  const reaches = ({ reached }: Cost): boolean => reached.includes(mutant.id)
+  const reaches = ({ reached }: TesterCost): boolean => reached.includes(mutant.id)
   // A module loads once, so any test may depend on a value that was computed then.
   const isConstant =
     baselines.some(({ loading }) => reaches(loading)) && !baselines.some(({ tests }) => tests.some(reaches))
@@ -54,7 +54,7 @@ export function trialsOf(mutant: Mutant, baselines: readonly Baseline[]): readon
   )
 }
 
-function within(budgetMs: number, trials: readonly Trial[]): readonly Trial[] {
+function within(budgetMs: number, trials: readonly MutantTrial[]): readonly MutantTrial[] {
   let spentMs = 0
   return trials.filter(({ ms }) => {
     spentMs += ms
@@ -68,9 +68,9 @@ function within(budgetMs: number, trials: readonly Trial[]): readonly Trial[] {
  */
 export async function quickCatchOf(
   mutant: string,
-  trials: readonly Trial[],
+  trials: readonly MutantTrial[],
   shared: Tester,
-): Promise<Catch | undefined> {
+): Promise<MutantCatch | undefined> {
   for (const trial of within(
     SHARED_BUDGET_MS,
     trials.filter(({ isDirect }) => isDirect),
@@ -88,9 +88,9 @@ export async function quickCatchOf(
 /** Looks for a test that catches a mutant, in a process of its own. */
 export async function catchOf(
   mutant: string,
-  trials: readonly Trial[],
+  trials: readonly MutantTrial[],
   { modules }: Tester,
-): Promise<Catch | undefined> {
+): Promise<MutantCatch | undefined> {
   const own = new Tester(modules)
   try {
     for (const trial of trials) {
@@ -105,7 +105,7 @@ export async function catchOf(
   }
 }
 
-function upToFailure(job: Job, { failure = '' }: Report): Job {
+function upToFailure(job: TesterJob, { failure = '' }: TesterReport): TesterJob {
   const { titles = [] } = job
   return titles.includes(failure) ? { ...job, titles: titles.slice(0, titles.indexOf(failure) + 1) } : job
 }

@@ -6,10 +6,10 @@ import { parseArgs } from 'node:util'
 import { edited } from '../simulator/planted/copy.ts'
 import { filesBelow, ROOT, SOURCE_FOLDERS } from '../support/source/source-files.ts'
 import { HARMLESS } from './harmless.ts'
-import { type Baseline, type Catch, catchOf, FILE_LIMIT_MS, quickCatchOf, trialsOf } from './judge.ts'
+import { type BaselineRun, type MutantCatch, catchOf, FILE_LIMIT_MS, quickCatchOf, trialsOf } from './judge.ts'
 import { compiled, drawn, type Mutant, mutantsOf, withSwitches } from './mutants.ts'
 import { PLANTED } from './planted.ts'
-import { type Report, runAlone, Tester } from './tester.ts'
+import { type TesterReport, runAlone, Tester } from './tester.ts'
 
 const HELP = `usage: npm run mutate -- [--seed S] [--count N] [--only TEXT]... [--planted]
 
@@ -124,7 +124,7 @@ async function survivorsOf(mutants: readonly Mutant[], shared: Tester): Promise<
       for (const [i, mutant] of due.entries()) {
         // A test file is tried again only if it has changed.
         const keyOf = (file: string): string => `${version} ${stage} ${mutant.id} ${hashes.get(file)}`
-        let caught = baselines.map(({ file }) => load<Catch | false>(keyOf(file))).find(Boolean)
+        let caught = baselines.map(({ file }) => load<MutantCatch | false>(keyOf(file))).find(Boolean)
         if (!caught) {
           const trials = trialsOf(mutant, baselines)
           const untried = trials.filter(({ file }) => load(keyOf(file)) === undefined)
@@ -140,13 +140,13 @@ async function survivorsOf(mutants: readonly Mutant[], shared: Tester): Promise<
   return [...left]
 }
 
-async function baselinesOf(pattern: RegExp, version: string, shared: Tester): Promise<readonly Baseline[]> {
+async function baselinesOf(pattern: RegExp, version: string, shared: Tester): Promise<readonly BaselineRun[]> {
   const files = filesBelow('test').filter((file) => file.endsWith('.test.ts') && pattern.test(file))
-  const baselines: Baseline[] = []
+  const baselines: BaselineRun[] = []
   for (const [i, file] of files.entries()) {
     const text = textOf(file)
     const key = `${version} ${text}`
-    let report = load<Report>(key)
+    let report = load<TesterReport>(key)
     if (report === undefined) {
       process.stderr.write(`baseline, ${i + 1}/${files.length}: ${file}\n`)
       report = passed(file, await shared.run({ file, limitMs: FILE_LIMIT_MS }))
@@ -157,7 +157,7 @@ async function baselinesOf(pattern: RegExp, version: string, shared: Tester): Pr
   return baselines
 }
 
-function passed(file: string, report: Report): Report {
+function passed(file: string, report: TesterReport): TesterReport {
   if (report.failure !== undefined) throw new Error(`${file} fails without a mutant: ${report.failure}`)
   return report
 }

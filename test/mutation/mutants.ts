@@ -10,7 +10,7 @@ import { createVirtualFileSystem } from 'typescript/unstable/fs'
 import { API } from 'typescript/unstable/sync'
 
 /** The texts of files, by their paths in the checkout. */
-export type Sources = Readonly<Record<string, string>>
+export type SourceTexts = Readonly<Record<string, string>>
 
 interface Change {
   readonly replacement: string
@@ -44,7 +44,7 @@ const ALWAYS: Change = { replacement: 'true', differs: '!$value' }
 const NEVER: Change = { replacement: 'false', differs: '$value' }
 
 /** Returns all mutants of these files. */
-export function mutantsOf(sources: Sources): readonly Mutant[] {
+export function mutantsOf(sources: SourceTexts): readonly Mutant[] {
   const files = Object.keys(sources)
   const settings = JSON.stringify({ files, compilerOptions: { noLib: true, noResolve: true, types: [] } })
   const texts = Object.entries({ ...sources, 'tsconfig.json': settings })
@@ -146,7 +146,7 @@ function otherValue(node: ts.Node): string | undefined {
 /** Draws mutants with equal chances, by a hash of seed and id. Skips a mutant that does not parse. */
 export function drawn(
   mutants: readonly Mutant[],
-  sources: Sources,
+  sources: SourceTexts,
   seed: number,
   count: number,
 ): readonly Mutant[] {
@@ -160,7 +160,7 @@ export function drawn(
   return sample
 }
 
-function parses(sources: Sources): boolean {
+function parses(sources: SourceTexts): boolean {
   try {
     compiled(sources)
     return true
@@ -170,7 +170,7 @@ function parses(sources: Sources): boolean {
 }
 
 /** Returns the files that have these mutants, with each mutant behind a switch that `child.ts` sets. */
-export function withSwitches(sources: Sources, mutants: readonly Mutant[]): Sources {
+export function withSwitches(sources: SourceTexts, mutants: readonly Mutant[]): SourceTexts {
   const insertions = mutants
     .toSorted((one, other) => one.start - other.start || other.end - one.end)
     .flatMap(({ id, file, start, end, replacement, differs = 'true' }, rank) => [
@@ -192,7 +192,7 @@ export function withSwitches(sources: Sources, mutants: readonly Mutant[]): Sour
 }
 
 /** Removes the types. Throws if a file does not parse. */
-export function compiled(sources: Sources): Sources {
+export function compiled(sources: SourceTexts): SourceTexts {
   const options = { loader: 'ts', tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } } } as const
   return Object.fromEntries(
     Object.entries(sources).map(([file, text]) => [file, transformSync(text, options).code]),

@@ -1,13 +1,13 @@
 /** Mistakes in rules that are easy to leave untested. `npm run mutate -- --planted` makes each of them. */
 import type { Edit } from '../simulator/planted/types.ts'
 
-export interface Mistake extends Edit {
+export interface PlantedMutant extends Edit {
   readonly id: string
   /** The test file that must fail. */
   readonly test: string
 }
 
-export const PLANTED: readonly Mistake[] = [
+export const PLANTED: readonly PlantedMutant[] = [
   {
     id: 'strikes-while-sorting',
     file: 'core/ledger/paper/paper.ts',

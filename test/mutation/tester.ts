@@ -3,9 +3,9 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { join } from 'node:path'
 import mochaSettings from '../../.mocharc.json' with { type: 'json' }
 import { ROOT } from '../support/source/source-files.ts'
-import type { Sources } from './mutants.ts'
+import type { SourceTexts } from './mutants.ts'
 
-export interface Job {
+export interface TesterJob {
   readonly file: string
   /** The full titles of the tests to run. */
   readonly titles?: readonly string[]
@@ -17,34 +17,34 @@ export interface Job {
   readonly isFromStart?: boolean
 }
 
-export interface Cost {
+export interface TesterCost {
   /** Processor time. */
   readonly ms: number
   /** The ids of the mutants that could have made a difference. */
   readonly reached: readonly string[]
 }
 
-export interface Report {
-  readonly loading: Cost
+export interface TesterReport {
+  readonly loading: TesterCost
   /** The tests that passed. */
-  readonly tests: readonly (Cost & { readonly title: string })[]
+  readonly tests: readonly (TesterCost & { readonly title: string })[]
   /** The title of the first test that failed, or another cause of the failure. */
   readonly failure?: string
 }
 
-const ENDED: Report = { loading: { ms: 0, reached: [] }, tests: [], failure: 'the process hung or crashed' }
+const ENDED: TesterReport = { loading: { ms: 0, reached: [] }, tests: [], failure: 'the process hung or crashed' }
 
 /** Runs one job at a time. Starts a process when it needs one. */
 export class Tester {
-  readonly modules: Sources
+  readonly modules: SourceTexts
   #child: ChildProcess | undefined
 
   /** `modules` is the JavaScript that is loaded in place of these files. */
-  constructor(modules: Sources) {
+  constructor(modules: SourceTexts) {
     this.modules = modules
   }
 
-  async run(job: Job): Promise<Report> {
+  async run(job: TesterJob): Promise<TesterReport> {
     if (!this.#child?.connected) {
       const execArgv = mochaSettings.import.flatMap((path) => ['--import', path])
       this.#child = fork(join(import.meta.dirname, 'child.ts'), { cwd: ROOT, execArgv, stdio: 'ignore' })
@@ -60,9 +60,9 @@ export class Tester {
   }
 }
 
-function answerOf(child: ChildProcess): Promise<Report> {
+function answerOf(child: ChildProcess): Promise<TesterReport> {
   return new Promise((resolve) => {
-    const answered = (report: Report = ENDED): void => {
+    const answered = (report: TesterReport = ENDED): void => {
       child.off('message', answered).off('disconnect', answered).off('error', lost)
       resolve(report)
     }
@@ -72,7 +72,7 @@ function answerOf(child: ChildProcess): Promise<Report> {
 }
 
 /** Runs one job in a new process. */
-export async function runAlone(modules: Sources, job: Job): Promise<Report> {
+export async function runAlone(modules: SourceTexts, job: TesterJob): Promise<TesterReport> {
   const tester = new Tester(modules)
   return tester.run(job).finally(() => tester.stop())
 }

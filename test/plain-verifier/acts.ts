@@ -4,9 +4,9 @@
  */
 import { demand, demandSame, type Hex, hash as hashOf } from './basics.ts'
 import { provisionsOf } from './provisions.ts'
-import { DRAFT, type ElectionRecord, type PaperTotals } from './record.ts'
-import type { Election } from './setup.ts'
-import type { Act } from './transactions.ts'
+import { DRAFT, type PlainRecord, type PlainPaperTotals } from './record.ts'
+import type { PlainSetupElection } from './setup.ts'
+import type { PlainAct } from './transactions.ts'
 
 const WRONG_STEP = 'a transaction is signed for another step'
 
@@ -14,13 +14,13 @@ const WRONG_STEP = 'a transaction is signed for another step'
 export const ROLL_RETRACTION = -1
 export const SUCCESSION = -2
 
-export const ofKind = (acts: readonly Act[], kind: number): Act[] => acts.filter((act) => act.kind === kind)
+export const ofKind = (acts: readonly PlainAct[], kind: number): PlainAct[] => acts.filter((act) => act.kind === kind)
 
 /**
  * Checks that the administrator signed the draft, and that enough registrars signed the roll, each in its
  * step. Returns the places of the spares that they signed.
  */
-export function checkDraftAndRoll(record: ElectionRecord, acts: readonly Act[]): readonly number[] {
+export function checkDraftAndRoll(record: PlainRecord, acts: readonly PlainAct[]): readonly number[] {
   const drafts = ofKind(acts, 1).map(({ draft }) => DRAFT.root(draft!))
   demandSame(drafts, [DRAFT.root(record.draft)], 'the administrator did not sign the draft')
   const companion = record.annex?.[0]?.companion[0]?.text
@@ -70,7 +70,7 @@ export function checkDraftAndRoll(record: ElectionRecord, acts: readonly Act[]):
     signatures.every(({ fingerprint }) => (fingerprint !== undefined) === maker),
     'a signature must name a register exactly if the draft names a maker',
   )
-  const termsOf = (act?: Act): string => `${act?.spares ?? []} ${act?.fingerprint}`
+  const termsOf = (act?: PlainAct): string => `${act?.spares ?? []} ${act?.fingerprint}`
   const agrees = (signer: number): boolean =>
     termsOf(signatures.findLast(({ seat }) => seat === signer)) === termsOf(signatures.at(-1))
   demand(
@@ -88,7 +88,7 @@ export function checkDraftAndRoll(record: ElectionRecord, acts: readonly Act[]):
 /**
  * Checks that the trustees signed their shuffles and factor proofs, and that the steps of their parts rise.
  */
-export function checkTrusteesActs(record: ElectionRecord, { owners }: Election, acts: readonly Act[]): void {
+export function checkTrusteesActs(record: PlainRecord, { owners }: PlainSetupElection, acts: readonly PlainAct[]): void {
   const steps = new Map<Hex, number>()
   for (const { author, index, step } of ofKind(acts, 18)) {
     // A silent turn also raises the step, and leaves no transaction.
@@ -109,13 +109,13 @@ export function checkTrusteesActs(record: ElectionRecord, { owners }: Election, 
   }
 }
 
-const isSame = (one?: PaperTotals, other?: PaperTotals) => JSON.stringify(one) === JSON.stringify(other)
+const isSame = (one?: PlainPaperTotals, other?: PlainPaperTotals) => JSON.stringify(one) === JSON.stringify(other)
 
 /** Returns the totals on paper that the registrars' statements of protocol version 4 agree on. */
-export function statedTotals(record: ElectionRecord, acts: readonly Act[]): PaperTotals | undefined {
-  const last = new Map<Hex, Act>()
-  let used = new Map<Hex, Act>()
-  let agreed: PaperTotals | undefined
+export function statedTotals(record: PlainRecord, acts: readonly PlainAct[]): PlainPaperTotals | undefined {
+  const last = new Map<Hex, PlainAct>()
+  let used = new Map<Hex, PlainAct>()
+  let agreed: PlainPaperTotals | undefined
   for (const act of ofKind(acts, 17)) {
     demand(act.number! > (last.get(act.author)?.number ?? 0), 'paper totals are stale')
     last.set(act.author, act)
@@ -130,7 +130,7 @@ export function statedTotals(record: ElectionRecord, acts: readonly Act[]): Pape
 }
 
 /** Checks that the record has the totals on paper that the registrars agreed on. */
-export function checkTotals(record: ElectionRecord, agreed: PaperTotals | undefined): void {
+export function checkTotals(record: PlainRecord, agreed: PlainPaperTotals | undefined): void {
   const kept = record.safeguards[0]!.agreement[0]?.totals
   const details = record.annex?.[0]?.details.at(-1)?.[0]
   demand(

@@ -3,7 +3,7 @@ import { demand, demandSame, type Hex, hash, textOf } from './basics.ts'
 
 type Event = Readonly<{ parent?: Hex; height: number; type: string; payload?: Hex }>
 
-export interface Archive {
+export interface PlainArchive {
   /** Returns the JSON in the data file with this hash. */
   read<T>(name: Hex): T
   /** Returns the payloads of all events of this type. */
@@ -26,7 +26,7 @@ function* filesOf(tar: Uint8Array): Generator<{ name: string; content: Uint8Arra
 }
 
 /** Opens the archive of a tallied election whose last event is the certified `head`. */
-export function openArchive(tar: Uint8Array, head: { hash: Hex; height: number } | undefined): Archive {
+export function openArchive(tar: Uint8Array, head: { hash: Hex; height: number } | undefined): PlainArchive {
   const [first, ...files] = filesOf(tar)
   demand(first?.name === 'BELENIOS', 'the archive has no header')
   const data = new Map<Hex, string>()

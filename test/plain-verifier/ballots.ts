@@ -1,15 +1,15 @@
 /** The proofs of a ballot (specification 4.11 to 4.17). */
 import { base64, demand, demandSame, type Hex, hash, range } from './basics.ts'
 import {
-  type Ciphertext,
+  type PlainCiphertext,
   type CiphertextJson,
-  type Claim,
+  type LogarithmClaim,
   challengeOf,
   ciphertext,
   combine,
   G,
-  type Point,
-  type Proof,
+  type PlainPoint,
+  type PlainProof,
   point,
   provesKey,
   provesOneOf,
@@ -19,52 +19,52 @@ import {
   sumCiphertexts,
   times,
 } from './group.ts'
-import type { Election } from './setup.ts'
+import type { PlainSetupElection } from './setup.ts'
 
 type List<T> = readonly T[]
 type PlainAnswer = Readonly<{
   choices: List<CiphertextJson>
-  individual_proofs: List<List<Proof>>
-  overall_proof: List<Proof>
-  blank_proof?: List<Proof>
+  individual_proofs: List<List<PlainProof>>
+  overall_proof: List<PlainProof>
+  blank_proof?: List<PlainProof>
 }>
 type ListsAnswer = Readonly<{
   choices: List<List<CiphertextJson>>
-  individual_proofs: List<List<List<Proof>>>
-  overall_proof: Proof
-  list_proofs: List<List<Proof>>
+  individual_proofs: List<List<List<PlainProof>>>
+  overall_proof: PlainProof
+  list_proofs: List<List<PlainProof>>
   nonzero_proof: { commitment: Hex; challenge: string; response: List<string> }
 }>
-type ShuffledAnswer = Readonly<{ choices: CiphertextJson; proof: Proof }>
+type ShuffledAnswer = Readonly<{ choices: CiphertextJson; proof: PlainProof }>
 
-export interface Ballot {
+export interface PlainBallot {
   readonly election_uuid: string
   readonly election_hash: string
   readonly credential: Hex
   readonly answers: List<PlainAnswer | ListsAnswer | ShuffledAnswer>
-  readonly signature: { readonly hash: string; readonly proof: Proof }
+  readonly signature: { readonly hash: string; readonly proof: PlainProof }
 }
 
 /** The election's key, and the text S0 of a ballot. */
-type Context = Readonly<{ y: Point; s0: string }>
+type Context = Readonly<{ y: PlainPoint; s0: string }>
 
 const FALSE_PROOF = 'an answer has a false proof'
 const OTHER_SHAPE = 'an answer does not fit its question'
 
-const shown = (values: List<Ciphertext>): string =>
+const shown = (values: List<PlainCiphertext>): string =>
   showAll(values.flatMap(({ alpha, beta }) => [alpha, beta]))
 
-const encrypts = (y: Point, { alpha, beta }: Ciphertext, value: number): Claim => [
+const encrypts = (y: PlainPoint, { alpha, beta }: PlainCiphertext, value: number): LogarithmClaim => [
   [G, alpha],
   [y, beta.subtract(times(G, value))],
 ]
 
 function checkInterval(
-  y: Point,
+  y: PlainPoint,
   s: string,
-  value: Ciphertext,
+  value: PlainCiphertext,
   allowed: List<number>,
-  proofs: List<Proof>,
+  proofs: List<PlainProof>,
 ): void {
   const claims = allowed.map((each) => encrypts(y, value, each))
   demand(provesOneOf(`prove|${s}|${shown([value])}`, claims, proofs), FALSE_PROOF)
@@ -74,7 +74,7 @@ function checkBits(
   { y, s0 }: Context,
   count: number,
   choices: List<CiphertextJson>,
-  proofs: List<List<Proof>>,
+  proofs: List<List<PlainProof>>,
 ) {
   demand(choices.length === count && proofs.length === count, OTHER_SHAPE)
   const bits = choices.map(ciphertext)
@@ -84,7 +84,7 @@ function checkBits(
 
 function checkPlain(
   context: Context,
-  question: Election['questions'][0] & { type?: undefined },
+  question: PlainSetupElection['questions'][0] & { type?: undefined },
   answer: PlainAnswer,
 ) {
   const { y, s0 } = context
@@ -140,7 +140,7 @@ function checkShuffled({ y, s0 }: Context, answer: ShuffledAnswer) {
 /**
  * Verifies the ballot with this id, and returns its ciphertexts by question, with the rows of lists joined.
  */
-export function checkBallot(election: Election, id: Hex, ballot: Ballot): List<List<Ciphertext>> {
+export function checkBallot(election: PlainSetupElection, id: Hex, ballot: PlainBallot): List<List<PlainCiphertext>> {
   const { election_uuid, election_hash, credential, answers, signature } = ballot
   const unsigned = { election_uuid, election_hash, credential, answers }
   demand(hash(JSON.stringify({ ...unsigned, signature })) === id, 'a ballot is not in compact form')

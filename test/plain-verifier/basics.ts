@@ -9,11 +9,11 @@ export type Hex = string
 export const ZEROS: Hex = '00'.repeat(32)
 
 /** Says which claim of the input is false. */
-export class Refusal extends Error {}
+export class VerificationError extends Error {}
 
 /** Refuses the input unless the condition holds. */
 export function demand(condition: unknown, otherwise: string): asserts condition {
-  if (!condition) throw new Refusal(otherwise)
+  if (!condition) throw new VerificationError(otherwise)
 }
 
 /** Refuses the input unless both values have the same JSON. */

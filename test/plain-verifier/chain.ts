@@ -3,11 +3,11 @@ import { ed25519 } from '@noble/curves/ed25519.js'
 import { hexToBytes } from '@noble/hashes/utils.js'
 import { ascends, demand, type Hex, hash, hashHex, hexOf, littleEndian, reversed, textOf } from './basics.ts'
 import { onCurve } from './group.ts'
-import { CEREMONY, type Ceremony, type ElectionRecord, RECORD } from './record.ts'
+import { CEREMONY, type PlainCeremony, type PlainRecord, RECORD } from './record.ts'
 import { byteList, bytes, container, list, uint } from './ssz.ts'
 
 /** A network, and each set of validators with the first height that it certifies. */
-export interface Chain {
+export interface PlainChain {
   readonly networkId: Hex
   readonly sets: readonly { readonly from: number; readonly keys: readonly Hex[] }[]
 }
@@ -56,7 +56,7 @@ export function isSigned(signature: Hex, message: Hex, key: Hex): boolean {
   )
 }
 
-function certifiedHeader(chain: Chain, head: { header: Uint8Array; certificate: Uint8Array }) {
+function certifiedHeader(chain: PlainChain, head: { header: Uint8Array; certificate: Uint8Array }) {
   const type = head.header.length === HEADER.size ? HEADER : OLD_HEADER
   const header = type.decode(head.header)
   const { height, round, blockId, votes } = CERTIFICATE.decode(head.certificate)
@@ -78,7 +78,7 @@ function certifiedHeader(chain: Chain, head: { header: Uint8Array; certificate: 
 }
 
 /** Follows the validators from the genesis file through the chunks of an answer to `light`. */
-export function followChain(genesis: Uint8Array, lightBlocks: readonly Uint8Array[]): Chain {
+export function followChain(genesis: Uint8Array, lightBlocks: readonly Uint8Array[]): PlainChain {
   const { validators } = JSON.parse(textOf(genesis)) as { validators: { publicKey: Hex }[] }
   const sets = [{ from: 0, keys: validators.map(({ publicKey }) => publicKey) as readonly Hex[] }]
   const chain = { networkId: hash(genesis), sets }
@@ -97,9 +97,9 @@ export function followChain(genesis: Uint8Array, lightBlocks: readonly Uint8Arra
 
 /** Returns the record and the ceremony that an answer to `election` proves. */
 export function provedElection(
-  chain: Chain,
+  chain: PlainChain,
   answer: Uint8Array,
-): { record: ElectionRecord; ceremony: Ceremony } {
+): { record: PlainRecord; ceremony: PlainCeremony } {
   const { head, proof } = ANSWER.decode(answer)
   const { stateRoot, version } = certifiedHeader(chain, head)
   demand(version === 4 || version === 5 || version === 6, 'the head is not of protocol version 4, 5 or 6')
@@ -121,10 +121,10 @@ export function provedElection(
 }
 
 /** A transaction, and the time of its block. */
-export type Certified = Readonly<{ encoded: Uint8Array; time: number }>
+export type PlainCertified = Readonly<{ encoded: Uint8Array; time: number }>
 
 /** Returns the transactions in chunks of answers to `blocks`. The blocks must ascend, and can have gaps. */
-export function certifiedTransactions(chain: Chain, chunks: readonly Uint8Array[]): readonly Certified[] {
+export function certifiedTransactions(chain: PlainChain, chunks: readonly Uint8Array[]): readonly PlainCertified[] {
   const blocks = chunks.map(CERTIFIED_BLOCK.decode).map(({ block, certificate }) => {
     const { header, transactions } = BLOCK.decode(block)
     const { height, time, transactionsRoot } = certifiedHeader(chain, {

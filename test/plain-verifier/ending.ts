@@ -1,8 +1,8 @@
 /** The release and the declaration of an election of protocol version 5 or later ("Closed elections"). */
 import { bigEndian, demand, demandSame, type Hex, hashHex, hexOf } from './basics.ts'
 import { provisionsOf } from './provisions.ts'
-import { type Declaration, type ElectionRecord, LOTS } from './record.ts'
-import { ACCEPT, bodyOf, type Requested } from './requests.ts'
+import { type PlainDeclaration, type PlainRecord, LOTS } from './record.ts'
+import { ACCEPT, bodyOf, type PlainRequested } from './requests.ts'
 import { bytes, container } from './ssz.ts'
 
 const DEFAULT_RELEASE_MS = 86_400_000
@@ -16,10 +16,10 @@ const releaseFigures = (head: Hex, revision: number): Hex =>
  * board with all ballots, as it was before the count left any out.
  */
 export function checkEnding(
-  record: ElectionRecord,
-  requested: Requested,
+  record: PlainRecord,
+  requested: PlainRequested,
   closedHead: Hex,
-): Declaration | undefined {
+): PlainDeclaration | undefined {
   const [ending] = record.ending ?? []
   if (ending === undefined) return undefined
   const { closing, paper, release: needsRelease, leastBallots = 0, ...stated } = provisionsOf(record)
@@ -47,9 +47,9 @@ export function checkEnding(
 }
 
 function checkDeclaration(
-  record: ElectionRecord,
-  { declaration: signed, revision, struck, totalsAct }: Requested,
-): Declaration | undefined {
+  record: PlainRecord,
+  { declaration: signed, revision, struck, totalsAct }: PlainRequested,
+): PlainDeclaration | undefined {
   const [declaration] = record.ending![0]!.declaration
   if (declaration === undefined) return undefined
   demand(signed, 'too few registrars signed the declaration')

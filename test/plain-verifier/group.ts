@@ -6,17 +6,17 @@ import type { EdwardsPoint } from '@noble/curves/abstract/edwards.js'
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { bigEndian, demand, type Hex, hash, numberOf, reversed } from './basics.ts'
 
-export type Point = EdwardsPoint
-export type Proof = Readonly<{ challenge: string; response: string }>
+export type PlainPoint = EdwardsPoint
+export type PlainProof = Readonly<{ challenge: string; response: string }>
 export type CiphertextJson = Readonly<{ alpha: Hex; beta: Hex }>
-export type Ciphertext = Readonly<{ alpha: Point; beta: Point }>
+export type PlainCiphertext = Readonly<{ alpha: PlainPoint; beta: PlainPoint }>
 
-export const G: Point = ed25519.Point.BASE
-export const NEUTRAL: Point = ed25519.Point.ZERO
+export const G: PlainPoint = ed25519.Point.BASE
+export const NEUTRAL: PlainPoint = ed25519.Point.ZERO
 export const Q: bigint = ed25519.Point.Fn.ORDER
 
 /** Returns the point of the curve with this canonical encoding, if there is one. */
-export function onCurve(digits: Hex): Point | undefined {
+export function onCurve(digits: Hex): PlainPoint | undefined {
   try {
     return ed25519.Point.fromHex(reversed(digits))
   } catch {
@@ -24,11 +24,11 @@ export function onCurve(digits: Hex): Point | undefined {
   }
 }
 
-export const show = (value: Point): Hex => reversed(value.toHex())
-export const showAll = (values: readonly Point[]): string => values.map(show).join(',')
+export const show = (value: PlainPoint): Hex => reversed(value.toHex())
+export const showAll = (values: readonly PlainPoint[]): string => values.map(show).join(',')
 
 /** Reads a point, and refuses one outside the subgroup of order q. */
-export function point(digits: Hex): Point {
+export function point(digits: Hex): PlainPoint {
   const value = onCurve(digits)
   demand(value && show(value) === digits && value.isTorsionFree(), 'a point is not in the group')
   return value
@@ -42,40 +42,40 @@ export function scalar(digits: string): bigint {
 
 export const modQ = (value: bigint): bigint => ((value % Q) + Q) % Q
 export const divide = (above: bigint, below: bigint): bigint => ed25519.Point.Fn.div(modQ(above), modQ(below))
-export const times = (base: Point, factor: bigint | number): Point =>
+export const times = (base: PlainPoint, factor: bigint | number): PlainPoint =>
   base.multiplyUnsafe(modQ(BigInt(factor)))
-export const sum = (values: readonly Point[]): Point => values.reduce((all, one) => all.add(one), NEUTRAL)
+export const sum = (values: readonly PlainPoint[]): PlainPoint => values.reduce((all, one) => all.add(one), NEUTRAL)
 export const challengeOf = (text: string): bigint => numberOf(hash(text)) % Q
 
 /** Adds up each point times the factor at its place. */
-export const combine = (bases: readonly Point[], factors: readonly bigint[]): Point =>
+export const combine = (bases: readonly PlainPoint[], factors: readonly bigint[]): PlainPoint =>
   sum(bases.map((base, index) => times(base, factors[index]!)))
 
-export const ciphertext = (json: CiphertextJson): Ciphertext => ({
+export const ciphertext = (json: CiphertextJson): PlainCiphertext => ({
   alpha: point(json.alpha),
   beta: point(json.beta),
 })
 
-export const ciphertextJson = ({ alpha, beta }: Ciphertext): CiphertextJson => ({
+export const ciphertextJson = ({ alpha, beta }: PlainCiphertext): CiphertextJson => ({
   alpha: show(alpha),
   beta: show(beta),
 })
 
-export const sumCiphertexts = (values: readonly Ciphertext[]): Ciphertext => ({
+export const sumCiphertexts = (values: readonly PlainCiphertext[]): PlainCiphertext => ({
   alpha: sum(values.map(({ alpha }) => alpha)),
   beta: sum(values.map(({ beta }) => beta)),
 })
 
 /** Writes a proof as the ledger does. */
-export const proofBytes = ({ challenge, response }: Proof): Hex => bigEndian(challenge) + bigEndian(response)
+export const proofBytes = ({ challenge, response }: PlainProof): Hex => bigEndian(challenge) + bigEndian(response)
 
 /** Claims that each second point is the same multiple of its first one. */
-export type Claim = readonly (readonly [base: Point, multiple: Point])[]
+export type LogarithmClaim = readonly (readonly [base: PlainPoint, multiple: PlainPoint])[]
 
 /**
  * Verifies that one of the claims holds. The challenges add up to the hash of `prefix|` and the commitments.
  */
-export function provesOneOf(prefix: string, claims: readonly Claim[], proofs: readonly Proof[]): boolean {
+export function provesOneOf(prefix: string, claims: readonly LogarithmClaim[], proofs: readonly PlainProof[]): boolean {
   if (proofs.length !== claims.length) return false
   const commitments = proofs.flatMap(({ challenge, response }, index) =>
     claims[index]!.map((pair) => combine(pair, [scalar(response), scalar(challenge)])),
@@ -85,5 +85,5 @@ export function provesOneOf(prefix: string, claims: readonly Claim[], proofs: re
 }
 
 /** Verifies a Schnorr proof for the logarithm of `key`. */
-export const provesKey = (prefix: string, key: Point, proof: Proof): boolean =>
+export const provesKey = (prefix: string, key: PlainPoint, proof: PlainProof): boolean =>
   provesOneOf(prefix, [[[G, key]]], [proof])

@@ -3,7 +3,7 @@
  * proofs").
  */
 import { hexToBytes } from '@noble/hashes/utils.js'
-import type { Archive } from './archive.ts'
+import type { PlainArchive } from './archive.ts'
 import {
   bigEndian,
   demand,
@@ -16,53 +16,53 @@ import {
   reversed,
 } from './basics.ts'
 import {
-  type Ciphertext,
+  type PlainCiphertext,
   type CiphertextJson,
-  type Claim,
+  type LogarithmClaim,
   ciphertext,
   ciphertextJson,
   combine,
   divide,
   G,
   modQ,
-  type Point,
-  type Proof,
+  type PlainPoint,
+  type PlainProof,
   point,
   provesOneOf,
   show,
   sumCiphertexts,
   times,
 } from './group.ts'
-import type { ElectionRecord } from './record.ts'
-import type { Election, Question } from './setup.ts'
-import { checkShuffle, type ShuffleProof, shuffleBytes } from './shuffle.ts'
+import type { PlainRecord } from './record.ts'
+import type { PlainSetupElection, PlainSetupQuestion } from './setup.ts'
+import { checkShuffle, type PlainShuffleProof, shuffleBytes } from './shuffle.ts'
 
 type List<T> = readonly T[]
 /** Ciphertexts by question, with the rows of lists joined. */
-type Tally = List<List<Ciphertext>>
+type Tally = List<List<PlainCiphertext>>
 type Owned = Readonly<{ owner: number; payload: Hex }>
-type Decryption = Readonly<{ decryption_factors: List<List<Hex>>; decryption_proofs: List<List<Proof>> }>
+type Decryption = Readonly<{ decryption_factors: List<List<Hex>>; decryption_proofs: List<List<PlainProof>> }>
 
-export type Counted = Readonly<{ weight: number; ciphertexts: Tally }>
+export type CountedBallot = Readonly<{ weight: number; ciphertexts: Tally }>
 /** For each question the counts, the counts of each list, or each voter's numbers. */
-export type Result = List<List<number> | List<List<number>>>
-export type Inputs = Readonly<{ election: Election; record: ElectionRecord; archive: Archive }>
+export type PlainResult = List<List<number> | List<List<number>>>
+export type OutcomeInputs = Readonly<{ election: PlainSetupElection; record: PlainRecord; archive: PlainArchive }>
 
-const isShuffled = (question: Question): boolean => question.type === 'NonHomomorphic'
+const isShuffled = (question: PlainSetupQuestion): boolean => question.type === 'NonHomomorphic'
 
 /** Cuts the values of a question about lists into its rows. */
-function inRows<T>(question: Question, values: List<T>): List<T> | List<List<T>> {
+function inRows<T>(question: PlainSetupQuestion, values: List<T>): List<T> | List<List<T>> {
   const rest = [...values]
   return question.type === 'Lists' ? question.value.answers.map((row) => rest.splice(0, row.length)) : values
 }
 
-function addUp(question: Question, index: number, counted: List<Counted>): List<Ciphertext> {
+function addUp(question: PlainSetupQuestion, index: number, counted: List<CountedBallot>): List<PlainCiphertext> {
   if (question.type === 'NonHomomorphic') {
     demand(
       counted.every(({ weight }) => weight === 1),
       'a ranking has a weight',
     )
-    const order = ({ alpha, beta }: Ciphertext) => reversed(show(alpha)) + reversed(show(beta))
+    const order = ({ alpha, beta }: PlainCiphertext) => reversed(show(alpha)) + reversed(show(beta))
     return counted
       .map(({ ciphertexts }) => ciphertexts[index]![0]!)
       .sort((a, b) => (order(a) < order(b) ? -1 : 1))
@@ -80,7 +80,7 @@ function addUp(question: Question, index: number, counted: List<Counted>): List<
   )
 }
 
-function checkTally({ election, record, archive }: Inputs, counted: List<Counted>): Tally {
+function checkTally({ election, record, archive }: OutcomeInputs, counted: List<CountedBallot>): Tally {
   const tally = election.questions.map((question, index) => addUp(question, index, counted))
   const json = election.questions.map((question, index) =>
     inRows(question, tally[index]!.map(ciphertextJson)),
@@ -104,7 +104,7 @@ function checkTally({ election, record, archive }: Inputs, counted: List<Counted
  * Tells whether the owners are distinct, with every mandatory trustee and just as many members as the
  * threshold.
  */
-function canDecrypt({ owners, threshold }: Election, acts: List<Owned>): boolean {
+function canDecrypt({ owners, threshold }: PlainSetupElection, acts: List<Owned>): boolean {
   const present = owners.filter((_, place) => acts.some(({ owner }) => owner === place + 1))
   const needed = owners.filter(({ index }) => index === 0).length + threshold
   return (
@@ -114,7 +114,7 @@ function canDecrypt({ owners, threshold }: Election, acts: List<Owned>): boolean
   )
 }
 
-function checkShuffles({ election, record, archive }: Inputs, tally: Tally): Tally {
+function checkShuffles({ election, record, archive }: OutcomeInputs, tally: Tally): Tally {
   const shuffled = election.questions.flatMap((question, index) => (isShuffled(question) ? [index] : []))
   const acts = archive.payloads('Shuffle').map((name) => archive.read<Owned>(name))
   demand(
@@ -123,7 +123,7 @@ function checkShuffles({ election, record, archive }: Inputs, tally: Tally): Tal
   )
   const current = [...tally]
   const published = acts.map(({ owner, payload }) => {
-    const { ciphertexts, proofs } = archive.read<{ ciphertexts: CiphertextJson[][]; proofs: ShuffleProof[] }>(
+    const { ciphertexts, proofs } = archive.read<{ ciphertexts: CiphertextJson[][]; proofs: PlainShuffleProof[] }>(
       payload,
     )
     const parts = shuffled.map((index, i) => {
@@ -139,16 +139,16 @@ function checkShuffles({ election, record, archive }: Inputs, tally: Tally): Tal
   return current
 }
 
-const decrypts = (key: Point, alpha: Point, factor: Point): Claim => [
+const decrypts = (key: PlainPoint, alpha: PlainPoint, factor: PlainPoint): LogarithmClaim => [
   [G, key],
   [alpha, factor],
 ]
 
 function provesFactors(
   fingerprint: string,
-  key: Point,
+  key: PlainPoint,
   tally: Tally,
-  factors: List<Point>,
+  factors: List<PlainPoint>,
   proof: Hex,
 ): boolean {
   const alphas = tally.flat().map(({ alpha }) => alpha)
@@ -164,10 +164,10 @@ function provesFactors(
 }
 
 function checkDecryption(
-  { election, record, archive }: Inputs,
+  { election, record, archive }: OutcomeInputs,
   tally: Tally,
   { owner, payload }: Owned,
-): Point[] {
+): PlainPoint[] {
   const { key } = election.owners[owner - 1]!
   const { decryption_factors, decryption_proofs } = archive.read<Decryption>(payload)
   const [factors, proofs, all] = [
@@ -190,7 +190,7 @@ function checkDecryption(
   return factors
 }
 
-function decrypt(inputs: Inputs, tally: Tally): Point[] {
+function decrypt(inputs: OutcomeInputs, tally: Tally): PlainPoint[] {
   const acts = inputs.archive.payloads('PartialDecryption').map((name) => inputs.archive.read<Owned>(name))
   demand(canDecrypt(inputs.election, acts), 'other trustees must decrypt')
   const factors = acts.map((act) => checkDecryption(inputs, tally, act))
@@ -204,7 +204,7 @@ function decrypt(inputs: Inputs, tally: Tally): Point[] {
 }
 
 /** Belenios' `to_ints`: the lowest bytes above 14 bits of padding. */
-const numbersIn = (value: Point, count: number): number[] => [
+const numbersIn = (value: PlainPoint, count: number): number[] => [
   ...hexToBytes(bigEndian(BigInt.asUintN(8 * count, numberOf(show(value)) >> 14n), count)),
 ]
 
@@ -218,11 +218,11 @@ function piecesOfVotes(uuid: string, votes: Hex): Hex[] {
 }
 
 /** Checks the tally, the shuffles and the decryptions, and returns the result that they prove. */
-export function checkOutcome(inputs: Inputs, counted: List<Counted>): Result {
+export function checkOutcome(inputs: OutcomeInputs, counted: List<CountedBallot>): PlainResult {
   const { election, record, archive } = inputs
   const tally = checkShuffles(inputs, checkTally(inputs, counted))
   const plain = decrypt(inputs, tally)
-  const stated = archive.read<{ result: Result }>(archive.payloads('Result')[0]!).result
+  const stated = archive.read<{ result: PlainResult }>(archive.payloads('Result')[0]!).result
   const result = election.questions.map((question, index) => {
     const points = plain.splice(0, tally[index]!.length)
     if (question.type === 'NonHomomorphic')

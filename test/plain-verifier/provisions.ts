@@ -1,5 +1,5 @@
 /** Reads the provisions of a draft ("The companion"). */
-import type { ElectionRecord } from './record.ts'
+import type { PlainRecord } from './record.ts'
 
 interface Provisions {
   readonly oneBallot?: true
@@ -13,6 +13,6 @@ interface Provisions {
   readonly reconcile?: true
 }
 
-export function provisionsOf({ annex }: ElectionRecord): Provisions {
+export function provisionsOf({ annex }: PlainRecord): Provisions {
   return JSON.parse(annex?.[0]?.companion[0]?.text ?? '{}').provisions ?? {}
 }

@@ -11,31 +11,31 @@ import {
   fixedLength,
   hexList,
   list,
-  type Type,
+  type PlainSszType,
   text,
   uint,
 } from './ssz.ts'
 
 type List<T> = readonly T[]
 
-export type Party = Readonly<{ publicKey: Hex }>
+export type PlainParty = Readonly<{ publicKey: Hex }>
 type PaperDetails = Readonly<{ weight: number; invalid: List<number>; numbers: List<Hex> }>
-export type PaperTotals = Readonly<{ ballots: number; counts: List<List<number>>; details?: PaperDetails }>
-export type RollEntry = Readonly<{ credential: Hex; weight: number }>
+export type PlainPaperTotals = Readonly<{ ballots: number; counts: List<List<number>>; details?: PaperDetails }>
+export type PlainRollEntry = Readonly<{ credential: Hex; weight: number }>
 
-export type ChangeRequest = Readonly<{ change: Hex; reason: string; expiresAt: number }>
+export type PlainChangeRequest = Readonly<{ change: Hex; reason: string; expiresAt: number }>
 
 /** What registrars sign from protocol version 5 on. An act is its kind's byte and its body. */
-export type Request = Readonly<{ parts: List<{ uuid: string; act: Hex }>; reason: string; expiresAt: number }>
+export type PlainRequest = Readonly<{ parts: List<{ uuid: string; act: Hex }>; reason: string; expiresAt: number }>
 /** When registrars made an act, and with the signatures of which seats. */
-export type Agreed = Readonly<{ time: number; signers: List<number> }>
-export type Lot = Readonly<{ question: number; order: List<number> }>
-export type Declaration = Agreed & Readonly<{ lots: List<Lot>; reason: string }>
-export type Succession = Agreed & Readonly<{ office: number; leaving: Hex; joining: Hex }>
+export type PlainAgreed = Readonly<{ time: number; signers: List<number> }>
+export type PlainLot = Readonly<{ question: number; order: List<number> }>
+export type PlainDeclaration = PlainAgreed & Readonly<{ lots: List<PlainLot>; reason: string }>
+export type PlainSuccession = PlainAgreed & Readonly<{ office: number; leaving: Hex; joining: Hex }>
 
-export type ReturnKey = Readonly<{ coefficients: List<Hex>; ephemeral: Hex; shares: List<Hex> }>
+export type PlainReturnKey = Readonly<{ coefficients: List<Hex>; ephemeral: Hex; shares: List<Hex> }>
 
-export interface Draft {
+export interface PlainDraft {
   readonly uuid: string
   readonly name: string
   readonly description: string
@@ -50,14 +50,14 @@ export interface Draft {
   readonly credentialAuthorityName: List<string>
   readonly registrars: List<Hex>
   readonly registrarThreshold: number
-  readonly mandatoryTrustees: List<Party>
-  readonly trustees: List<Party>
+  readonly mandatoryTrustees: List<PlainParty>
+  readonly trustees: List<PlainParty>
   readonly trusteeThreshold: number
   readonly closesAt: number
 }
 
-export interface ElectionRecord {
-  readonly draft: Draft
+export interface PlainRecord {
+  readonly draft: PlainDraft
   readonly administrator: Hex
   readonly phase: number
   readonly ceremonyRoot: Hex
@@ -79,30 +79,30 @@ export interface ElectionRecord {
     signatureSteps: List<number>
     shuffleSteps: List<{ owner: number; step: number }>
     factorProofs: List<{ owner: number; proof: Hex }>
-    agreement: List<{ totals: PaperTotals }>
+    agreement: List<{ totals: PlainPaperTotals }>
   }>
   readonly annex?: List<{ companion: List<{ text: string }>; details: List<List<PaperDetails>> }>
   readonly review?: List<{ accepted: List<{ outcome: List<{ pieces: List<Hex> }> }> }>
-  readonly returnKey?: List<ReturnKey>
+  readonly returnKey?: List<PlainReturnKey>
   readonly course?: List<{ closesAt: List<number>; eligible: List<{ voters: number; totalWeight: number }> }>
-  readonly changes?: List<{ made: List<Agreed & { request: ChangeRequest; ballots: number }> }>
+  readonly changes?: List<{ made: List<PlainAgreed & { request: PlainChangeRequest; ballots: number }> }>
   readonly ending?: List<{
     revision: number
-    release: List<Agreed>
+    release: List<PlainAgreed>
     count: List<{ begunAt: number }>
-    totals: List<Agreed>
-    declaration: List<Declaration>
+    totals: List<PlainAgreed>
+    declaration: List<PlainDeclaration>
   }>
-  readonly requests?: List<{ successions: List<Succession> }>
+  readonly requests?: List<{ successions: List<PlainSuccession> }>
   readonly reconciliation?: List<{
     struckWeight: number
     isAccepted: boolean
     sealed: List<{ ballots: number; weight: number }>
   }>
-  readonly unstrikes?: List<List<Agreed>>
+  readonly unstrikes?: List<List<PlainAgreed>>
 }
 
-export interface Ceremony {
+export interface PlainCeremony {
   readonly attempt: number
   readonly members: List<{
     place: number
@@ -115,24 +115,24 @@ export interface Ceremony {
 }
 
 const [u8, u16, u32, u64, b32, b64] = [uint(1), uint(2), uint(4), uint(8), bytes(32), bytes(64)]
-const optional = <T>(type: Type<T>) => list(type, 1)
+const optional = <T>(type: PlainSszType<T>) => list(type, 1)
 const parties = list(container({ name: text(192), publicKey: b32 }), 256)
 const counts = list(list(u64, 512), 64)
 const byRegistrar = list(u32, 32)
 const signers = list(b32, 32)
 
-export const ROLL_ENTRY: Type<RollEntry> = container({ credential: b32, weight: u64 })
-export const PAPER_TOTALS: Type<PaperTotals> = container({ ballots: u32, counts })
+export const ROLL_ENTRY: PlainSszType<PlainRollEntry> = container({ credential: b32, weight: u64 })
+export const PAPER_TOTALS: PlainSszType<PlainPaperTotals> = container({ ballots: u32, counts })
 const details = container({ weight: u64, invalid: list(u64, 64), numbers: list(hexList(245761), 64) })
-export const DETAILED_TOTALS: Type<PaperTotals> = container({ ballots: u32, counts, details })
+export const DETAILED_TOTALS: PlainSszType<PlainPaperTotals> = container({ ballots: u32, counts, details })
 
-export const TOTALS_ACT: Type<Omit<PaperTotals, 'details'> & { details: List<PaperDetails> }> = container({
+export const TOTALS_ACT: PlainSszType<Omit<PlainPaperTotals, 'details'> & { details: List<PaperDetails> }> = container({
   ballots: u32,
   counts,
   details: optional(details),
 })
 
-export const DRAFT: Type<Draft> = container({
+export const DRAFT: PlainSszType<PlainDraft> = container({
   uuid: text(64),
   name: text(1024),
   description: text(8192),
@@ -248,7 +248,7 @@ const course = container({
   successor: optional(text(64)),
 })
 
-export const REQUEST: Type<ChangeRequest> = container({
+export const REQUEST: PlainSszType<PlainChangeRequest> = container({
   change: hexList(65),
   reason: text(300),
   expiresAt: u64,
@@ -282,7 +282,7 @@ const review = container({
   attempts: list(container({ owner: u16, times: u16, pausedUntil: u64 }), 256),
 })
 
-export const RETURN_KEY: Type<ReturnKey> = container({
+export const RETURN_KEY: PlainSszType<PlainReturnKey> = container({
   coefficients: list(b32, 256),
   ephemeral: b32,
   shares: list(b32, 256),
@@ -291,8 +291,8 @@ export const RETURN_KEY: Type<ReturnKey> = container({
 const act = hexList(262144)
 const seats = list(u8, 32)
 const agreed = { time: u64, signers: seats }
-export const LOTS: Type<List<Lot>> = list(container({ question: u16, order: list(u16, 256) }), 64)
-export const WHOLE_REQUEST: Type<Request> = container({
+export const LOTS: PlainSszType<List<PlainLot>> = list(container({ question: u16, order: list(u16, 256) }), 64)
+export const WHOLE_REQUEST: PlainSszType<PlainRequest> = container({
   parts: list(container({ uuid: text(64), act }), 512),
   reason: text(300),
   expiresAt: u64,
@@ -360,11 +360,11 @@ const FORMS = [
   withReconciliation,
   { ...withReconciliation, unstrikes: optional(unstrikes) },
 ]
-const formOf = (record: ElectionRecord) =>
+const formOf = (record: PlainRecord) =>
   FORMS.findLast((form) => Object.keys(form).every((key) => key in record))!
 
 /** The record of an election with `safeguards` and without tickets. */
-export const RECORD: Type<ElectionRecord> = {
+export const RECORD: PlainSszType<PlainRecord> = {
   root: (record) => container(formOf(record)).root(record as never),
   decode(encoded) {
     const offset = u32.decode(encoded.subarray(0, 4))
@@ -374,7 +374,7 @@ export const RECORD: Type<ElectionRecord> = {
     demand(record.tickets.length === 0, 'the election has tickets')
     return record
   },
-} as Type<ElectionRecord>
+} as PlainSszType<PlainRecord>
 
 const member = container({
   place: u16,
@@ -384,7 +384,7 @@ const member = container({
   key: optional(hexList(160)),
 })
 
-export const CEREMONY: Type<Ceremony> = container({
+export const CEREMONY: PlainSszType<PlainCeremony> = container({
   attempt: u16,
   step: u8,
   deadline: u64,

@@ -9,16 +9,16 @@ import { ROLL_RETRACTION, SUCCESSION } from './acts.ts'
 import { demand, type Hex } from './basics.ts'
 import { provisionsOf } from './provisions.ts'
 import {
-  type Agreed,
-  type ChangeRequest,
-  type ElectionRecord,
-  type PaperTotals,
+  type PlainAgreed,
+  type PlainChangeRequest,
+  type PlainRecord,
+  type PlainPaperTotals,
   TOTALS_ACT,
   WHOLE_REQUEST,
 } from './record.ts'
-import { bytes, container, list, type Type, uint } from './ssz.ts'
-import { type Act, isStandIn, REGISTRAR } from './transactions.ts'
-import { credentialsIn, type Decided } from './voters.ts'
+import { bytes, container, list, type PlainSszType, uint } from './ssz.ts'
+import { type PlainAct, isStandIn, REGISTRAR } from './transactions.ts'
+import { credentialsIn, type PlainDecided } from './voters.ts'
 
 /** The first byte of each act. The changes of plans have the lower ones. */
 const [CANCEL, CLOSE, MOVE] = ['01', '03', '04']
@@ -37,42 +37,42 @@ const UNSTRIKE_BODY = container({
 const SUCCESSION_BODY = container({ office: uint(1), leaving: bytes(32), joining: bytes(32) })
 
 /** Decodes the body of an act. */
-export const bodyOf = <T>(type: Type<T>, act: Hex): T => type.decode(hexToBytes(act.slice(2)))
+export const bodyOf = <T>(type: PlainSszType<T>, act: Hex): T => type.decode(hexToBytes(act.slice(2)))
 
 /** A request with enough signatures. */
-export interface Made {
+export interface PlainMadeRequest {
   readonly act: Hex
   readonly reason: string
   /** The transaction with the last signature. */
-  readonly last: Act
+  readonly last: PlainAct
   /** The number of acts before it that void a release. */
   readonly revision: number
 }
 
-export interface Requested extends Decided {
+export interface PlainRequested extends PlainDecided {
   /** The election's transactions, with marks for retracted rolls and for successions. */
-  readonly acts: readonly Act[]
+  readonly acts: readonly PlainAct[]
   readonly revision: number
   readonly struck: number
   readonly isVoided: boolean
   readonly totalsAct: Hex | undefined
   /** The release that the record names. Later strikes or changes have dropped any other. */
-  readonly release: Made | undefined
-  readonly declaration: Made | undefined
+  readonly release: PlainMadeRequest | undefined
+  readonly declaration: PlainMadeRequest | undefined
 }
 
 /** The state of all requests after some transactions. */
-class Progress implements Requested {
-  readonly acts: Act[] = []
-  readonly changes: ChangeRequest[] = []
+class Progress implements PlainRequested {
+  readonly acts: PlainAct[] = []
+  readonly changes: PlainChangeRequest[] = []
   totalsAct: Hex | undefined
-  release: Made | undefined
-  declaration: Made | undefined
+  release: PlainMadeRequest | undefined
+  declaration: PlainMadeRequest | undefined
   successions = 0
   unstrikes = 0
   revision = 0
   isVoided = false
-  readonly #record: ElectionRecord
+  readonly #record: PlainRecord
   readonly #holders: Hex[]
   readonly #strikeSteps: number[]
   readonly #waiting = new Map<Hex, { readonly act: Hex; readonly seats: Set<number>; isMade: boolean }>()
@@ -85,7 +85,7 @@ class Progress implements Requested {
   readonly #strikes = new Map<Hex, { readonly seats: Set<number>; readonly lapsesAt: number }>()
   readonly #struck = new Set<Hex>()
 
-  constructor(record: ElectionRecord) {
+  constructor(record: PlainRecord) {
     this.#record = record
     this.#holders = [...record.draft.registrars]
     this.#strikeSteps = this.#holders.map(() => 0)
@@ -95,7 +95,7 @@ class Progress implements Requested {
     return this.#struck.size
   }
 
-  get totals(): PaperTotals | undefined {
+  get totals(): PlainPaperTotals | undefined {
     if (this.totalsAct === undefined) return undefined
     const { details, ...totals } = bodyOf(container({ totals: TOTALS_ACT }), this.totalsAct).totals
     return { ...totals, ...(details[0] && { details: details[0] }) }
@@ -105,7 +105,7 @@ class Progress implements Requested {
     return this.#struck.has(first!)
   }
 
-  add(signed: Act): void {
+  add(signed: PlainAct): void {
     const { kind, author, seat, whole, isRetraction, time } = signed
     this.acts.push(signed)
     demand(this.declaration === undefined || isRetraction, 'the election has changed after its declaration')
@@ -125,7 +125,7 @@ class Progress implements Requested {
     else this.#sign(signed, act, isSeated)
   }
 
-  #strike({ seat, isRetraction, time }: Act, act: Hex): void {
+  #strike({ seat, isRetraction, time }: PlainAct, act: Hex): void {
     const { voters, step } = bodyOf(STRIKE_BODY, act)
     demand(step === this.#strikeSteps[seat], 'a strike is signed for another step')
     if (isRetraction) this.#strikeSteps[seat]!++
@@ -153,7 +153,7 @@ class Progress implements Requested {
     this.revision++
   }
 
-  #sign(signed: Act, act: Hex, isSeated: boolean): void {
+  #sign(signed: PlainAct, act: Hex, isSeated: boolean): void {
     const { seat, whole, isRetraction } = signed
     const id = WHOLE_REQUEST.root(whole!)
     const request = this.#waiting.get(id) ?? { act, seats: new Set<number>(), isMade: false }
@@ -167,11 +167,11 @@ class Progress implements Requested {
   }
 
   /** Makes an act if it is agreed with this signature, and returns whether it is. */
-  #make(last: Act, act: Hex, seats: ReadonlySet<number>): boolean {
+  #make(last: PlainAct, act: Hex, seats: ReadonlySet<number>): boolean {
     const { draft, ending, changes, requests } = this.#record
     const { parts, reason, expiresAt } = last.whole!
     const kind = act.slice(0, 2)
-    const isListed = (listed: Agreed | undefined, needed = draft.registrarThreshold): boolean =>
+    const isListed = (listed: PlainAgreed | undefined, needed = draft.registrarThreshold): boolean =>
       listed?.time === last.time &&
       new Set(listed.signers).size >= needed &&
       listed.signers.every((seat) => seats.has(seat))
@@ -218,7 +218,7 @@ class Progress implements Requested {
     return true
   }
 
-  #change(request: ChangeRequest): void {
+  #change(request: PlainChangeRequest): void {
     this.changes.push(request)
     if (request.change === CANCEL) this.isVoided = true
     else this.revision++
@@ -230,7 +230,7 @@ class Progress implements Requested {
   }
 
   /** Notes a succession. `seat` is -1 unless a registrar leaves, whose waiting signatures are then void. */
-  #succeed(last: Act, seat: number, joining: Hex): void {
+  #succeed(last: PlainAct, seat: number, joining: Hex): void {
     this.successions++
     if (seat < 0) return
     this.#holders[seat] = joining
@@ -240,7 +240,7 @@ class Progress implements Requested {
 }
 
 /** Follows the requests through an election's transactions, and checks the record's successions. */
-export function followRequests(record: ElectionRecord, acts: readonly Act[]): Requested {
+export function followRequests(record: PlainRecord, acts: readonly PlainAct[]): PlainRequested {
   const progress = new Progress(record)
   for (const act of acts) progress.add(act)
   const listed = record.requests?.[0]?.successions.length ?? 0

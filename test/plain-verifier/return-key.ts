@@ -3,11 +3,11 @@ import { ofKind } from './acts.ts'
 import { demand, demandSame, numberOf } from './basics.ts'
 import { point, Q } from './group.ts'
 import { provisionsOf } from './provisions.ts'
-import type { Ceremony, ElectionRecord } from './record.ts'
-import type { Act } from './transactions.ts'
+import type { PlainCeremony, PlainRecord } from './record.ts'
+import type { PlainAct } from './transactions.ts'
 
 /** Checks that an election has a key exactly if it has return codes, and that its printer signed it in turn. */
-export function checkReturnKey(record: ElectionRecord, { members }: Ceremony, acts: readonly Act[]): void {
+export function checkReturnKey(record: PlainRecord, { members }: PlainCeremony, acts: readonly PlainAct[]): void {
   const { oneBallot, returnCodes } = provisionsOf(record)
   const [key] = record.returnKey ?? []
   const sent = ofKind(acts, 34)

@@ -1,5 +1,5 @@
 /** The `Setup` event against the certified draft, roll and ceremony (specification 4.5 to 4.10). */
-import type { Archive } from './archive.ts'
+import type { PlainArchive } from './archive.ts'
 import {
   ascends,
   base64,
@@ -11,42 +11,42 @@ import {
   hexOf,
   littleEndian,
 } from './basics.ts'
-import { combine, NEUTRAL, type Point, type Proof, point, proofBytes, provesKey, show, sum } from './group.ts'
-import { type Ceremony, type Draft, type ElectionRecord, ROLL_ENTRY, type RollEntry } from './record.ts'
+import { combine, NEUTRAL, type PlainPoint, type PlainProof, point, proofBytes, provesKey, show, sum } from './group.ts'
+import { type PlainCeremony, type PlainDraft, type PlainRecord, ROLL_ENTRY, type PlainRollEntry } from './record.ts'
 import { list } from './ssz.ts'
 
-export type Question =
+export type PlainSetupQuestion =
   | Readonly<{ type?: undefined; answers: readonly string[]; blank?: boolean; min: number; max: number }>
   | Readonly<{ type: 'Lists'; value: { answers: readonly (readonly string[])[] } }>
   | Readonly<{ type: 'NonHomomorphic'; value: { answers: readonly string[] } }>
 
 /** A trustee. `index` is its Belenios index among the members, and 0 if it is mandatory. */
-export type Owner = Readonly<{ signer: Hex; key: Point; index: number }>
+export type PlainOwner = Readonly<{ signer: Hex; key: PlainPoint; index: number }>
 
-export interface Election {
+export interface PlainSetupElection {
   readonly uuid: string
   readonly fingerprint: string
-  readonly key: Point
-  readonly questions: readonly Question[]
-  readonly roll: readonly RollEntry[]
+  readonly key: PlainPoint
+  readonly questions: readonly PlainSetupQuestion[]
+  readonly roll: readonly PlainRollEntry[]
   /** The trustees by their owner numbers, less 1. */
-  readonly owners: readonly Owner[]
+  readonly owners: readonly PlainOwner[]
   readonly threshold: number
 }
 
-type Signed = Readonly<{ message: string; signature: Proof }>
-type PublicKey = Readonly<{ pok: Proof; public_key: Hex; signature: Proof }>
+type Signed = Readonly<{ message: string; signature: PlainProof }>
+type PublicKey = Readonly<{ pok: PlainProof; public_key: Hex; signature: PlainProof }>
 type Pedersen = Readonly<{
   threshold: number
   certs: readonly Signed[]
   coefexps: readonly Signed[]
-  signatures: readonly Proof[]
+  signatures: readonly PlainProof[]
   verification_keys: readonly PublicKey[]
 }>
 type Trustees = readonly (readonly ['Single', PublicKey] | readonly ['Pedersen', Pedersen])[]
-type Certified = Readonly<{ networkId: Hex; record: ElectionRecord; ceremony: Ceremony }>
+type Certified = Readonly<{ networkId: Hex; record: PlainRecord; ceremony: PlainCeremony }>
 
-function provedKey({ pok, public_key }: PublicKey): Point {
+function provedKey({ pok, public_key }: PublicKey): PlainPoint {
   const key = point(public_key)
   demand(!key.is0() && provesKey(`pok|Ed25519|${public_key}`, key, pok), "a trustee's key has a false proof")
   return key
@@ -57,7 +57,7 @@ function commitment({ networkId, record, ceremony }: Certified, signer: Hex, poi
   return hashHex(hexOf('psephos/ceremony-commitment/1') + networkId + attempt + signer + points)
 }
 
-function checkMembers(certified: Certified, item: Pedersen): { owners: Owner[]; key: Point } {
+function checkMembers(certified: Certified, item: Pedersen): { owners: PlainOwner[]; key: PlainPoint } {
   const { draft } = certified.record
   const { members } = certified.ceremony
   const { threshold, certs } = item
@@ -114,7 +114,7 @@ function checkMembers(certified: Certified, item: Pedersen): { owners: Owner[]; 
   return { owners: dealers, key: polynomial[0]! }
 }
 
-function checkTrustees(certified: Certified, items: Trustees): { owners: Owner[]; key: Point } {
+function checkTrustees(certified: Certified, items: Trustees): { owners: PlainOwner[]; key: PlainPoint } {
   const { mandatoryTrustees, trustees } = certified.record.draft
   const kinds = [...mandatoryTrustees.map(() => 'Single'), ...(trustees.length > 0 ? ['Pedersen'] : [])]
   demandSame(
@@ -139,7 +139,7 @@ function checkTrustees(certified: Certified, items: Trustees): { owners: Owner[]
   return { owners: parts.flatMap(({ owners }) => owners), key: sum(parts.map(({ key }) => key)) }
 }
 
-function checkRoll(record: ElectionRecord, name: Hex, lines: readonly string[]): RollEntry[] {
+function checkRoll(record: PlainRecord, name: Hex, lines: readonly string[]): PlainRollEntry[] {
   const entries = lines.map((line) => {
     const [credential, weight = '1'] = line.split(',')
     demand(/^[1-9]\d*$/.test(weight) && !point(credential!).is0(), 'an entry of the roll is invalid')
@@ -159,14 +159,14 @@ function checkRoll(record: ElectionRecord, name: Hex, lines: readonly string[]):
   return entries
 }
 
-function questionsOf(draft: Draft): Question[] {
+function questionsOf(draft: PlainDraft): PlainSetupQuestion[] {
   return draft.questions.map(({ question, answers, blank, min, max }) =>
     min > max ? JSON.parse(answers.join('')) : { answers, ...(blank && { blank }), min, max, question },
   )
 }
 
 /** Checks the election, its trustees and its roll in the archive, and returns them. */
-export function checkSetup(certified: Certified, archive: Archive): Election {
+export function checkSetup(certified: Certified, archive: PlainArchive): PlainSetupElection {
   const { record } = certified
   const { draft } = record
   const names = archive.read<{ election: Hex; trustees: Hex; credentials: Hex }>(

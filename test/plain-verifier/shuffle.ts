@@ -1,32 +1,32 @@
 /** The proof of a shuffle (specification 4.19, and `CheckShuffleProof` in its section 6). */
 import { bigEndian, demand, type Hex, hash, numberOf, range } from './basics.ts'
 import {
-  type Ciphertext,
+  type PlainCiphertext,
   type CiphertextJson,
   challengeOf,
   combine,
   G,
   modQ,
   onCurve,
-  type Point,
+  type PlainPoint,
   point,
   scalar,
   show,
   sum,
   times,
 } from './group.ts'
-import type { Election } from './setup.ts'
+import type { PlainSetupElection } from './setup.ts'
 
 type List<T> = readonly T[]
 
-export type ShuffleProof = readonly [
+export type PlainShuffleProof = readonly [
   t: readonly [Hex, Hex, Hex, readonly [Hex, Hex], List<Hex>],
   s: readonly [string, string, string, string, List<string>, List<string>],
   c: List<Hex>,
   cHat: List<Hex>,
 ]
 
-function generator(index: number): Point {
+function generator(index: number): PlainPoint {
   for (let x = numberOf(hash(`ggen|${index}`)) >> 2n; ; x++) {
     const found = onCurve(bigEndian(x))
     if (found) return found.clearCofactor()
@@ -36,7 +36,7 @@ function generator(index: number): Point {
 const listed = (points: List<Hex>): string => points.map((digits) => `${digits},`).join('')
 
 /** Writes the shuffle of one question as a `mixingPart` carries it. */
-export function shuffleBytes(after: List<CiphertextJson>, [t, s, c, cHat]: ShuffleProof): Hex {
+export function shuffleBytes(after: List<CiphertextJson>, [t, s, c, cHat]: PlainShuffleProof): Hex {
   const scalars = (...values: string[]) => values.map((value) => bigEndian(value)).join('')
   const rows = after.map(
     ({ alpha, beta }, i) => alpha + beta + c[i] + cHat[i] + t[4][i] + scalars(s[4][i]!, s[5][i]!),
@@ -46,10 +46,10 @@ export function shuffleBytes(after: List<CiphertextJson>, [t, s, c, cHat]: Shuff
 
 /** Refuses unless `after` encrypts the same points as `before`. */
 export function checkShuffle(
-  { fingerprint, key }: Election,
-  before: List<Ciphertext>,
-  after: List<Ciphertext>,
-  [t, s, c, cHat]: ShuffleProof,
+  { fingerprint, key }: PlainSetupElection,
+  before: List<PlainCiphertext>,
+  after: List<PlainCiphertext>,
+  [t, s, c, cHat]: PlainShuffleProof,
 ): void {
   const n = before.length
   demand(
@@ -71,7 +71,7 @@ export function checkShuffle(
   const [sHat, sPrime] = [s[4].map(scalar), s[5].map(scalar)]
   const [permutation, chain] = [c.map(point), [h, ...cHat.map(point)]]
   const product = u.reduce((all, one) => modQ(all * one), 1n)
-  const reencrypted = (half: keyof Ciphertext, base: Point) => {
+  const reencrypted = (half: keyof PlainCiphertext, base: PlainPoint) => {
     const [old, fresh] = [before.map((value) => value[half]), after.map((value) => value[half])]
     return combine([combine(old, u), base, ...fresh], [-e, -s4, ...sPrime])
   }

@@ -13,7 +13,7 @@ import {
   ZEROS,
 } from './basics.ts'
 
-export interface Type<T> {
+export interface PlainSszType<T> {
   /** The length of an encoding, if all have the same. */
   readonly size?: number | undefined
   decode(bytes: Uint8Array): T
@@ -22,7 +22,7 @@ export interface Type<T> {
   pack?(value: T): Hex
 }
 
-type Fields<T> = { readonly [Name in keyof T]: Type<T[Name]> }
+type Fields<T> = { readonly [Name in keyof T]: PlainSszType<T[Name]> }
 
 const MALFORMED = 'an encoding is malformed'
 
@@ -46,14 +46,14 @@ const packedRoot = (digits: Hex, maxBytes: number): Hex =>
 
 const withLength = (root: Hex, length: number): Hex => hashHex(root + littleEndian(length, 32))
 
-const converted = <A, B>(type: Type<A>, read: (value: A) => B, write: (value: B) => A): Type<B> => ({
+const converted = <A, B>(type: PlainSszType<A>, read: (value: A) => B, write: (value: B) => A): PlainSszType<B> => ({
   size: type.size,
   decode: (bytes) => read(type.decode(bytes)),
   root: (value) => type.root(write(value)),
 })
 
 /** Exactly `size` bytes. */
-export const bytes = (size: number): Type<Hex> => ({
+export const bytes = (size: number): PlainSszType<Hex> => ({
   size,
   decode(encoded) {
     demand(encoded.length === size, MALFORMED)
@@ -63,7 +63,7 @@ export const bytes = (size: number): Type<Hex> => ({
 })
 
 /** An unsigned number of `size` bytes, below 2^53. */
-export const uint = (size: number): Type<number> => ({
+export const uint = (size: number): PlainSszType<number> => ({
   size,
   decode(encoded) {
     const value = Number(numberOf(reversed(bytes(size).decode(encoded))))
@@ -75,13 +75,13 @@ export const uint = (size: number): Type<number> => ({
 })
 
 /** A `uint256`, in decimal digits as Belenios writes scalars. */
-export const decimal: Type<string> = converted(
+export const decimal: PlainSszType<string> = converted(
   bytes(32),
   (digits) => numberOf(reversed(digits)).toString(),
   (value) => littleEndian(BigInt(value), 32),
 )
 
-export const boolean: Type<boolean> = converted(
+export const boolean: PlainSszType<boolean> = converted(
   uint(1),
   (value) => {
     demand(value <= 1, MALFORMED)
@@ -91,7 +91,7 @@ export const boolean: Type<boolean> = converted(
 )
 
 /** Up to `limit` bytes. */
-export const byteList = (limit: number): Type<Uint8Array> => ({
+export const byteList = (limit: number): PlainSszType<Uint8Array> => ({
   decode(encoded) {
     demand(encoded.length <= limit, MALFORMED)
     return encoded
@@ -100,13 +100,13 @@ export const byteList = (limit: number): Type<Uint8Array> => ({
 })
 
 /** Up to `limit` bytes, as digits. */
-export const hexList = (limit: number): Type<Hex> => ({
+export const hexList = (limit: number): PlainSszType<Hex> => ({
   decode: (encoded) => bytesToHex(byteList(limit).decode(encoded)),
   root: (value) => withLength(packedRoot(value, limit), value.length / 2),
 })
 
 /** Up to `limit` bytes of UTF-8. */
-export const text = (limit: number): Type<string> => ({
+export const text = (limit: number): PlainSszType<string> => ({
   decode: (encoded) => textOf(byteList(limit).decode(encoded)),
   root: (value) => hexList(limit).root(hexOf(value)),
 })
@@ -116,10 +116,10 @@ const offsetAt = (encoded: Uint8Array, at: number): number => uint(4).decode(enc
 /**
  * Returns the length of the part of a container that has its values of fixed size and the offsets of others.
  */
-export const fixedLength = (types: readonly Type<unknown>[]): number =>
+export const fixedLength = (types: readonly PlainSszType<unknown>[]): number =>
   types.reduce((sum, type) => sum + (type.size ?? 4), 0)
 
-function decodeAll<T>(types: readonly Type<T>[], encoded: Uint8Array): T[] {
+function decodeAll<T>(types: readonly PlainSszType<T>[], encoded: Uint8Array): T[] {
   const offsets: number[] = []
   let at = 0
   const readers = types.map((type) => {
@@ -135,12 +135,12 @@ function decodeAll<T>(types: readonly Type<T>[], encoded: Uint8Array): T[] {
 }
 
 /** Up to `limit` elements. */
-export const list = <T>(element: Type<T>, limit: number): Type<readonly T[]> => ({
+export const list = <T>(element: PlainSszType<T>, limit: number): PlainSszType<readonly T[]> => ({
   decode(encoded) {
     if (encoded.length === 0) return []
     const count = element.size === undefined ? offsetAt(encoded, 0) / 4 : encoded.length / element.size
     demand(Number.isInteger(count) && count <= limit, MALFORMED)
-    return decodeAll(Array<Type<T>>(count).fill(element), encoded)
+    return decodeAll(Array<PlainSszType<T>>(count).fill(element), encoded)
   },
   root(values) {
     const root = element.pack
@@ -151,15 +151,15 @@ export const list = <T>(element: Type<T>, limit: number): Type<readonly T[]> => 
 })
 
 /** A `Vector` of two elements of fixed size that are not numbers. */
-export const pair = <T>(element: Type<T>): Type<readonly T[]> => ({
+export const pair = <T>(element: PlainSszType<T>): PlainSszType<readonly T[]> => ({
   size: 2 * element.size!,
   decode: (encoded) => decodeAll([element, element], encoded),
   root: (values) => merkleize(values.map(element.root), 2),
 })
 
 /** A container of the first `count` fields, by default of all. */
-export function container<T>(fields: Fields<T>, count: number = Infinity): Type<T> {
-  const entries = Object.entries<Type<unknown>>(fields).slice(0, count)
+export function container<T>(fields: Fields<T>, count: number = Infinity): PlainSszType<T> {
+  const entries = Object.entries<PlainSszType<unknown>>(fields).slice(0, count)
   const types = entries.map(([, type]) => type)
   return {
     size: types.every((type) => type.size !== undefined) ? fixedLength(types) : undefined,

@@ -1,29 +1,29 @@
 /** Decodes the transactions of an election, and verifies their authors' signatures ("Transactions"). */
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { base64, demand, type Hex, hash, hexOf, textOf } from './basics.ts'
-import { type Certified, isSigned } from './chain.ts'
+import { type PlainCertified, isSigned } from './chain.ts'
 import {
-  type ChangeRequest,
+  type PlainChangeRequest,
   DETAILED_TOTALS,
   DRAFT,
-  type Draft,
-  type ElectionRecord,
+  type PlainDraft,
+  type PlainRecord,
   PAPER_TOTALS,
-  type PaperTotals,
+  type PlainPaperTotals,
   REQUEST,
   RETURN_KEY,
-  type Request,
-  type ReturnKey,
+  type PlainRequest,
+  type PlainReturnKey,
   ROLL_ENTRY,
   WHOLE_REQUEST,
 } from './record.ts'
-import { boolean, byteList, bytes, container, decimal, list, pair, type Type, text, uint } from './ssz.ts'
+import { boolean, byteList, bytes, container, decimal, list, pair, type PlainSszType, text, uint } from './ssz.ts'
 
 /**
  * A signed transaction. A longer form has the `kind` of its older form. Each kind has only some of the
  * fields.
  */
-export interface Act {
+export interface PlainAct {
   readonly kind: number
   readonly signature: Hex
   readonly author: Hex
@@ -33,7 +33,7 @@ export interface Act {
   readonly time: number
   readonly step: number
   readonly uuid?: string
-  readonly draft?: Draft
+  readonly draft?: PlainDraft
   readonly companion?: string
   readonly rollHash?: Hex
   readonly hash?: Hex
@@ -42,12 +42,12 @@ export interface Act {
   readonly credentials?: readonly Hex[]
   readonly spares?: readonly number[]
   readonly fingerprint?: Hex
-  readonly request?: ChangeRequest
-  readonly whole?: Request
+  readonly request?: PlainChangeRequest
+  readonly whole?: PlainRequest
   readonly isRetraction?: boolean
-  readonly returnKey?: ReturnKey
+  readonly returnKey?: PlainReturnKey
   readonly number?: number
-  readonly totals?: PaperTotals
+  readonly totals?: PlainPaperTotals
   readonly factorProof?: Hex | readonly Hex[]
 }
 
@@ -59,7 +59,7 @@ const chunk = { ...signature, isWeighted: boolean, index: u16, count: u16, entri
 const decryption = { ...common, decryption: byteList(65536) }
 const part = { ...common, hash: b32, index: u16, content: byteList(245760) }
 
-const BODIES: Readonly<Record<number, Type<Partial<Act> & { author: Hex }>>> = {
+const BODIES: Readonly<Record<number, PlainSszType<Partial<PlainAct> & { author: Hex }>>> = {
   1: container({ draft: DRAFT, author: b32 }),
   2: container({ ...ceremony, key: byteList(512) }),
   3: container(chunk),
@@ -96,14 +96,14 @@ const OLDER_KINDS: Readonly<Record<number, number>> = { 22: 3, 23: 4, 25: 18, 26
 const ADMINISTRATOR = 1
 export const REGISTRAR = 2
 
-function seatOf({ draft, requests }: ElectionRecord, key: Hex): number {
+function seatOf({ draft, requests }: PlainRecord, key: Hex): number {
   const successions = (requests?.[0]?.successions ?? []).filter(({ office }) => office === REGISTRAR)
   const first = successions.reduceRight((holder, one) => (one.joining === holder ? one.leaving : holder), key)
   return draft.registrars.indexOf(first)
 }
 
 /** Whether an administrator of the election signs a registrar's succession, as version 6 allows. */
-export function isStandIn({ author, whole }: Act, record: ElectionRecord): boolean {
+export function isStandIn({ author, whole }: PlainAct, record: PlainRecord): boolean {
   if (!record.reconciliation || !whole?.parts[0]?.act.startsWith('2602')) return false
   const successors = (record.requests?.[0]?.successions ?? []).filter(
     ({ office }) => office === ADMINISTRATOR,
@@ -111,7 +111,7 @@ export function isStandIn({ author, whole }: Act, record: ElectionRecord): boole
   return [record.administrator, ...successors.map(({ joining }) => joining)].includes(author)
 }
 
-function hasOffice(act: Act, record: ElectionRecord): boolean {
+function hasOffice(act: PlainAct, record: PlainRecord): boolean {
   const [{ kind, author, seat, whole }, { administrator, draft }] = [act, record]
   if (isStandIn(act, record)) return true
   if (kind === 1) return author === administrator
@@ -123,9 +123,9 @@ function hasOffice(act: Act, record: ElectionRecord): boolean {
 /** Returns the transactions of the election other than ballots, each signed by a party that can send it. */
 export function signedActs(
   networkId: Hex,
-  record: ElectionRecord,
-  transactions: readonly Certified[],
-): Act[] {
+  record: PlainRecord,
+  transactions: readonly PlainCertified[],
+): PlainAct[] {
   const seen = new Set<Hex>()
   return transactions.flatMap(({ encoded, time }) => {
     const form = encoded[0]!

@@ -29,22 +29,22 @@
  */
 import { checkDraftAndRoll, checkTotals, checkTrusteesActs } from './acts.ts'
 import { openArchive } from './archive.ts'
-import { type Ballot, checkBallot } from './ballots.ts'
+import { type PlainBallot, checkBallot } from './ballots.ts'
 import { ascends, demand, demandSame, type Hex, hash, ZEROS } from './basics.ts'
 import { certifiedTransactions, followChain, provedElection } from './chain.ts'
 import { checkEnding } from './ending.ts'
-import { type Counted, checkOutcome, type Inputs, type Result } from './outcome.ts'
+import { type CountedBallot, checkOutcome, type OutcomeInputs, type PlainResult } from './outcome.ts'
 import { provisionsOf } from './provisions.ts'
-import type { Declaration, PaperTotals } from './record.ts'
+import type { PlainDeclaration, PlainPaperTotals } from './record.ts'
 import { followRequests } from './requests.ts'
 import { checkReturnKey } from './return-key.ts'
 import { checkSetup } from './setup.ts'
 import { byteList, bytes, container, list, uint } from './ssz.ts'
 import { ballotJson, signedActs } from './transactions.ts'
-import { decidedInVersion4, type Voters, votersAfter } from './voters.ts'
+import { decidedInVersion4, type PlainVoters, votersAfter } from './voters.ts'
 
 /** The genesis file, which the reader trusts, and what any peer has answered ("Requests"). */
-export interface Evidence {
+export interface PlainEvidence {
   readonly genesis: Uint8Array
   readonly uuid: string
   /** The chunks of `light`, from the genesis on. */
@@ -58,12 +58,12 @@ export interface Evidence {
   readonly leftOut: readonly Uint8Array[]
 }
 
-export interface Verdict {
+export interface VerifiedResult {
   readonly networkId: Hex
-  readonly result: Result
-  readonly paper: PaperTotals | undefined
+  readonly result: PlainResult
+  readonly paper: PlainPaperTotals | undefined
   /** Undefined while the result is provisional, and before protocol version 5. */
-  readonly declaration: Declaration | undefined
+  readonly declaration: PlainDeclaration | undefined
   /** The number of voters whose ballots stayed sealed, if there are any. */
   readonly sealed?: number
   readonly isVoided?: true
@@ -78,14 +78,14 @@ const LEFT_OUT = container({ position: uint(8), transaction: byteList(2 ** 18) }
  * count, and the ids of all in their order.
  */
 function checkBoard(
-  inputs: Inputs,
-  { struck, struckWeight, validFrom }: Voters,
+  inputs: OutcomeInputs,
+  { struck, struckWeight, validFrom }: PlainVoters,
   chunks: readonly Uint8Array[],
-): { counted: Counted[]; ids: Hex[] } {
+): { counted: CountedBallot[]; ids: Hex[] } {
   const { election, record, archive } = inputs
   const weights = new Map(election.roll.map(({ credential, weight }) => [credential, weight]))
   const board = archive.payloads('Ballot').map((id) => {
-    const ballot = archive.read<Ballot>(id)
+    const ballot = archive.read<PlainBallot>(id)
     return { id, credential: ballot.credential, ciphertexts: checkBallot(election, id, ballot) }
   })
   const counting = new Map<Hex, Hex>()
@@ -138,7 +138,7 @@ function checkBoard(
 /**
  * Returns the result that the evidence proves. Throws a `Refusal`, or any error for JSON of another shape.
  */
-export function verify(evidence: Evidence): Verdict {
+export function verify(evidence: PlainEvidence): VerifiedResult {
   const chain = followChain(evidence.genesis, evidence.light)
   const { networkId } = chain
   const { record, ceremony } = provedElection(chain, evidence.election)

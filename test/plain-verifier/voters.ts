@@ -2,15 +2,15 @@
 import { ofKind, statedTotals } from './acts.ts'
 import { demand, demandSame, type Hex } from './basics.ts'
 import {
-  type ChangeRequest,
-  type ElectionRecord,
-  type PaperTotals,
+  type PlainChangeRequest,
+  type PlainRecord,
+  type PlainPaperTotals,
   REQUEST,
-  type RollEntry,
+  type PlainRollEntry,
 } from './record.ts'
-import type { Act } from './transactions.ts'
+import type { PlainAct } from './transactions.ts'
 
-export interface Voters {
+export interface PlainVoters {
   /** The credentials that are struck off or revoked. */
   readonly struck: ReadonlySet<Hex>
   /** The weight of the voters who are struck off. */
@@ -20,15 +20,15 @@ export interface Voters {
 }
 
 /** What enough registrars have signed. */
-export interface Decided {
-  readonly changes: readonly ChangeRequest[]
-  readonly totals: PaperTotals | undefined
+export interface PlainDecided {
+  readonly changes: readonly PlainChangeRequest[]
+  readonly totals: PlainPaperTotals | undefined
   /** Whether the voter who has had these credentials, in this order, is struck off. */
   isOnPaper(credentials: readonly Hex[]): boolean
 }
 
 /** Reads the changes, strikes and totals of an election of protocol version 4. */
-export function decidedInVersion4(record: ElectionRecord, acts: readonly Act[]): Decided {
+export function decidedInVersion4(record: PlainRecord, acts: readonly PlainAct[]): PlainDecided {
   // Signatures under `close` and `move` can become void without a transaction, so the record may lack these.
   const listed = new Set(record.changes?.[0]?.made.map(({ request }) => REQUEST.root(request)))
   return {
@@ -46,9 +46,9 @@ export function decidedInVersion4(record: ElectionRecord, acts: readonly Act[]):
 }
 
 /** Returns the requests with enough signatures, in the order of their last ones. */
-function signedChanges({ draft }: ElectionRecord, acts: readonly Act[]): ChangeRequest[] {
+function signedChanges({ draft }: PlainRecord, acts: readonly PlainAct[]): PlainChangeRequest[] {
   const signers = new Map<Hex, Set<Hex>>()
-  const signed = new Map<Hex, ChangeRequest>()
+  const signed = new Map<Hex, PlainChangeRequest>()
   for (const { author, request, isRetraction } of ofKind(acts, 29)) {
     const root = REQUEST.root(request!)
     const own = signers.get(root) ?? new Set()
@@ -71,11 +71,11 @@ export function credentialsIn(change: Hex): { revoked?: Hex; spare?: Hex } {
 
 /** Checks the record's changes and eligible voters against the registrars' transactions. */
 export function votersAfter(
-  record: ElectionRecord,
-  roll: readonly RollEntry[],
+  record: PlainRecord,
+  roll: readonly PlainRollEntry[],
   spares: readonly number[],
-  decided: Decided,
-): Voters {
+  decided: PlainDecided,
+): PlainVoters {
   const made = record.changes?.[0]?.made ?? []
   const requests = made.map(({ request }) => request)
   demandSame(requests, decided.changes, 'the registrars did not sign the changes')

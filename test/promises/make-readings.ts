@@ -10,14 +10,14 @@ import { brotliCompressSync, constants } from 'node:zlib'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { type ReleaseName, releasedDirectory, wholeRelease } from '../support/releases/released.ts'
 import { ROOT } from '../support/source/source-files.ts'
-import { type Input, outcomeOf, type Readers, type Reading, readingsFile } from './readings.ts'
+import { type ReaderInput, outcomeOf, type ReleaseReaders, type RecordedReading, readingsFile } from './readings.ts'
 
 const RELEASE = process.argv[2] as ReleaseName
 /** Maximum length of an input and of its outcome. Longer ones only test limits and speed. */
 const LENGTH_MAX = 100_000
 
 /** The file of each reader in `apps/office/`. */
-const FILES: Readonly<Record<keyof Readers, string>> = {
+const FILES: Readonly<Record<keyof ReleaseReaders, string>> = {
   readVoterList: 'voters/voter-list.ts',
   readRankings: 'counting/read.ts',
   readPabulib: 'budgets/read.ts',
@@ -61,7 +61,7 @@ function noteInputs(file: string, name: string, log: string): void {
 }
 
 /** Returns the inputs, without options that only name a command's files or output. */
-async function inputsOfTests(copy: string): Promise<readonly Input[]> {
+async function inputsOfTests(copy: string): Promise<readonly ReaderInput[]> {
   const log = join(copy, 'inputs')
   const input = execFileSync('git', ['archive', RELEASE], { cwd: ROOT, maxBuffer: 2 ** 28 })
   execFileSync('tar', ['-x'], { cwd: copy, input })
@@ -88,8 +88,8 @@ wholeRelease(RELEASE)
 const modules = Object.values(FILES).map(
   (file) => import(join(releasedDirectory(RELEASE), 'apps/office', file)),
 )
-const readers: Readers = Object.assign({}, ...(await Promise.all(modules)))
-const readings: readonly Reading[] = (await inTemporaryDirectory(inputsOfTests))
+const readers: ReleaseReaders = Object.assign({}, ...(await Promise.all(modules)))
+const readings: readonly RecordedReading[] = (await inTemporaryDirectory(inputsOfTests))
   .map((input) => ({ ...input, outcome: outcomeOf(input, readers) }))
   .filter(({ outcome }) => JSON.stringify(outcome).length <= LENGTH_MAX)
   .filter((reading) => !JSON.stringify(reading).includes(`${tmpdir()}/`))

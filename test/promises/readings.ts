@@ -9,7 +9,7 @@ import type { readList } from '../../apps/office/reading/tables/read.ts'
 import type { readVoterList } from '../../apps/office/reading/voters/voter-list.ts'
 import type { readHolders } from '../../apps/office/register/codes/credentials-file.ts'
 import type { readEnrolments } from '../../apps/office/register/codes/enrolments-file.ts'
-import type { Refusal, Result } from '../../core/base/index.ts'
+import type { CodedError, Result } from '../../core/base/index.ts'
 
 /** Returns the path of a JSON array of {@link Reading}, compressed with Brotli. */
 export function readingsFile(release: string): string {
@@ -17,7 +17,7 @@ export function readingsFile(release: string): string {
 }
 
 /** The readers of one release. */
-export interface Readers {
+export interface ReleaseReaders {
   readonly readVoterList: typeof readVoterList
   readonly readRankings: typeof readRankings
   readonly readPabulib: typeof readPabulib
@@ -26,20 +26,20 @@ export interface Readers {
   readonly readList: typeof readList
 }
 
-export interface Input {
-  readonly reader: keyof Readers
+export interface ReaderInput {
+  readonly reader: keyof ReleaseReaders
   /** The file, with one character for each byte. */
   readonly bytes: string
   /** A `bigint` is written as `{ "bigint": "100" }`. */
   readonly options: object
 }
 
-export interface Reading extends Input {
+export interface RecordedReading extends ReaderInput {
   readonly outcome: unknown
 }
 
 /** Reads an input, and returns the outcome as a value of JSON. */
-export function outcomeOf(input: Input, readers: Readers): unknown {
+export function outcomeOf(input: ReaderInput, readers: ReleaseReaders): unknown {
   const plain = (_: string, value: unknown): unknown => {
     if (typeof value === 'bigint') return String(value)
     return value instanceof Map || value instanceof Set || value instanceof Uint8Array ? [...value] : value
@@ -47,7 +47,7 @@ export function outcomeOf(input: Input, readers: Readers): unknown {
   return JSON.parse(JSON.stringify(read(input, readers), plain))
 }
 
-function read({ reader, bytes, options: noted }: Input, readers: Readers): unknown {
+function read({ reader, bytes, options: noted }: ReaderInput, readers: ReleaseReaders): unknown {
   const options = JSON.parse(JSON.stringify(noted), (_, value) =>
     value?.bigint ? BigInt(value.bigint) : value,
   )
@@ -97,6 +97,6 @@ function read({ reader, bytes, options: noted }: Input, readers: Readers): unkno
   }
 }
 
-function shown<T>(result: Result<T, Refusal>, partsOf: (value: T) => unknown): unknown {
+function shown<T>(result: Result<T, CodedError>, partsOf: (value: T) => unknown): unknown {
   return result.ok ? partsOf(result.value) : { refused: result.error.code }
 }

@@ -15,7 +15,7 @@ export interface ReleasedCommand {
   readonly mandatory?: readonly string[]
 }
 
-export interface Released {
+export interface ReleasedSurface {
   readonly commands: readonly ReleasedCommand[]
   /** Names of values by entry point of the package. */
   readonly exports: Readonly<Partial<Record<LibraryEntry, readonly string[]>>>
@@ -28,10 +28,10 @@ export interface Released {
   readonly labels: Readonly<Record<string, readonly string[]>>
 }
 
-const listsOf = (name: ReleaseName): Released =>
-  JSON.parse(readFileSync(new URL(`./${name}.json`, import.meta.url), 'utf8')) as Released
+const listsOf = (name: ReleaseName): ReleasedSurface =>
+  JSON.parse(readFileSync(new URL(`./${name}.json`, import.meta.url), 'utf8')) as ReleasedSurface
 
-export const RELEASES: Readonly<Record<ReleaseName, Released>> = {
+export const RELEASES: Readonly<Record<ReleaseName, ReleasedSurface>> = {
   '105071f': listsOf('105071f'),
   '30508cf': listsOf('30508cf'),
   '48e3addb': listsOf('48e3addb'),
@@ -39,13 +39,13 @@ export const RELEASES: Readonly<Record<ReleaseName, Released>> = {
 }
 
 /** The first release. Every node serves its routes and metrics. */
-export const RELEASED: Released = RELEASES['105071f']
+export const RELEASED: ReleasedSurface = RELEASES['105071f']
 
 /**
  * Metrics and labels that the text of `/metrics` lacks. Series that come only with certain events are not
  * missed.
  */
-export function missingMetrics(text: string, released: Released = RELEASED): readonly string[] {
+export function missingMetrics(text: string, released: ReleasedSurface = RELEASED): readonly string[] {
   const lines = text.split('\n')
   const types = new Set(lines.filter((line) => line.startsWith('# TYPE ')).map((line) => line.slice(7)))
   const missing = released.metrics.filter((one) => !types.has(one))

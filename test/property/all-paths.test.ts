@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { fromUtf8, toHex, utf8 } from '../../core/base/index.ts'
-import { type Arithmetic, sha256 } from '../../core/crypto/index.ts'
+import { type GroupArithmetic, sha256 } from '../../core/crypto/index.ts'
 import { createPlainArithmetic } from '../../core/crypto/plain-arithmetic.ts'
 import { ballotPlan, ballotValues, isRecord, planBallots } from '../../core/election/batch-plan.ts'
 import {
@@ -47,7 +47,7 @@ interface Judged {
   readonly accelerator: Uint8Array
 }
 
-function judge(election: Election, ballots: readonly Ballot[], by: Arithmetic): readonly Judged[] {
+function judge(election: Election, ballots: readonly Ballot[], by: GroupArithmetic): readonly Judged[] {
   const accelerators = ballots.map((ballot) => accelerateBallot(election, ballot))
   return ballots.map((ballot, index) => {
     const made = [accelerators[index]!, accelerators[0]!].find((one) => one.ok)
@@ -79,7 +79,7 @@ function compareEncoded(election: Election, all: readonly Judged[], dice: number
 }
 
 /** The paths for compact forms: all ballots together, exactly and with accelerators. */
-function compareRecords(election: Election, all: readonly Judged[], name: string, by: Arithmetic): void {
+function compareRecords(election: Election, all: readonly Judged[], name: string, by: GroupArithmetic): void {
   const expected = all.map(({ isValid }) => isValid)
   const ballots = all.map(({ ballot }) => ballot)
   const exact = verifyBallots(election, ballots, by).map(({ ok }) => ok)
@@ -100,7 +100,7 @@ function compareTexts(
   all: readonly Judged[],
   dice: number,
   name: string,
-  by: Arithmetic,
+  by: GroupArithmetic,
 ): void {
   const [good] = all as [Judged]
   const others = otherTexts(ballotJson(good.ballot), dice)
@@ -120,7 +120,7 @@ function compareTexts(
   assert.deepEqual(hinted, expected, `${name}, hinted`)
 }
 
-function comparePaths(election: Election, dice: number, plain: Arithmetic): void {
+function comparePaths(election: Election, dice: number, plain: GroupArithmetic): void {
   const ballots = hostileBallots(election, dice).filter((one) => decodeAnyBallot(encodeBallot(one)).ok)
   const all = judge(election, ballots, plain)
   assert.ok(all[0]!.isValid && all.at(-1)!.isValid, 'honest ballots are valid')

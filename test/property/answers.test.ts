@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { randomInt } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import { type Refusal, type Result, toHex, unwrap } from '../../core/base/index.ts'
+import { type CodedError, type Result, toHex, unwrap } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { ballotId, compareCredentials, type RollEntry } from '../../core/election/index.ts'
 import {
@@ -83,9 +83,9 @@ const { state } = chain
 const IDS = ballots.map(ballotId)
 const NOBODY = 'Nobody1Bridge3'
 
-type Answer = Result<unknown, Refusal<string>>
+type Answer = Result<unknown, CodedError<string>>
 
-function unwrapped<T>(result: Result<T, Refusal<string>>): T | undefined {
+function unwrapped<T>(result: Result<T, CodedError<string>>): T | undefined {
   return result.ok ? result.value : undefined
 }
 
@@ -96,7 +96,7 @@ interface Question {
   readonly verify: (bytes: Uint8Array, root: Uint8Array) => Answer
 }
 
-function after<T>(decoded: Result<T, Refusal<string>>, verify: (value: T) => Answer): Answer {
+function after<T>(decoded: Result<T, CodedError<string>>, verify: (value: T) => Answer): Answer {
   return decoded.ok ? verify(decoded.value) : decoded
 }
 

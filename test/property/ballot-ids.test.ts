@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { unwrap } from '../../core/base/index.ts'
-import { type Arithmetic, ORDER, sha256 } from '../../core/crypto/index.ts'
+import { type GroupArithmetic, ORDER, sha256 } from '../../core/crypto/index.ts'
 import { createKernelArithmetic } from '../../core/crypto/kernel/kernel-arithmetic.ts'
 import { KERNEL_KINDS } from '../../core/crypto/kernel/kinds.ts'
 import { createKernelMemory } from '../../core/crypto/kernel/memory.ts'
@@ -11,7 +11,7 @@ import { ballotId, ballotJson, decodeBallot, EncodedBallot, encodeBallot } from 
 import { aBallot, anElection, aVoter } from '../support/election/builders.ts'
 import { aCase, DAMAGE } from '../support/election/random-ballots.ts'
 
-const ARITHMETICS: readonly Arithmetic[] = [
+const ARITHMETICS: readonly GroupArithmetic[] = [
   createPlainArithmetic(),
   ...KERNEL_KINDS.map((kind) => createKernelArithmetic(createKernelMemory(kind)!)),
 ]

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { equalBytes, unwrap } from '../../core/base/index.ts'
-import { combination, GENERATOR, multiply, ORDER } from '../../core/crypto/index.ts'
+import { linearCombination, GENERATOR, multiply, ORDER } from '../../core/crypto/index.ts'
 import { isWellFormed } from '../../core/election/formats/json.ts'
 import {
   ballotJson,
@@ -123,7 +123,7 @@ describe('sums of multiples, whatever the scalars', () => {
       fc.property(scalar, scalar, (a, b) => {
         const expected = multiply(point, (a + b) % ORDER)
         assert.ok(
-          combination([
+          linearCombination([
             [point, a],
             [point, b],
           ]).equals(expected),

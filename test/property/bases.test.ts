@@ -1,7 +1,7 @@
 /** Compares verdicts, which know only sums, with a count of the single ballots. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import type { Figures } from '../../client/index.ts'
+import type { ElectionFigures } from '../../client/index.ts'
 import { decide, decisionJson } from '../../client/verdict/index.ts'
 import { BASE_PARTS, type BudgetRule, parseRules } from '../../core/election/rules/index.ts'
 import { fundProjects } from '../../core/election/verdict/index.ts'
@@ -69,7 +69,7 @@ function decisionOn(one: Case) {
     counts: [sumsOf(paper)],
     details: { weight: weightOf(paper), invalid, numbers: [[]] },
   }
-  const figures: Figures = {
+  const figures: ElectionFigures = {
     uuid: 'u',
     name: 'Club',
     description: '',

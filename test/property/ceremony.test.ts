@@ -28,7 +28,7 @@ import {
   verifyTrustees,
 } from '../../core/election/index.ts'
 import { seeded } from '../support/election/builders.ts'
-import { ceremonyMembers, honestShare, type Members, sharePlace } from '../support/election/ceremony.ts'
+import { ceremonyMembers, honestShare, type TestCeremonyMembers, shareContext } from '../support/election/ceremony.ts'
 import { channelText, sealedTo, signedText } from '../support/election/cheating-dealer.ts'
 
 /** The value at 0 of the polynomial through the points (indexes[i], values[i]). */
@@ -46,12 +46,12 @@ function interpolated(indexes: readonly number[], values: readonly bigint[]): bi
 }
 
 /** The members' decryption keys: every share sent, encoded, decoded and opened. */
-function dealt(members: Members, seed: string): readonly bigint[] {
+function dealt(members: TestCeremonyMembers, seed: string): readonly bigint[] {
   const random = seeded(`shares ${seed}`)
   return members.keys.map(({ decryption }, j) => {
     const shares = members.keys.map((_, i) => {
       const bytes = encodeShare(honestShare(members, i + 1, j + 1, random))
-      return unwrap(openShare(sharePlace(members, i + 1, j + 1), unwrap(decodeShare(bytes)), decryption))
+      return unwrap(openShare(shareContext(members, i + 1, j + 1), unwrap(decodeShare(bytes)), decryption))
     })
     return modOrder(shares.reduce((sum, share) => sum + share, 0n))
   })
@@ -103,7 +103,7 @@ describe('a ceremony', () => {
 
 describe('whatever a dealer sends', () => {
   const members = ceremonyMembers(2, 2, seeded('judged'))
-  const place = sharePlace(members, 1, 2)
+  const place = shareContext(members, 1, 2)
   const [dealer, { decryption }] = [members.keys[0]!, members.keys[1]!]
   const recipient = members.certificates[1]!.encryption
   const random = seeded('judged shares')

@@ -4,18 +4,18 @@ import { babbler } from '../support/consensus/adversaries/babbler.ts'
 import { equivocator, type SharedMemory } from '../support/consensus/adversaries/equivocator.ts'
 import { silent } from '../support/consensus/adversaries/silent.ts'
 import { usurper } from '../support/consensus/adversaries/usurper.ts'
-import { Violation } from '../support/consensus/checker.ts'
+import { ConsensusViolation } from '../support/consensus/checker.ts'
 import {
-  type Adversary,
+  type ConsensusAdversary,
   createNetwork,
-  type Faults,
-  type Network,
-  type NetworkOptions,
+  type ConsensusFaults,
+  type ConsensusNetwork,
+  type ConsensusNetworkOptions,
 } from '../support/consensus/consensus-network.ts'
 import { dice } from '../support/consensus/random.ts'
 
 /** Another mixture of faults for each seed: too many of one kind hide what another would show. */
-function faultsOf(seed: number): Faults {
+function faultsOf(seed: number): ConsensusFaults {
   const { pick } = dice(seed * 7919)
   return {
     drop: pick([0, 0.02, 0.05, 0.1, 0.2, 0.3]) ?? 0,
@@ -31,11 +31,11 @@ const HEAL_AT_MS = 12_000
 const PROGRESS_MS = 60_000
 
 /** `count` adversaries of a kind, at places that vary with the seed. */
-function adversaries(n: number, count: number, seed: number, make: () => Adversary): Map<number, Adversary> {
+function adversaries(n: number, count: number, seed: number, make: () => ConsensusAdversary): Map<number, ConsensusAdversary> {
   return new Map(Array.from({ length: count }, (_, i) => [(seed + i * 2) % n, make()]))
 }
 
-function heightOf(network: Network): number {
+function heightOf(network: ConsensusNetwork): number {
   return Math.min(...[...network.validators.values()].map(({ height }) => height))
 }
 
@@ -43,7 +43,7 @@ function heightOf(network: Network): number {
  * Faults, then quiet: the checker watches agreement throughout; after the faults three more heights must be
  * finalised.
  */
-function agreesAndProceeds(options: NetworkOptions): void {
+function agreesAndProceeds(options: ConsensusNetworkOptions): void {
   const replay = `seed ${options.seed}, n ${options.n}`
   try {
     const network = createNetwork({ faults: faultsOf(options.seed), healAtMs: HEAL_AT_MS, ...options })
@@ -53,7 +53,7 @@ function agreesAndProceeds(options: NetworkOptions): void {
     const isThrough = network.runUntil(() => heightOf(network) >= highest + 3, PROGRESS_MS)
     assert.ok(isThrough, `stuck at height ${heightOf(network)} after ${network.now()} ms: ${replay}`)
   } catch (error) {
-    if (error instanceof Violation) assert.fail(`${error.message}: ${replay}`)
+    if (error instanceof ConsensusViolation) assert.fail(`${error.message}: ${replay}`)
     throw error
   }
 }
@@ -175,7 +175,7 @@ describe('the checker', () => {
         network.runUntil(() => false, HEAL_AT_MS)
         return false
       } catch (error) {
-        assert.ok(error instanceof Violation)
+        assert.ok(error instanceof ConsensusViolation)
         return /second block/.test(error.message)
       }
     })

@@ -11,7 +11,7 @@ import { paperMembers, recordsOf, singleMember } from '../../apps/desk/model/mem
 import { namedIn } from '../../apps/desk/model/paper/copies.ts'
 import { paperStatus } from '../../apps/desk/model/paper/status.ts'
 import { dueTasks } from '../../apps/desk/model/tasks/index.ts'
-import { Work } from '../../apps/desk/model/work.ts'
+import { BackgroundWork } from '../../apps/desk/model/work.ts'
 import { DeskFolder } from '../../apps/desk/store/folder.ts'
 import { vacanciesOf } from '../../apps/office/plans/ending/succession.ts'
 import { toHex } from '../../core/base/index.ts'
@@ -33,15 +33,15 @@ import {
   aRequest,
   aSignature,
   credentialOf,
-  placesOf,
+  rollIndexesOf,
   published,
   replacing,
 } from '../support/ledger/changes.ts'
 import { aDraftWith } from '../support/ledger/companions.ts'
 import {
-  type Asked,
+  type RequestedAct,
   agreeOn,
-  askedBy,
+  requestedBy,
   declaring,
   decryptBy,
   RELEASE,
@@ -104,9 +104,9 @@ function* play(
   const { uuid } = draft
   extend(chain, [], start)
   const signRoll = published(chain, draft)
-  extend(chain, [signRoll(1, placesOf([4, 5, 6]))])
+  extend(chain, [signRoll(1, rollIndexesOf([4, 5, 6]))])
   yield [uuid, ['roll']]
-  extend(chain, [signRoll(2, placesOf([4, 5, 6]))])
+  extend(chain, [signRoll(2, rollIndexesOf([4, 5, 6]))])
   extend(chain, [], draft.opensAt)
 
   const made = { replace: 0, extend: 0, withdraw: 0 }
@@ -130,7 +130,7 @@ function* play(
     } else if (act === 'unstrike' && strikers.size === 2) {
       if (undoers.has(by)) continue
       extend(chain, [
-        askedBy(chain, `registrar ${by}`, uuid, unstrikeAct(recordOf(chain, uuid), [credentialOf(3)])),
+        requestedBy(chain, `registrar ${by}`, uuid, unstrikeAct(recordOf(chain, uuid), [credentialOf(3)])),
       ])
       if (undoers.add(by).size === 2) for (const signers of [strikers, undoers]) signers.clear()
     } else if (act === 'unstrike') {
@@ -185,8 +185,8 @@ function* ending(
   const totals: readonly Owed[] = hasPaper ? ['totals'] : []
   // Commands can release this count before its totals, but the desk asks for the totals first.
   const next = hasPaper ? 'totals' : 'release'
-  const sign = (by: number, act: Asked, isRetraction = false): unknown =>
-    extend(chain, [askedBy(chain, `registrar ${by}`, uuid, act, isRetraction)])
+  const sign = (by: number, act: RequestedAct, isRetraction = false): unknown =>
+    extend(chain, [requestedBy(chain, `registrar ${by}`, uuid, act, isRetraction)])
   for (const isRetraction of [false, true, false]) {
     yield [uuid, [...untilCount, next]]
     sign(1, RELEASE, isRetraction)
@@ -218,7 +218,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
   it('is a task of both registrars', () =>
     inTemporaryDirectory(async (directory) => {
       const folder = await DeskFolder.open(join(directory, 'desk'))
-      const desk = { folder, network: undefined, work: new Work(), keyring: new Keyring(folder), now: 0 }
+      const desk = { folder, network: undefined, work: new BackgroundWork(), keyring: new Keyring(folder), now: 0 }
       const seen = new Set<Owed>()
       const property = fc.asyncProperty(SCRIPTS, async (script) => {
         const chain = aChain()

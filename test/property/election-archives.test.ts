@@ -16,7 +16,7 @@ import {
 } from '../../core/election/index.ts'
 import { pack, rehashed, unpack } from '../support/election/archive-files.ts'
 import { SIX_CIPHERTEXTS } from '../support/election/builders.ts'
-import { rememberingVerifier } from '../support/election/remembering-verifier.ts'
+import { memoizedVerifier } from '../support/election/remembering-verifier.ts'
 import { aWholeElection } from '../support/election/whole-election.ts'
 
 /** Every voter votes: a change of the roll of one who did not could not be seen. */
@@ -90,7 +90,7 @@ describe('whatever the bytes', () => {
   })
 
   it('the audit answers, and refuses any file with a character changed and all hashes made right again', () => {
-    const verify = rememberingVerifier()
+    const verify = memoizedVerifier()
     const change = fc.record({
       file: fc.integer({ min: 1, max: files.length - 1 }),
       at: fc.nat(),

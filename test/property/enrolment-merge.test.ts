@@ -4,32 +4,32 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import {
-  type Cheat,
-  type Outcome,
-  type Plan,
+  type EnrolmentCheat,
+  type CheatOutcome,
+  type CheatPlan,
   play,
-  type Step,
+  type CheatStep,
 } from '../support/enrolment/cheating-enrolment.ts'
-import { anEnrolment, DESKS, type TestEnrolment } from '../support/enrolment/merged-desks.ts'
+import { anEnrolment, SERVERS, type TestEnrolment } from '../support/enrolment/merged-desks.ts'
 
 const VOTERS = ['ada', 'ben']
 const HELPER = fc.constantFrom('eve', 'max')
 const TO = fc.constantFrom([0, 1], [0], [1], [])
-const CHEAT: fc.Arbitrary<Cheat> = fc.record({
+const CHEAT: fc.Arbitrary<EnrolmentCheat> = fc.record({
   does: fc.constantFrom('same-nonce', 'other-nonce', 'half-copied', 'replay', 'own'),
   name: HELPER,
   source: fc.nat(2),
   isStripped: fc.constantFrom(false, false, true),
   to: TO,
 })
-const ENROL: fc.Arbitrary<Step> = fc.record({
+const ENROL: fc.Arbitrary<CheatStep> = fc.record({
   does: fc.constant('enrol'),
   name: fc.constantFrom('ada', 'ada', 'ben'),
   isOld: fc.constantFrom(false, false, true),
   first: fc.option(CHEAT, { nil: undefined, freq: 2 }),
   to: fc.constantFrom([0, 1], [0], [1]),
 })
-const CORRECT: fc.Arbitrary<Step> = fc.record({
+const CORRECT: fc.Arbitrary<CheatStep> = fc.record({
   does: fc.constant('correct'),
   name: fc.constantFrom('ada', 'ada', 'ben', 'eve', 'max'),
   weight: fc.constantFrom(5, 1, 0),
@@ -37,11 +37,11 @@ const CORRECT: fc.Arbitrary<Step> = fc.record({
 const STEPS = fc.array(fc.oneof(ENROL, ENROL, CHEAT, CHEAT, CORRECT), { minLength: 2, maxLength: 7 })
 const FILE = fc.array(fc.record({ entry: fc.nat(9), at: fc.nat(9000) }), { maxLength: 5 })
 
-const isNamed = ({ faults }: Outcome, name: string, ...codes: readonly string[]): boolean =>
+const isNamed = ({ faults }: CheatOutcome, name: string, ...codes: readonly string[]): boolean =>
   faults.some(({ code, people }) => codes.includes(code) && people.includes(name))
 
 /** Whether a voter has what "You are enrolled" promises, or the report says what to do. */
-function isServed(outcome: Outcome, name: string): boolean {
+function isServed(outcome: CheatOutcome, name: string): boolean {
   const own = outcome.tries.filter((one) => one.name === name)
   const confirmed = own.findLastIndex(({ receipts }) => receipts > 0)
   if (confirmed === -1 || !outcome.list.has(name)) return true
@@ -55,12 +55,12 @@ function isServed(outcome: Outcome, name: string): boolean {
   return counting !== -1 && receipts < 2 && isNamed(outcome, name, 'entries-outvoted')
 }
 
-function isBlamed({ faults, tries, list }: Outcome): boolean {
+function isBlamed({ faults, tries, list }: CheatOutcome): boolean {
   const isCorrected = tries.some(({ name, weight }) => list.get(name) !== weight)
   return faults.some(({ code, desk, people, detail }) => {
     if (code === 'key-shared') return VOTERS.includes(people[0]!)
     if (code === 'ticket-shared' || code === 'log-in-used') return people.some((one) => VOTERS.includes(one))
-    if (desk === undefined || desk === DESKS[2]) return false
+    if (desk === undefined || desk === SERVERS[2]) return false
     if (code === 'entries-invalid') return !isCorrected && !/no ballot|nobody on the list/.test(detail)
     return code !== 'entries-missing' && code !== 'entries-replaced'
   })
@@ -70,14 +70,14 @@ function isBlamed({ faults, tries, list }: Outcome): boolean {
  * Returns the voters whose keys have another name in these lines. Without an entry at an honest server, or
  * for a person who is not on the list, no file shows whose key it is.
  */
-function renamedIn(lines: Outcome['register'], { tries, list }: Outcome): readonly string[] {
+function renamedIn(lines: CheatOutcome['register'], { tries, list }: CheatOutcome): readonly string[] {
   return tries
     .filter(({ name, isKept }) => isKept && list.has(name))
     .filter(({ name, keys }) => lines.some((line) => line.name !== name && keys.includes(line.key)))
     .map(({ name }) => name)
 }
 
-const CHECKS: Readonly<Record<string, (outcome: Outcome) => boolean>> = {
+const CHECKS: Readonly<Record<string, (outcome: CheatOutcome) => boolean>> = {
   'a voter is not served': (outcome) => VOTERS.every((name) => isServed(outcome, name)),
   'a person has two keys': ({ roll }) => new Set(roll.map(({ name }) => name)).size === roll.length,
   'a key is there twice': ({ roll }) => new Set(roll.map(({ key }) => key)).size === roll.length,
@@ -91,7 +91,7 @@ const CHECKS: Readonly<Record<string, (outcome: Outcome) => boolean>> = {
   'an honest party is blamed': (outcome) => !isBlamed(outcome),
 }
 
-const broken = (outcome: Outcome): readonly string[] =>
+const broken = (outcome: CheatOutcome): readonly string[] =>
   Object.keys(CHECKS).filter((name) => !CHECKS[name]!(outcome))
 
 describe('the merge of three servers of which one cheats', () => {
@@ -99,17 +99,17 @@ describe('the merge of three servers of which one cheats', () => {
   before(() => {
     town = anEnrolment()
   })
-  const enrol = (name: string, ...to: number[]): Step => ({ does: 'enrol', name, isOld: false, to })
-  const copy: Step = { does: 'same-nonce', name: 'max', source: 0, isStripped: false, to: [0, 1] }
+  const enrol = (name: string, ...to: number[]): CheatStep => ({ does: 'enrol', name, isOld: false, to })
+  const copy: CheatStep = { does: 'same-nonce', name: 'max', source: 0, isStripped: false, to: [0, 1] }
   /** Attacks that the search has found. */
-  const found: readonly (readonly Step[])[] = [
+  const found: readonly (readonly CheatStep[])[] = [
     [enrol('ada', 0, 1), enrol('ada', 0), copy],
     [enrol('ada', 0), { does: 'correct', name: 'ada', weight: 5 }, copy],
   ]
 
   for (const hasExchange of [false, true])
     it(`serves the honest voters ${hasExchange ? 'with' : 'without'} an exchange`, async () => {
-      const plans: fc.Arbitrary<Plan> = fc.record({
+      const plans: fc.Arbitrary<CheatPlan> = fc.record({
         hasExchange: fc.constant(hasExchange),
         steps: STEPS,
         file: FILE,
@@ -119,7 +119,7 @@ describe('the merge of three servers of which one cheats', () => {
         fc.asyncProperty(plans, async (plan) => assert.deepEqual(broken(await play(town, plan)), [])),
         {
           numRuns: hasExchange ? 30 : 60,
-          examples: found.map((steps): [Plan] => [{ hasExchange, steps, file: [] }]),
+          examples: found.map((steps): [CheatPlan] => [{ hasExchange, steps, file: [] }]),
         },
       )
     })
@@ -128,14 +128,14 @@ describe('the merge of three servers of which one cheats', () => {
     const steps = [enrol('ada', 0, 1), enrol('ben', 0, 1)]
     const right = await play(town, { hasExchange: false, steps, file: [] })
     const [ada, ben] = [right.roll[0]!, right.roll[1]!]
-    const planted: readonly Partial<Outcome>[] = [
+    const planted: readonly Partial<CheatOutcome>[] = [
       { roll: [ben] },
       { roll: [ada, ben, { ...ada, key: 'other' }] },
       { roll: [ada, { ...ben, key: ada.key }] },
       { roll: [{ ...ada, weight: 5 }, ben] },
       { roll: [{ ...ada, name: 'eve' }, ben] },
       { register: [{ ...ada, name: 'eve' }] },
-      { faults: [{ code: 'other-keys', desk: DESKS[0]!, detail: '', people: [] }] },
+      { faults: [{ code: 'other-keys', desk: SERVERS[0]!, detail: '', people: [] }] },
     ]
     assert.deepEqual(broken(right), [])
     for (const [i, name] of Object.keys(CHECKS).entries())

@@ -4,31 +4,31 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import {
-  type Cheat,
-  type Outcome,
-  type Plan,
+  type EnrolmentCheat,
+  type CheatOutcome,
+  type CheatPlan,
   play,
-  type Step,
+  type CheatStep,
 } from '../support/enrolment/cheating-enrolment.ts'
 import { anEnrolment, type TestEnrolment } from '../support/enrolment/merged-desks.ts'
 
 const VOTERS = ['ada', 'ben']
 /** With a voter's name, the server uses a further log-in of that voter. */
-const CHEAT: fc.Arbitrary<Cheat> = fc.record({
+const CHEAT: fc.Arbitrary<EnrolmentCheat> = fc.record({
   does: fc.constantFrom('earlier-token', 'same-nonce', 'other-nonce', 'half-copied', 'replay', 'own'),
   name: fc.constantFrom('ada', 'ada', 'ben', 'eve', 'max', 'max'),
   source: fc.nat(2),
   isStripped: fc.constantFrom(false, false, true),
   to: fc.constantFrom([0, 1], [0, 1], [0], [1], []),
 })
-const ENROL: fc.Arbitrary<Step> = fc.record({
+const ENROL: fc.Arbitrary<CheatStep> = fc.record({
   does: fc.constant('enrol'),
   name: fc.constantFrom('ada', 'ada', 'ben'),
   isOld: fc.constantFrom(false, false, true),
   first: fc.option(CHEAT, { nil: undefined, freq: 2 }),
   to: fc.constantFrom([0, 1], [0, 1], [0], [1]),
 })
-const PLANS: fc.Arbitrary<Plan> = fc.record({
+const PLANS: fc.Arbitrary<CheatPlan> = fc.record({
   hasExchange: fc.constantFrom(true, true, false),
   hasReserves: fc.constant(true),
   steps: fc
@@ -37,18 +37,18 @@ const PLANS: fc.Arbitrary<Plan> = fc.record({
   file: fc.array(fc.record({ entry: fc.nat(9), at: fc.nat(9000) }), { maxLength: 4 }),
 })
 
-const isNamed = ({ faults }: Outcome, name: string): boolean =>
+const isNamed = ({ faults }: CheatOutcome, name: string): boolean =>
   faults.some(
     ({ code, people }) => !['entries-missing', 'key-shared'].includes(code) && people.includes(name),
   )
 
 /** The last entry that an honest server has stored, for each voter whom the report does not name. */
-const unnamed = (outcome: Outcome): Outcome['tries'] =>
+const unnamed = (outcome: CheatOutcome): CheatOutcome['tries'] =>
   VOTERS.filter((name) => !isNamed(outcome, name)).flatMap(
     (name) => outcome.tries.findLast((one) => one.name === name && one.receipts > 0) ?? [],
   )
 
-const CHECKS: Readonly<Record<string, (outcome: Outcome) => boolean>> = {
+const CHECKS: Readonly<Record<string, (outcome: CheatOutcome) => boolean>> = {
   'a vote is lost in silence': (outcome) =>
     unnamed(outcome).every(({ name, keys }) =>
       outcome.roll.some((line) => line.name === name && keys.includes(line.key)),
@@ -64,7 +64,7 @@ const CHECKS: Readonly<Record<string, (outcome: Outcome) => boolean>> = {
     roll.every(({ name, weight }) => list.get(name) === weight),
 }
 
-const broken = (outcome: Outcome): readonly string[] =>
+const broken = (outcome: CheatOutcome): readonly string[] =>
   Object.keys(CHECKS).filter((name) => !CHECKS[name]!(outcome))
 
 describe('the merge after log-ins at the server that cheats', () => {
@@ -72,14 +72,14 @@ describe('the merge after log-ins at the server that cheats', () => {
   before(() => {
     town = anEnrolment()
   })
-  const ada: Step = { does: 'enrol', name: 'ada', isOld: false, to: [0, 1] }
-  const planOf = (...steps: Step[]): Plan => ({ hasExchange: true, hasReserves: true, steps, file: [] })
+  const ada: CheatStep = { does: 'enrol', name: 'ada', isOld: false, to: [0, 1] }
+  const planOf = (...steps: CheatStep[]): CheatPlan => ({ hasExchange: true, hasReserves: true, steps, file: [] })
 
   it('names a voter whose ticket for another number of votes gets on a roll', async () => {
     const both = { isStripped: false, to: [0, 1] }
     // Max takes her ticket for five votes. Then a later token of hers replaces the first one at both servers.
-    const taken: Step = { does: 'half-copied', name: 'max', source: 2, ...both }
-    const later: Step = { does: 'same-nonce', name: 'ada', source: 0, ...both }
+    const taken: CheatStep = { does: 'half-copied', name: 'max', source: 2, ...both }
+    const later: CheatStep = { does: 'same-nonce', name: 'ada', source: 0, ...both }
     const outcome = await play(town, planOf(ada, taken, later))
     assert.deepEqual([...outcome.places.keys()], ['max'])
     assert.deepEqual(outcome.faults.find(({ code }) => code === 'key-shared')?.people, ['ada', 'max'])
@@ -94,7 +94,7 @@ describe('the merge after log-ins at the server that cheats', () => {
   it('has checks that each convict a planted fault', async () => {
     const right = await play(town, planOf(ada))
     const line = right.roll[0]!
-    const planted: readonly Partial<Outcome>[] = [
+    const planted: readonly Partial<CheatOutcome>[] = [
       { roll: [] },
       { roll: [line, { ...line, name: 'eve' }] },
       { places: new Map([['ada', [0, 3]]]) },

@@ -19,7 +19,7 @@ import {
   type Transaction,
 } from '../../core/ledger/index.ts'
 import { decodeCeremony, encodeCeremony } from '../../core/ledger/record/ceremony-ssz.ts'
-import type { Attempt } from '../support/ledger/ceremony-builders.ts'
+import type { CeremonyAttempt } from '../support/ledger/ceremony-builders.ts'
 import {
   certificateOf,
   dealingWith,
@@ -90,7 +90,7 @@ interface Play {
  * What a member does in this attempt; undefined for honest ones, and for those who are alone and can wrong
  * nobody.
  */
-function misdeedOf({ plans }: Play, at: Attempt, name: string): Misdeed | undefined {
+function misdeedOf({ plans }: Play, at: CeremonyAttempt, name: string): Misdeed | undefined {
   const plan = plans.get(name)
   if (plan === undefined || plan.from > at.attempt) return undefined
   const needsOthers = ['a bad share', 'a false complaint', 'a complaint without proof'].includes(plan.misdeed)
@@ -98,18 +98,18 @@ function misdeedOf({ plans }: Play, at: Attempt, name: string): Misdeed | undefi
 }
 
 /** The member after this one, whom it wrongs. */
-function next({ members }: Attempt, name: string): string {
+function next({ members }: CeremonyAttempt, name: string): string {
   const number = members.findIndex((member) => member.name === name)
   return members[(number + 1) % members.length]!.name
 }
 
-function dealingOf(play: Play, at: Attempt, name: string): ReturnType<typeof honestDealing> {
+function dealingOf(play: Play, at: CeremonyAttempt, name: string): ReturnType<typeof honestDealing> {
   if (misdeedOf(play, at, name) !== 'a bad share') return honestDealing(at, name)
   return badDealing(at, name, next(at, name), BAD_SHARES[name.length % BAD_SHARES.length])
 }
 
 /** What a member publishes in a step. */
-function actsOf(play: Play, at: Attempt, step: Step, name: string): readonly Act[] {
+function actsOf(play: Play, at: CeremonyAttempt, step: Step, name: string): readonly Act[] {
   const misdeed = misdeedOf(play, at, name)
   const honest = { transaction: honestPart(at, step, name) }
   switch (step) {
@@ -134,7 +134,7 @@ function actsOf(play: Play, at: Attempt, step: Step, name: string): readonly Act
   }
 }
 
-function lastActsOf(play: Play, at: Attempt, name: string, honest: Act): readonly Act[] {
+function lastActsOf(play: Play, at: CeremonyAttempt, name: string, honest: Act): readonly Act[] {
   const misdeed = misdeedOf(play, at, name)
   if (misdeed === 'no key') return []
   if (misdeed === 'another key') return [{ transaction: keyWith(at, name, { share: 9n }) }]

@@ -6,16 +6,16 @@ import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import {
   certifiedHead,
-  genesisTrusted,
-  isEnd,
+  trustedGenesis,
+  changesValidatorSet,
   sentLightBlock,
   trustedFrom,
 } from '../../client/light/block.ts'
-import { LightClient } from '../../client/light/client.ts'
-import { climb } from '../../client/light/climb.ts'
+import { HeaderClient } from '../../client/light/client.ts'
+import { verifySkipping } from '../../client/light/climb.ts'
 import { openLightStore } from '../../client/light/store.ts'
-import { verifyStep } from '../../client/light/verify.ts'
-import type { Trust } from '../../client/types.ts'
+import { verifyHeader } from '../../client/light/verify.ts'
+import type { TrustRoot } from '../../client/types.ts'
 import { maxFaulty, quorum } from '../../consensus/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { validatorsRoot } from '../../core/ledger/index.ts'
@@ -24,7 +24,7 @@ import { memoryDatabase } from '../../storage/memory-database.ts'
 import { keyOf } from '../support/basics/parties.ts'
 import { hexBytes } from '../support/client/certified-peers.ts'
 import { aLightChain, aSignedHeader, type LightChain } from '../support/light/chain.ts'
-import { aLightTransport, honest, honestAnswer, type LightPeer, sending } from '../support/light/peers.ts'
+import { aLightTransport, honest, honestResponse, type LightPeer, sending } from '../support/light/peers.ts'
 
 const LENGTH = 24
 const POOL = Array.from({ length: 9 }, (_, i) => `member ${i}`)
@@ -73,8 +73,8 @@ describe('a light client, whatever happens', () => {
         heightIn,
         fc.subarray(POOL),
         (chain, from, to, signers) => {
-          const trusted = from === 0 ? genesisTrusted(chain.trust) : trustedFrom(chain.light(from))
-          const step = verifyStep(trusted, chain.light(to, signers))
+          const trusted = from === 0 ? trustedGenesis(chain.trust) : trustedFrom(chain.light(from))
+          const step = verifyHeader(trusted, chain.light(to, signers))
           assert.equal(step.ok ? 'ok' : step.error.code, oracle(chain, from, to, signers))
         },
       ),
@@ -85,12 +85,12 @@ describe('a light client, whatever happens', () => {
   it('reaches the head by what an honest peer shows, wherever it begins', async () => {
     await fc.assert(
       fc.asyncProperty(chains, fc.nat({ max: LENGTH - 1 }), fc.boolean(), async (chain, from, hints) => {
-        const trusted = from === 0 ? genesisTrusted(chain.trust) : trustedFrom(chain.light(from))
+        const trusted = from === 0 ? trustedGenesis(chain.trust) : trustedFrom(chain.light(from))
         const answer = (request: { readonly from: number; readonly to: number }) =>
-          honestAnswer(chain, request).slice(hints ? 0 : -1)
+          honestResponse(chain, request).slice(hints ? 0 : -1)
         const ask = async (request: { readonly from: number; readonly to: number }) =>
           answer(request).map((block) => encodeLightBlock(sentLightBlock(block)))
-        const path = unwrap(await climb(trusted, answer({ from, to: 0 }), ask))
+        const path = unwrap(await verifySkipping(trusted, answer({ from, to: 0 }), ask))
         assert.equal(path.at(-1)?.id, chain.light(LENGTH).id)
         if (hints) assert.equal(path.length, 1 + chain.ends(from + 1, LENGTH - 1).length)
       }),
@@ -121,7 +121,7 @@ describe('a light client, whatever happens', () => {
         if (set.length === 0) return
         const height = from + distance
         const root = validatorsRoot(set.map(keyOf))
-        const trusted = from === 0 ? genesisTrusted(chain.trust) : trustedFrom(chain.light(from))
+        const trusted = from === 0 ? trustedGenesis(chain.trust) : trustedFrom(chain.light(from))
         const header = {
           ...chain.header(1),
           height,
@@ -131,7 +131,7 @@ describe('a light client, whatever happens', () => {
           nextValidatorsRoot: root,
         }
         const block = aSignedHeader(header, set, set, [...faulty, ...forger, ...former])
-        const step = verifyStep(trusted, block)
+        const step = verifyHeader(trusted, block)
         assert.ok(!step.ok, `${from} to ${height}: ${set.join(', ')}`)
       }),
       { numRuns: 250 },
@@ -165,7 +165,7 @@ function aForgery(chain: LightChain, at: number, length: number, evades: boolean
   const own = { ...forged, light }
   // An evading forger shows the true block whenever it is asked for a single one.
   const isSingle = ({ from, to }: { from: number; to: number }): boolean => to === from + 1 && to <= LENGTH
-  return { own, peer: sending((request) => honestAnswer(evades && isSingle(request) ? chain : own, request)) }
+  return { own, peer: sending((request) => honestResponse(evades && isSingle(request) ? chain : own, request)) }
 }
 
 describe('a light client with a checkpoint, whatever retired keys sign', () => {
@@ -185,7 +185,7 @@ describe('a light client with a checkpoint, whatever retired keys sign', () => {
     let deceived = 0
     const property = fc.asyncProperty(scenes, async ({ chain, forgers, order, isUsed }) => {
       const changes = chain.ends(1, LENGTH).map((height) => chain.light(height))
-      fc.pre(changes.length > 0 && changes.every(isEnd))
+      fc.pre(changes.length > 0 && changes.every(changesValidatorSet))
       const floor = changes.at(-1)!.header.height
       const forged = forgers.flatMap(
         ({ at, length, evades }) => aForgery(chain, 1 + (at % floor), length, evades) ?? [],
@@ -194,9 +194,9 @@ describe('a light client with a checkpoint, whatever retired keys sign', () => {
       const sources = [0, 1].map(() => ({ own: chain, peer: honest(chain) })).concat(forged)
       const { transport } = aLightTransport(Object.fromEntries(sources.map(({ peer }, i) => [i, peer])))
       const disk = memoryDatabase()
-      const visit = async (trust: Trust, check: (isTrue: boolean, isBelieved: boolean) => void) => {
+      const visit = async (trust: TrustRoot, check: (isTrue: boolean, isBelieved: boolean) => void) => {
         const store = unwrap(await openLightStore(trust, disk))
-        const light = new LightClient({ trust, peers: Object.keys(sources) }, { transport, store })
+        const light = new HeaderClient({ trust, peers: Object.keys(sources) }, { transport, store })
         for (const place of order.map((one) => one % sources.length)) {
           const { own } = sources[place]!
           const verified = await light

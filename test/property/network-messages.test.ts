@@ -99,8 +99,8 @@ const KINDS: Readonly<Record<string, Kind<unknown>>> = {
   ),
   'a uuid': kind(network.encodeUuid, network.decodeUuid, word(64)),
   'a certified answer': kind(
-    network.encodeCertifiedAnswer,
-    network.decodeCertifiedAnswer,
+    network.encodeCertifiedResponse,
+    network.decodeCertifiedResponse,
     plain({ head, proof: bytes(100) }),
   ),
   'a question about elections': kind(

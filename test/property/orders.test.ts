@@ -22,7 +22,7 @@
  * - Copies, tickets, late trustees, a second succession, and requests that expire before the count.
  */
 import { strict as assert } from 'node:assert'
-import { type Alphabet, explore, type Findings } from './orders/explore.ts'
+import { type ActAlphabet, explore, type ExplorationReport } from './orders/explore.ts'
 
 const ALPHABETS = {
   'a cancellation and a later closing': {
@@ -61,9 +61,9 @@ const ALPHABETS = {
     subjects: ['succession', 'totals'],
     removals: 2,
   },
-} as const satisfies Record<string, Alphabet>
+} as const satisfies Record<string, ActAlphabet>
 
-const EVERYTHING: Omit<Alphabet, 'draft'> = {
+const EVERYTHING: Omit<ActAlphabet, 'draft'> = {
   ballots: ['Ben votes', 'Ann votes again', 'Ann votes with the spare code'],
   subjects: [
     ...new Set(Object.values(ALPHABETS).flatMap(({ subjects }) => subjects)),
@@ -72,12 +72,12 @@ const EVERYTHING: Omit<Alphabet, 'draft'> = {
   removals: 2,
 }
 
-function counted(findings: Findings): Findings {
+function counted(findings: ExplorationReport): ExplorationReport {
   process.stdout.write(`      ${findings.states.size} states\n`)
   return findings
 }
 
-function assertSound({ faults }: Findings): void {
+function assertSound({ faults }: ExplorationReport): void {
   const orders = [...faults].map(([fault, order]) => [`${fault}:`, ...order].join('\n  '))
   assert.ok(faults.size === 0, orders.join('\n'))
 }

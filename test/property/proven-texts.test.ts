@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { fromUtf8, toHex, unwrap, utf8 } from '../../core/base/index.ts'
 import {
-  type Arithmetic,
+  type GroupArithmetic,
   decodeCoordinates,
   encodeCoordinates,
   encodePoint,
@@ -38,7 +38,7 @@ import { everyKernel } from '../support/election/kernels.ts'
 import { proveDisjunction } from '../support/election/prove-disjunction.ts'
 import { aCase, anAnswer, DAMAGE } from '../support/election/random-ballots.ts'
 
-const KERNELS: readonly Arithmetic[] = [...(await everyKernel()).values()]
+const KERNELS: readonly GroupArithmetic[] = [...(await everyKernel()).values()]
 
 /** Which texts are proven, one answer for all kernels. */
 function proven(election: Election, texts: readonly string[]): readonly boolean[] {

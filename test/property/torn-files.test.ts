@@ -4,7 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { type Files, openJournal, openLastSigned, StorageError } from '../../storage/index.ts'
+import { type DurableFiles, openWal, openLastSigned, StorageError } from '../../storage/index.ts'
 import { encodeFrame, encodeHeader } from '../../storage/journal-format.ts'
 
 /** Bytes that a disk writes whole or not at all. */
@@ -12,9 +12,9 @@ const SECTOR_BYTES = 512
 const PATH = 'journal'
 
 /** The port over one file in memory. */
-function fileOf(content: Uint8Array): { readonly files: Files; readonly bytes: () => Uint8Array } {
+function fileOf(content: Uint8Array): { readonly files: DurableFiles; readonly bytes: () => Uint8Array } {
   let bytes: Uint8Array = content.slice()
-  const files: Files = {
+  const files: DurableFiles = {
     read: async () => bytes.slice(),
     prepare: async () => {},
     remove: async () => {},
@@ -58,12 +58,12 @@ async function opensWith(
   isWhole: boolean,
 ): Promise<void> {
   const { files } = fileOf(bytes)
-  const journal = await openJournal(PATH, files)
+  const journal = await openWal(PATH, files)
   assert.deepEqual(journal.records(), [...synced.flat(), ...(isWhole ? last : [])])
   // It goes on from there, and what it appends is read again.
   await journal.append(Uint8Array.of(9))
   await journal.close()
-  const again = await openJournal(PATH, files)
+  const again = await openWal(PATH, files)
   assert.deepEqual(again.records().at(-1), Uint8Array.of(9))
   assert.equal(again.records().length, synced.flat().length + (isWhole ? last.length : 0) + 1)
 }
@@ -115,7 +115,7 @@ describe('a journal whose last write was torn', () => {
         bytes[bit >> 3]! ^= 1 << (bit & 7)
         const last = synced.at(-1)
         const lastBegins = bytes.length - (last === undefined ? 0 : encodeFrame(last).length)
-        const opened = await openJournal(PATH, fileOf(bytes).files).catch((error: unknown) => {
+        const opened = await openWal(PATH, fileOf(bytes).files).catch((error: unknown) => {
           assert.ok(error instanceof StorageError && error.code === 'damaged', String(error))
           return undefined
         })

@@ -4,7 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { asResult, type CastBallot, type Client, PsephosError } from '../../client/index.ts'
-import { remembered, unwrap } from '../../core/base/index.ts'
+import { memoize, unwrap } from '../../core/base/index.ts'
 import { tracker } from '../../core/election/index.ts'
 import {
   ballotThatCounts,
@@ -17,7 +17,7 @@ import {
 import { createDice } from '../simulator/dice.ts'
 import type { Dice } from '../simulator/types.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
-import { aCopy, aPeer, type Lies, viewOf } from '../support/client/certified-peers.ts'
+import { aCopy, aPeer, type PeerLies, viewOf } from '../support/client/certified-peers.ts'
 import { createClient } from '../support/client/client.ts'
 import { ADA, aVoterOn, openWithCodes, publicIn } from '../support/client/voters-with-codes.ts'
 import {
@@ -42,7 +42,7 @@ const TAKEN = { code: 'accepted', detail: '' }
 const MOMENTS = ['before its look-up', 'before it casts', 'in its block', 'after it is final'] as const
 
 /** The open election before and after an earlier ballot of the voter. Each is made once for a version. */
-const starts = remembered(async ({ version }: { readonly version: number }) => {
+const starts = memoize(async ({ version }: { readonly version: number }) => {
   const fresh = aChainOfVersion(version)
   openWithCodes(fresh, {}, { closesAt: GENESIS_TIME + 86_400_000 })
   const voted = aCopy(fresh)
@@ -65,7 +65,7 @@ async function aScene(chain: TestChain, dice: Dice) {
     if (held.length === 0) held.push(transaction)
     return TAKEN
   }
-  const peer = async (name: string, lies: Lies) => (await aPeer(hub, name, () => viewOf(chain), lies)).address
+  const peer = async (name: string, lies: PeerLies) => (await aPeer(hub, name, () => viewOf(chain), lies)).address
   const honest = await Promise.all(['a', 'b'].map((name) => peer(name, { submit: (all) => all.map(take) })))
   const holder = await peer('holder', { submit: (all) => all.map(hold) })
   let isCutOff = true

@@ -1,15 +1,15 @@
 /** Compares the tests for uncertain ballots and for decisive ties with trying out every possibility. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { addFigures, type Figures } from '../../client/index.ts'
-import { decide, openTieOf, type Verdict } from '../../client/verdict/index.ts'
+import { addFigures, type ElectionFigures } from '../../client/index.ts'
+import { decide, openTieOf, type QuestionVerdict } from '../../client/verdict/index.ts'
 import { present } from '../../core/base/index.ts'
 import {
-  type Ballot,
+  type NumbersBallot,
   countBallots,
   decisiveTie,
   METHODS,
-  type Method,
+  type CountingMethod,
   MISTAKES,
   winnersStand,
 } from '../../core/election/counting/index.ts'
@@ -19,7 +19,7 @@ import {
   BASES,
   COMPARISONS,
   parseRules,
-  type Rules,
+  type ElectionRules,
 } from '../../core/election/rules/index.ts'
 
 const RUNS = { numRuns: 120 }
@@ -27,7 +27,7 @@ const perhaps = <T>(one: fc.Arbitrary<T>) => fc.option(one, { nil: undefined, fr
 const sorted = (answers: readonly number[]): string => [...answers].sort().join()
 
 /** Lists all rows of `length` numbers from `min` to `max`. */
-function rows(length: number, min: number, max: number): readonly Ballot[] {
+function rows(length: number, min: number, max: number): readonly NumbersBallot[] {
   if (length === 0) return [[]]
   return rows(length - 1, min, max).flatMap((row) =>
     Array.from({ length: max - min + 1 }, (_, i) => [...row, min + i]),
@@ -35,7 +35,7 @@ function rows(length: number, min: number, max: number): readonly Ballot[] {
 }
 
 /** Makes a ballot box from a few piles of equal ballots. */
-function boxOf(kinds: readonly Ballot[], maxPile: number, maxPiles: number): fc.Arbitrary<readonly Ballot[]> {
+function boxOf(kinds: readonly NumbersBallot[], maxPile: number, maxPiles: number): fc.Arbitrary<readonly NumbersBallot[]> {
   const pile = fc.tuple(fc.constantFrom(...kinds), fc.integer({ min: 1, max: maxPile }))
   const piles = fc.noBias(fc.array(pile, { maxLength: maxPiles }))
   return piles.map((all) => all.flatMap(([ballot, length]) => Array.from({ length }, () => ballot)))
@@ -43,11 +43,11 @@ function boxOf(kinds: readonly Ballot[], maxPile: number, maxPiles: number): fc.
 
 /** Yields every box with up to `tooMany` ballots less, and up to `tooFew` ballots more. */
 function* boxesNear(
-  box: readonly Ballot[],
-  kinds: readonly Ballot[],
+  box: readonly NumbersBallot[],
+  kinds: readonly NumbersBallot[],
   tooMany: number,
   tooFew: number,
-): Generator<readonly Ballot[]> {
+): Generator<readonly NumbersBallot[]> {
   if (tooMany > 0) {
     yield* boxesNear(box, kinds, 0, tooFew)
     for (const ballot of new Set(box))
@@ -66,7 +66,7 @@ function* boxesNear(
 }
 
 describe('uncertain ballots among summed votes', () => {
-  const ballotsFor = (max: number): readonly Ballot[] => [
+  const ballotsFor = (max: number): readonly NumbersBallot[] => [
     [1, 0, 0, 0],
     ...rows(3, 0, 1)
       .filter((row) => row.filter(Boolean).length <= max)
@@ -133,10 +133,10 @@ describe('uncertain ballots among summed votes', () => {
   /** Returns the figures of a ward that voted on paper. A ballot without a mark is invalid. */
   function ward(
     question: AnyQuestion,
-    rules: Rules,
-    box: readonly Ballot[],
+    rules: ElectionRules,
+    box: readonly NumbersBallot[],
     zeros: readonly bigint[],
-  ): Figures {
+  ): ElectionFigures {
     const counts = [zeros.map((_, i) => BigInt(box.filter((ballot) => ballot[i]).length))]
     const invalid = [BigInt(box.filter((ballot) => !ballot.includes(1)).length)]
     const details = { weight: BigInt(box.length), invalid, numbers: [[]] }
@@ -153,7 +153,7 @@ describe('uncertain ballots among summed votes', () => {
     }
   }
 
-  function outcomeOf(verdict: Verdict): string {
+  function outcomeOf(verdict: QuestionVerdict): string {
     const winners = 'elected' in verdict ? verdict.elected : 'funded' in verdict ? verdict.funded : []
     const shares = 'lists' in verdict && verdict.lists.map((list) => [list.seats, sorted(list.elected)])
     return JSON.stringify([verdict.status, sorted(winners), shares, openTieOf(verdict)])
@@ -189,11 +189,11 @@ describe('uncertain ballots among summed votes', () => {
         const quorum = needs && { quorum: { counts: 'weights', needs } }
         const rules = parseRules({ questions: [{ kind, ...present(rule) }], ...quorum }, [question])
         fc.pre(rules.ok && surplus <= first.length && surplus + missing > 0)
-        const differing = (by: number): Partial<Figures> => {
+        const differing = (by: number): Partial<ElectionFigures> => {
           const paper = { surplus: Math.max(0, by), missing: Math.max(0, -by), weightDifference: BigInt(by) }
           return by === 0 ? {} : { uncertain: { ...paper, sealed: 0, sealedWeight: 0n } }
         }
-        const verdictOf = (box: readonly Ballot[], tooMany = 0, tooFew = 0): Verdict => {
+        const verdictOf = (box: readonly NumbersBallot[], tooMany = 0, tooFew = 0): QuestionVerdict => {
           const one = { ...ward(question, rules.value, box, zeros), ...differing(tooMany) }
           const other = { ...ward(question, rules.value, second, zeros), ...differing(-tooFew) }
           return decide(addFigures([other, one])!).questions[0]!.verdict
@@ -214,10 +214,10 @@ describe('uncertain ballots among summed votes', () => {
 const ORDERS = rows(4, 0, 3).filter((row) => new Set(row).size === 4)
 
 /** Lists the ballots for four answers. Rankings can end early, and one of them has a mistake. */
-function kindsOf(method: Method): readonly Ballot[] {
+function kindsOf(method: CountingMethod): readonly NumbersBallot[] {
   if (method.startsWith('majority')) return rows(4, 1, 3)
   if (method === 'score' || method === 'approval') return rows(4, 0, method === 'score' ? 2 : 1)
-  const isRanking = (row: Ballot): boolean =>
+  const isRanking = (row: NumbersBallot): boolean =>
     row
       .filter(Boolean)
       .sort()
@@ -276,7 +276,7 @@ for (const method of METHODS)
         if (method.startsWith('majority')) return place || 5
         return method === 'score' || method === 'approval' ? Number(place > 0 && place < 3) : place
       }
-      const pile = (length: number, ...ranking: readonly number[]): readonly Ballot[] =>
+      const pile = (length: number, ...ranking: readonly number[]): readonly NumbersBallot[] =>
         Array.from({ length }, () =>
           Array.from({ length: 20 }, (_, one) => numberFor(ranking.indexOf(one) + 1)),
         )

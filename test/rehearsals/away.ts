@@ -11,7 +11,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { namedIn } from '../../apps/desk/model/paper/copies.ts'
 import { startChromium } from '../browser/chromium.ts'
-import { aClerk, type Clerk, close, openDesk, settle } from '../browser/desk/clerk.ts'
+import { aClerk, type BrowserClerk, close, openDesk, settle } from '../browser/desk/clerk.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { psephosJson, until } from '../e2e/processes.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -29,7 +29,7 @@ const AFTERWARDS = 20
 const MINUTE_MS = 60_000
 
 interface Scene {
-  readonly clerk: Clerk
+  readonly clerk: BrowserClerk
   readonly network: PagesTown
   readonly mails: MailOffice
   readonly directory: string
@@ -115,7 +115,7 @@ async function signElsewhere({ network }: Scene, { uuid, roll, lists }: Prepared
 }
 
 /** Opens the tasks of the first election in another tab, which nobody touches any more. */
-async function openTasks(clerk: Clerk): Promise<Page> {
+async function openTasks(clerk: BrowserClerk): Promise<Page> {
   await toTasks(clerk, BRIDGE)
   const page = await clerk.page.context().newPage()
   await page.goto(clerk.page.url())

@@ -7,13 +7,13 @@ import { readdirSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { dataPaths } from '../../node/home/home.ts'
 import { hashNatively } from '../../node/native-hasher.ts'
-import { bytesIn, cast, type Daemons, draftFor, withDaemons } from '../bench/daemons.ts'
+import { bytesIn, cast, type BenchDaemons, draftFor, withDaemons } from '../bench/daemons.ts'
 import { largestMemory, prepare, reach } from '../bench/elections.ts'
 import { fillingCredentials, withNetwork } from '../bench/made-network.ts'
 import { ballotsOf } from './kept-ballots.ts'
-import { Checks, numberText } from './newspaper.ts'
+import { NewspaperChecks, numberText } from './newspaper.ts'
 import { say, slowness } from './steps.ts'
-import type { Size } from './verneuil.ts'
+import type { VerneuilSize } from './verneuil.ts'
 
 /** Blocks of three days, because an idle network makes one each second. */
 const BLOCKS = 3 * 86_400
@@ -46,7 +46,7 @@ interface Reading {
   readonly logBytes: number
 }
 
-export async function days({ scale, validators = 4 }: Size): Promise<void> {
+export async function days({ scale, validators = 4 }: VerneuilSize): Promise<void> {
   // As the daemons do.
   await hashNatively()
   const blocks = Math.max(300, Math.round(BLOCKS * scale))
@@ -55,8 +55,8 @@ export async function days({ scale, validators = 4 }: Size): Promise<void> {
   )
 }
 
-async function live(daemons: Daemons, blocks: number, patience: number): Promise<void> {
-  const checks = new Checks()
+async function live(daemons: BenchDaemons, blocks: number, patience: number): Promise<void> {
+  const checks = new NewspaperChecks()
   const slow = patience * slowness(READY_S)
   const began = Date.now()
   const readings = [await read(daemons)]
@@ -109,7 +109,7 @@ async function live(daemons: Daemons, blocks: number, patience: number): Promise
   ])
 }
 
-async function read(daemons: Daemons): Promise<Reading> {
+async function read(daemons: BenchDaemons): Promise<Reading> {
   const { client, pids, network } = daemons
   const { height } = await client.elections()
   const { now } = await largestMemory(daemons)
@@ -131,7 +131,7 @@ async function read(daemons: Daemons): Promise<Reading> {
  * Holds an election from the draft to the result. A slow machine gets more time. Returns whether the result
  * is right.
  */
-async function holdOne(daemons: Daemons, slow: number): Promise<boolean> {
+async function holdOne(daemons: BenchDaemons, slow: number): Promise<boolean> {
   const opensAt = Math.ceil(Date.now() + 1000 * slow * OPENS_S)
   const draft = draftFor(daemons, { opensAt, closesAt: Math.ceil(opensAt + 1000 * slow * VOTING_S) })
   const { uuid } = draft

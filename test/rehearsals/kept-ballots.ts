@@ -12,7 +12,7 @@ import { assert, equalBytes } from '../../core/base/index.ts'
 import { choiceElectionOf } from '../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import { systemRandom } from '../../node/index.ts'
-import type { Daemons } from '../bench/daemons.ts'
+import type { BenchDaemons } from '../bench/daemons.ts'
 import { offer } from '../bench/made-network.ts'
 import { progress } from '../bench/report.ts'
 import { quickBallots } from '../support/election/quick-ballots.ts'
@@ -43,7 +43,7 @@ export function hasBallots(folder: string, uuid: string): Promise<boolean> {
  * trustees have made.
  */
 export async function ballotsOf(
-  { client, trust }: Pick<Daemons, 'client' | 'trust'>,
+  { client, trust }: Pick<BenchDaemons, 'client' | 'trust'>,
   { uuid, voters }: { readonly uuid: string; readonly voters: readonly QuickVoter[] },
   folder: string | undefined,
 ): Promise<readonly OfferedTransaction[]> {

@@ -21,11 +21,11 @@ import {
   checkLogs,
   desksFrom,
   draftExchanged,
-  type Enrolling,
+  type EnrollingElection,
   enrolByCommand,
   type LogInOffice,
   type LogInTimes,
-  type OpenDesk,
+  type SpawnedEnrolmentServer,
   openDesks,
   rollOfTickets,
   settled,
@@ -133,8 +133,8 @@ async function hold(scene: Scene): Promise<void> {
 
 async function enrolAll(
   scene: Scene,
-  election: Enrolling,
-  desks: readonly OpenDesk[],
+  election: EnrollingElection,
+  desks: readonly SpawnedEnrolmentServer[],
 ): Promise<readonly Enrolled[]> {
   const { office, browser } = scene
   const address = `${office.pages[0]}#${election.uuid}`
@@ -209,8 +209,8 @@ async function inBrowser(
 
 async function byCommand(
   { office }: Scene,
-  { uuid }: Enrolling,
-  desk: OpenDesk,
+  { uuid }: EnrollingElection,
+  desk: SpawnedEnrolmentServer,
   name: string,
 ): Promise<Enrolled> {
   const { path, home } = office

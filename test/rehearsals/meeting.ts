@@ -13,11 +13,11 @@ import { type Ballot, createBallot, credentialSecret } from '../../core/election
 import { choiceElectionOf, closingOf, memberUuid, openingOf, seriesIdIn } from '../../core/ledger/index.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { aContext } from '../browser/clock.ts'
-import { aClerk, type Clerk, dayIn, importList } from '../browser/desk/clerk.ts'
+import { aClerk, type BrowserClerk, dayIn, importList } from '../browser/desk/clerk.ts'
 import { twoDesks } from '../browser/desk/settled.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
-import { faultsOf } from '../browser/vote/screen.ts'
-import { officialRefusals } from '../e2e/official-tool.ts'
+import { axeViolations } from '../browser/vote/screen.ts'
+import { officialRejections } from '../e2e/official-tool.ts'
 import { psephosJson } from '../e2e/processes.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -30,7 +30,7 @@ const SINGLE_BALLOTS = 5
 
 const LOOKS = { polling: 50 }
 
-export interface Size {
+export interface MeetingSize {
   /** A part of the members and motions. */
   readonly scale: number
   readonly validators: number
@@ -38,11 +38,11 @@ export interface Size {
   readonly out?: string | undefined
 }
 
-interface Scene extends Size {
+interface Scene extends MeetingSize {
   readonly directory: string
   readonly network: PagesTown
-  readonly chair: Clerk
-  readonly second: Clerk
+  readonly chair: BrowserClerk
+  readonly second: BrowserClerk
   readonly hall: Page
   /** The telephone of member 1. The others vote with the client. */
   readonly telephone: Page
@@ -75,15 +75,15 @@ const AGENDA: readonly Item[] = [
   { question: 'Shall the dues be doubled?', choices: [1, 1, 1, 0, 2], answer: 'No', verdict: /has failed/ },
 ]
 
-export function meeting(size: Size): Promise<void> {
+export function meeting(size: MeetingSize): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const network = await aTownWithPages(join(directory, 'town'), size.validators)
     const browser = await startChromium()
     const desks = await twoDesks(network)
     try {
       const [chair, second] = (await Promise.all(desks.map(({ url }) => aClerk(browser, url, true)))) as [
-        Clerk,
-        Clerk,
+        BrowserClerk,
+        BrowserClerk,
       ]
       const hall = await (await aContext(browser, { viewport: { width: 1920, height: 1080 } })).newPage()
       const telephone = await aTelephone(browser, 'about:blank')
@@ -141,7 +141,7 @@ async function hold(scene: Scene): Promise<void> {
   for (const uuid of uuids) {
     const file = join(scene.directory, `${uuid}.bel`)
     await psephosJson(['export', uuid, '--out', file, '--home', network.homes[0]!])
-    assert.deepEqual(officialRefusals(readFileSync(file), uuid, SINGLE_BALLOTS), [])
+    assert.deepEqual(officialRejections(readFileSync(file), uuid, SINGLE_BALLOTS), [])
   }
   say(`the official tool accepts all ${uuids.length} archives, each with ${codes.length} ballots`)
   for (const [i, what] of [
@@ -202,7 +202,7 @@ async function word(scene: Scene, { question, candidates }: Item): Promise<void>
   await chair.click('Publish this wording')
 }
 
-async function agree(second: Clerk, request: string, button: string): Promise<void> {
+async function agree(second: BrowserClerk, request: string, button: string): Promise<void> {
   // Locators wait longer and longer between two looks, which would add to the measured time.
   await second.page.waitForFunction((text) => document.body?.textContent?.includes(text), request, LOOKS)
   await second.click(button)
@@ -265,5 +265,5 @@ async function count(scene: Scene, uuid: string, { verdict }: Item): Promise<num
 /** Checks the accessibility of a screen, and keeps a picture of it if pictures are wanted. */
 async function look({ out }: Scene, name: string, page: Page): Promise<void> {
   if (out !== undefined) await page.screenshot({ path: join(out, `${name}.png`), fullPage: true })
-  assert.deepEqual(await faultsOf(page), [], name)
+  assert.deepEqual(await axeViolations(page), [], name)
 }

@@ -17,12 +17,12 @@ import { startChromium } from '../browser/chromium.ts'
 import { type SkipPagesTo, skippingPages } from '../browser/clock.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { psephosJson } from '../e2e/processes.ts'
-import { anElectionOpenAtOnce, type Prepared, skipToResult } from '../e2e/town.ts'
+import { anElectionOpenAtOnce, type PreparedTownElection, skipToResult } from '../e2e/town.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { unpack } from '../support/election/archive-files.ts'
-import { Checks } from './newspaper.ts'
+import { NewspaperChecks } from './newspaper.ts'
 import { say } from './steps.ts'
-import type { Size } from './verneuil.ts'
+import type { VerneuilSize } from './verneuil.ts'
 import { castAll, checkReceipts, random, saveReceipt, together, voteByTelephone } from './voters.ts'
 
 const TITLE = 'The candidate of the party'
@@ -49,15 +49,15 @@ const ORDERS = OPINIONS.flatMap(([delegates, order]) => Array.from({ length: del
 const orderOf = (delegate: number): readonly number[] => ORDERS[(7 * delegate) % ORDERS.length]!
 
 interface Scene {
-  readonly size: Size
+  readonly size: VerneuilSize
   readonly directory: string
   readonly network: PagesTown
   readonly browser: Browser
-  readonly checks: Checks
+  readonly checks: NewspaperChecks
   readonly skipTo: SkipPagesTo
 }
 
-export function michigan(size: Size): Promise<void> {
+export function michigan(size: VerneuilSize): Promise<void> {
   return withDirectoryAndClock(async (directory, skipTo) => {
     const network = await aTownWithPages(join(directory, 'town'), size.validators)
     const browser = await startChromium()
@@ -67,7 +67,7 @@ export function michigan(size: Size): Promise<void> {
         directory,
         network,
         browser,
-        checks: new Checks(),
+        checks: new NewspaperChecks(),
         skipTo: skippingPages(browser, skipTo),
       })
     } finally {
@@ -113,7 +113,7 @@ async function hold(scene: Scene): Promise<void> {
 /** Everybody votes and gets a receipt. */
 async function vote(
   { size, network, browser }: Scene,
-  { uuid, credentials }: Prepared,
+  { uuid, credentials }: PreparedTownElection,
 ): Promise<readonly string[]> {
   const { record } = await network.client.election(uuid)
   const election = electionOf(record)
@@ -187,7 +187,7 @@ function compare(
     record,
     papers,
   }: {
-    readonly election: Prepared
+    readonly election: PreparedTownElection
     readonly receipts: readonly string[]
     readonly record: string
     readonly papers: readonly (readonly string[])[]

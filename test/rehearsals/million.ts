@@ -15,14 +15,14 @@ import type { OfferedTransaction } from '../../network/index.ts'
 import { dataPaths } from '../../node/home/home.ts'
 import { hashNatively } from '../../node/native-hasher.ts'
 import { withNewNode } from '../bench/catch-up.ts'
-import { bytesIn, cast, type Daemons, draftFor, residentMemory, withDaemons } from '../bench/daemons.ts'
+import { bytesIn, cast, type BenchDaemons, draftFor, residentMemory, withDaemons } from '../bench/daemons.ts'
 import { largestMemory } from '../bench/elections.ts'
 import { fillingCredentials, withNetwork } from '../bench/made-network.ts'
 import { type Measured, measured } from '../bench/measured.ts'
 import { publishRoll } from '../bench/roll-publishing.ts'
 import { keyOf, seededRandom, signed } from '../support/basics/parties.ts'
 import { ballotsOf, hasBallots } from './kept-ballots.ts'
-import { Checks, numberText } from './newspaper.ts'
+import { NewspaperChecks, numberText } from './newspaper.ts'
 import { say } from './steps.ts'
 
 const TITLE = 'A million voters'
@@ -60,8 +60,8 @@ export interface MillionOptions {
 }
 
 interface Scene {
-  readonly daemons: Daemons
-  readonly checks: Checks
+  readonly daemons: BenchDaemons
+  readonly checks: NewspaperChecks
   readonly uuid: string
   /** Of all voters. The secret of the one in place N is N + 1. */
   readonly credentials: readonly Uint8Array[]
@@ -86,7 +86,7 @@ export async function million({ scale, minutes, cache, prepare = false }: Millio
   const seconds = Math.max(2, 60 * minutes * scale)
   await withNetwork({ validators: 4, ...(genesis && { genesis }) }, (network) =>
     withDaemons(network, (daemons) => {
-      const scene = { daemons, checks: new Checks(), uuid, credentials, voting, seconds, folder }
+      const scene = { daemons, checks: new NewspaperChecks(), uuid, credentials, voting, seconds, folder }
       return prepare ? makeBallots(scene) : hold(scene)
     }),
   )

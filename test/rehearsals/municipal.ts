@@ -18,12 +18,12 @@ import {
 import type { OfferedTransaction } from '../../network/index.ts'
 import { cast } from '../bench/daemons.ts'
 import { psephos, psephosJson } from '../e2e/processes.ts'
-import { aTown, draft, skipToClosing, type Town } from '../e2e/town.ts'
+import { aTown, draft, skipToClosing, type RunningTown } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { Checks } from './newspaper.ts'
+import { NewspaperChecks } from './newspaper.ts'
 import { say } from './steps.ts'
-import type { Size } from './verneuil.ts'
+import type { VerneuilSize } from './verneuil.ts'
 import { random } from './voters.ts'
 
 const TITLE = 'Municipal elections'
@@ -62,13 +62,13 @@ const choiceOf = (voter: number, paper: number): number =>
   ((voter + paper) % 7) % PAPERS[paper]!.answers.length
 
 interface Scene {
-  readonly town: Town
+  readonly town: RunningTown
   readonly id: string
   readonly voters: readonly number[]
-  readonly checks: Checks
+  readonly checks: NewspaperChecks
 }
 
-export function municipal({ scale, validators = 4 }: Size): Promise<void> {
+export function municipal({ scale, validators = 4 }: VerneuilSize): Promise<void> {
   return withDirectoryAndClock(async (directory, skipTo) => {
     const town = await aTown(join(directory, 'town'), validators)
     try {
@@ -79,7 +79,7 @@ export function municipal({ scale, validators = 4 }: Size): Promise<void> {
   })
 }
 
-async function hold(town: Town, count: number, skipTo: SkipTo): Promise<void> {
+async function hold(town: RunningTown, count: number, skipTo: SkipTo): Promise<void> {
   const [opensAt, closesAt] = [Date.now() + HOUR_MS, Date.now() + 2 * HOUR_MS]
   const papers = PAPERS.map(({ name, answers, wards }) => ({
     name,
@@ -93,7 +93,7 @@ async function hold(town: Town, count: number, skipTo: SkipTo): Promise<void> {
     closesAt: isoTime(closesAt),
   })
   say(`${PAPERS.length} ballot papers are drafted`)
-  const scene = { town, id, voters: [...Array(count).keys()], checks: new Checks() }
+  const scene = { town, id, voters: [...Array(count).keys()], checks: new NewspaperChecks() }
   const { codes, registers } = await prepare(scene)
   await reach(scene, 'frozen')
   skipTo(opensAt)
@@ -112,12 +112,12 @@ async function hold(town: Town, count: number, skipTo: SkipTo): Promise<void> {
   scene.checks.print(TITLE, [['voters', count], ['ballots', ballots], ...results])
 }
 
-function saved({ directory }: Town, name: string, content: string): string {
+function saved({ directory }: RunningTown, name: string, content: string): string {
   writeFileSync(join(directory, name), content)
   return join(directory, name)
 }
 
-function run<T>({ homes }: Town, ...args: readonly string[]): Promise<T> {
+function run<T>({ homes }: RunningTown, ...args: readonly string[]): Promise<T> {
   return psephosJson<T>([...args, '--home', homes[0]!])
 }
 

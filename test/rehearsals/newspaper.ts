@@ -3,7 +3,7 @@
  * every check passed.
  */
 import { pairs } from '../../apps/office/text.ts'
-import { officialRefusals } from '../e2e/official-tool.ts'
+import { officialRejections } from '../e2e/official-tool.ts'
 import { beleniosTool } from '../support/programs/belenios-tool.ts'
 
 /**
@@ -13,7 +13,7 @@ import { beleniosTool } from '../support/programs/belenios-tool.ts'
 const OFFICIAL_BALLOTS = 40
 
 /** The checks of a scenario. A failed one does not end it, so that all of them are printed. */
-export class Checks {
+export class NewspaperChecks {
   readonly #made: { readonly what: string; readonly problem: string | undefined }[] = []
 
   /** Records a check, which failed if it has a problem. */
@@ -31,7 +31,7 @@ export class Checks {
   official(name: string, archive: Uint8Array, uuid: string, ballotsMax: number = OFFICIAL_BALLOTS): void {
     const what = `the official tool accepts the record: ${name}`
     if (beleniosTool === undefined) this.add(what, 'belenios-tool is not installed')
-    else this.add(what, officialRefusals(archive, uuid, ballotsMax).join('; ') || undefined)
+    else this.add(what, officialRejections(archive, uuid, ballotsMax).join('; ') || undefined)
   }
 
   /** Prints what a newspaper would, and all checks. Fails if a check did. */

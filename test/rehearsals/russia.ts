@@ -10,12 +10,12 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { createUuid, type RollEntry } from '../../core/election/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import { hashNatively } from '../../node/native-hasher.ts'
-import { cast, type Daemons, draftFor, withDaemons } from '../bench/daemons.ts'
+import { cast, type BenchDaemons, draftFor, withDaemons } from '../bench/daemons.ts'
 import { estimate, largestMemory, prepare, reach } from '../bench/elections.ts'
 import { fillingCredentials, withNetwork } from '../bench/made-network.ts'
 import { seededRandom } from '../support/basics/parties.ts'
 import { ballotsOf, hasBallots } from './kept-ballots.ts'
-import { Checks } from './newspaper.ts'
+import { NewspaperChecks } from './newspaper.ts'
 import { say } from './steps.ts'
 
 const ELECTIONS = 1700
@@ -72,9 +72,9 @@ interface Size {
 
 const isForIt = (voter: number): boolean => voter % 3 !== 2
 
-async function hold(daemons: Daemons, { count, voters, seconds, folder }: Size): Promise<void> {
+async function hold(daemons: BenchDaemons, { count, voters, seconds, folder }: Size): Promise<void> {
   const { client } = daemons
-  const checks = new Checks()
+  const checks = new NewspaperChecks()
   const credentials = fillingCredentials(count * voters).map((credential) => ({ credential, weight: 1n }))
   const elections = Array.from({ length: count }, (_, i): Election => {
     const from = i * voters

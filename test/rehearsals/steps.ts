@@ -3,7 +3,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { READING_FRESH_MS } from '../../apps/desk/limits.ts'
-import { atTasks, beginDraft, type Clerk, type FieldTime, finishDraft } from '../browser/desk/clerk.ts'
+import { atTasks, beginDraft, type BrowserClerk, type FieldTime, finishDraft } from '../browser/desk/clerk.ts'
 import { until } from '../e2e/processes.ts'
 import type { MailOffice } from './mail-office.ts'
 
@@ -25,14 +25,14 @@ export function say(text: string): void {
 }
 
 /** Saves the file behind a link, and returns its path. */
-export async function saved(clerk: Clerk, link: string): Promise<string> {
+export async function saved(clerk: BrowserClerk, link: string): Promise<string> {
   const saving = clerk.page.waitForEvent('download')
   await clerk.click(link)
   return (await saving).path()
 }
 
 /** Saves the encrypted file for the other registrar, and returns its path. */
-export async function saveHandover(clerk: Clerk): Promise<string> {
+export async function saveHandover(clerk: BrowserClerk): Promise<string> {
   const [file] = await Promise.all([
     clerk.page.waitForEvent('download'),
     clerk.clickWithKey(/^Save the file for/),
@@ -41,7 +41,7 @@ export async function saveHandover(clerk: Clerk): Promise<string> {
 }
 
 /** Chooses the other registrar's file, and presses the button that opens it. */
-export async function openHandover(clerk: Clerk, file: string, button: string | RegExp): Promise<void> {
+export async function openHandover(clerk: BrowserClerk, file: string, button: string | RegExp): Promise<void> {
   await clerk.page.getByLabel('The file from the other registrar').setInputFiles(file)
   clerk.effort.fields++
   clerk.counts.files++
@@ -52,7 +52,7 @@ export async function openHandover(clerk: Clerk, file: string, button: string | 
 export const untilFresh = (): Promise<void> => wait(READING_FRESH_MS)
 
 /** Waits for the effect of another desk's act. */
-export async function reloadUntil({ page }: Clerk, text: string | RegExp): Promise<void> {
+export async function reloadUntil({ page }: BrowserClerk, text: string | RegExp): Promise<void> {
   await page.waitForLoadState()
   await until(`the desk shows ${text}`, async () => {
     if ((await page.getByText(text).filter({ visible: true }).count()) > 0) return true
@@ -63,7 +63,7 @@ export async function reloadUntil({ page }: Clerk, text: string | RegExp): Promi
 }
 
 /** Opens the tasks of an election, or of a group of a poll. */
-export async function toTasks(clerk: Clerk, name: string, group?: string): Promise<void> {
+export async function toTasks(clerk: BrowserClerk, name: string, group?: string): Promise<void> {
   await untilFresh()
   await clerk.click('Elections')
   await clerk.click(name)
@@ -80,7 +80,7 @@ function clockIn(minutes: number): FieldTime {
 
 /** Writes an election whose voting begins and ends in so many minutes, and publishes it. */
 export async function publish(
-  clerk: Clerk,
+  clerk: BrowserClerk,
   { name, begins, ends }: { readonly name: string; readonly begins: number; readonly ends: number },
   hasPaper = false,
 ): Promise<void> {
@@ -89,7 +89,7 @@ export async function publish(
 }
 
 /** Goes from the tasks to the codes, makes them, and signs the roll. */
-export async function makeCodes(clerk: Clerk): Promise<void> {
+export async function makeCodes(clerk: BrowserClerk): Promise<void> {
   await clerk.click('Next: Give each voter a voting code')
   await clerk.sign(/publish the list$/)
   await clerk.sees('You have signed the list')
@@ -97,9 +97,9 @@ export async function makeCodes(clerk: Clerk): Promise<void> {
 
 /** Goes from the second registrar's tasks to the comparison with the first one's file, and signs the roll. */
 export async function compareAndSign(
-  clerk: Clerk,
+  clerk: BrowserClerk,
   file: string,
-  check?: (clerk: Clerk) => Promise<void>,
+  check?: (clerk: BrowserClerk) => Promise<void>,
 ): Promise<void> {
   if (!clerk.page.url().includes('/compare?')) await clerk.click('Next: Compare the list of voters')
   await openHandover(clerk, file, 'Open and compare')
@@ -109,7 +109,7 @@ export async function compareAndSign(
 }
 
 /** Sets up a mail server that sends so many e-mails in a minute. */
-export async function setUpMail(clerk: Clerk, mails: MailOffice, pace: number): Promise<void> {
+export async function setUpMail(clerk: BrowserClerk, mails: MailOffice, pace: number): Promise<void> {
   await clerk.type('Name of the server', '127.0.0.1')
   await clerk.type('Port', `${mails.port}`)
   await clerk.page.getByRole('radio', { name: /^None/ }).check()
@@ -123,7 +123,7 @@ export async function setUpMail(clerk: Clerk, mails: MailOffice, pace: number): 
 }
 
 /** Prints all letters, and returns the voting codes in them. */
-export async function printLetters(clerk: Clerk): Promise<readonly string[]> {
+export async function printLetters(clerk: BrowserClerk): Promise<readonly string[]> {
   await clerk.click('Next: Print the letters')
   await clerk.click('Make the letters')
   const stacks = clerk.page.getByRole('link', { name: /^Print letters? \d/ })
@@ -153,18 +153,18 @@ export function codesIn(letters: Page): Promise<readonly string[]> {
 }
 
 /** Strikes off all voters who are ticked, who are so many. */
-export async function strikeTicked(clerk: Clerk, paper: number): Promise<void> {
+export async function strikeTicked(clerk: BrowserClerk, paper: number): Promise<void> {
   await clerk.click(`Review ${paper} voter`)
   await signStrikes(clerk, paper)
 }
 
 /** Opens the first registrar's file on the page "Voters on paper", and strikes off its voters. */
-export async function strikeFromFile(clerk: Clerk, file: string, paper: number): Promise<void> {
+export async function strikeFromFile(clerk: BrowserClerk, file: string, paper: number): Promise<void> {
   await openHandover(clerk, file, /^Import$/)
   await signStrikes(clerk, paper)
 }
 
-async function signStrikes(clerk: Clerk, paper: number): Promise<void> {
+async function signStrikes(clerk: BrowserClerk, paper: number): Promise<void> {
   await clerk.sign(`Strike off ${paper} voter`)
   await clerk.sees(`You have signed for ${paper} voter`)
 }
@@ -174,7 +174,7 @@ async function signStrikes(clerk: Clerk, paper: number): Promise<void> {
  * by the labels of their fields.
  */
 export async function countPaper(
-  clerk: Clerk,
+  clerk: BrowserClerk,
   ballots: number,
   votes: Readonly<Record<string, number>>,
 ): Promise<void> {
@@ -196,7 +196,7 @@ export async function countPaper(
 
 /** Goes from the tasks to a signing page whose button has the task's name, and signs. */
 export async function signTask(
-  clerk: Clerk,
+  clerk: BrowserClerk,
   task: 'Release the count' | 'Declare the result',
 ): Promise<void> {
   await clerk.click(task)

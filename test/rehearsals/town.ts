@@ -11,7 +11,7 @@ import type { Browser } from 'playwright-core'
 import { letterLink } from '../../client/index.ts'
 import { awaitsCount, hasResult } from '../../core/ledger/index.ts'
 import { startChromium } from '../browser/chromium.ts'
-import { aClerk, type Clerk, close, openDesk, settle } from '../browser/desk/clerk.ts'
+import { aClerk, type BrowserClerk, close, openDesk, settle } from '../browser/desk/clerk.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { anXlsx } from '../support/office/workbooks.ts'
@@ -80,8 +80,8 @@ interface Scene {
   readonly network: PagesTown
   readonly browser: Browser
   readonly mails: MailOffice
-  readonly clerk: Clerk
-  readonly registrar: Clerk
+  readonly clerk: BrowserClerk
+  readonly registrar: BrowserClerk
 }
 
 async function hold(scene: Scene): Promise<void> {

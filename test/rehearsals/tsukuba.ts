@@ -14,7 +14,7 @@ import {
   ballotId,
   createBallot,
   credentialSecret,
-  type Replacement,
+  type BallotReplacement,
   signReplacement,
 } from '../../core/election/index.ts'
 import { choiceElectionOf } from '../../core/ledger/index.ts'
@@ -28,10 +28,10 @@ import {
   aLogInOffice,
   desksFrom,
   draftExchanged,
-  type Enrolling,
+  type EnrollingElection,
   type LogInOffice,
   type LogInTimes,
-  type OpenDesk,
+  type SpawnedEnrolmentServer,
   openDesks,
   rollOfTickets,
   signRoll,
@@ -42,9 +42,9 @@ import { skipToOpening, skipToResult } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { logInByForm } from '../support/enrolment/identity-provider.ts'
-import { Checks } from './newspaper.ts'
+import { NewspaperChecks } from './newspaper.ts'
 import { say } from './steps.ts'
-import type { Size } from './verneuil.ts'
+import type { VerneuilSize } from './verneuil.ts'
 import { aTelephone, castAll, random, together } from './voters.ts'
 
 const TITLE = 'Three projects'
@@ -70,7 +70,7 @@ interface Scene {
   readonly office: LogInOffice
   readonly network: PagesTown
   readonly browser: Browser
-  readonly checks: Checks
+  readonly checks: NewspaperChecks
   readonly skipTo: SkipPagesTo
 }
 
@@ -80,7 +80,7 @@ interface Enrolled {
   readonly credentials: readonly string[]
 }
 
-export function tsukuba(size: Size): Promise<void> {
+export function tsukuba(size: VerneuilSize): Promise<void> {
   return withDirectoryAndClock(async (directory, skipTo) => {
     const part = (number: number): number => Math.max(3, Math.round(number * size.scale))
     const [eligible, count, telephones] = [part(ELIGIBLE), part(VOTERS), part(TELEPHONES)]
@@ -102,7 +102,7 @@ export function tsukuba(size: Size): Promise<void> {
           office,
           network,
           browser,
-          checks: new Checks(),
+          checks: new NewspaperChecks(),
           skipTo: skippingPages(browser, skipTo),
         },
         eligible,
@@ -146,7 +146,7 @@ const addressOf = ({ network }: Scene, voter: number, uuid: string): string =>
   `${network.pages[voter % network.pages.length]}#${uuid}`
 
 /** The first voters use telephones. */
-async function enrol(scene: Scene, { uuid }: Enrolling, desks: readonly OpenDesk[]): Promise<Enrolled> {
+async function enrol(scene: Scene, { uuid }: EnrollingElection, desks: readonly SpawnedEnrolmentServer[]): Promise<Enrolled> {
   const { office, telephones, browser, network } = scene
   const voters = office.voters.length
   const used = await together(telephones, AT_ONCE.telephones, async (voter) => {
@@ -176,7 +176,7 @@ async function enrol(scene: Scene, { uuid }: Enrolling, desks: readonly OpenDesk
 /** Everybody votes, then a tenth once more. Returns the number of ballots. */
 async function vote(
   scene: Scene,
-  { uuid }: Enrolling,
+  { uuid }: EnrollingElection,
   { telephones, credentials }: Enrolled,
 ): Promise<number> {
   const { network } = scene
@@ -185,7 +185,7 @@ async function vote(
   assert.ok(election !== undefined, 'an open election has a key')
   let ballots = 0
   const counting = new Map<number, Uint8Array>()
-  const replacements = new Map<AnyBallot, Replacement>()
+  const replacements = new Map<AnyBallot, BallotReplacement>()
   for (const choose of [choiceOf, lastChoiceOf]) {
     const isVoting = (voter: number): boolean => choose === choiceOf || voter % AGAIN === 0
     const windows = [...telephones.keys()].filter(isVoting)
@@ -229,7 +229,7 @@ async function answer(page: Page, project: string): Promise<void> {
 
 async function judge(
   { network, office, checks }: Scene,
-  { uuid, exchange }: Enrolling,
+  { uuid, exchange }: EnrollingElection,
   ballots: number,
   eligible: number,
 ): Promise<void> {

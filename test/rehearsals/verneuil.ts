@@ -13,7 +13,7 @@ import { createBallot, credentialSecret } from '../../core/election/index.ts'
 import { choiceElectionOf, type ElectionRecord } from '../../core/ledger/index.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { type SkipPagesTo, skippingPages } from '../browser/clock.ts'
-import { aClerk, type Clerk } from '../browser/desk/clerk.ts'
+import { aClerk, type BrowserClerk } from '../browser/desk/clerk.ts'
 import { aSettledDesk } from '../browser/desk/settled.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { psephos, psephosJson } from '../e2e/processes.ts'
@@ -21,7 +21,7 @@ import { skipToOpening, skipToResult, untilFrozen } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { anXlsx } from '../support/office/workbooks.ts'
-import { Checks } from './newspaper.ts'
+import { NewspaperChecks } from './newspaper.ts'
 import { bringList, countPaper, makeCodes, printLetters, say, strikeTicked, toTasks } from './steps.ts'
 import { castAll, checkReceipts, random, saveReceipt, voteByTelephone } from './voters.ts'
 
@@ -44,7 +44,7 @@ const TELEPHONES = 2
  */
 const CHECKED = 20
 
-export interface Size {
+export interface VerneuilSize {
   /** A part of the voters. */
   readonly scale: number
   readonly validators?: number
@@ -56,22 +56,22 @@ export interface Size {
 interface Commune {
   readonly name: string
   readonly uuid: string
-  readonly clerk: Clerk
+  readonly clerk: BrowserClerk
   /** Choices of those who vote at home only, and of those who vote on paper, as places in the question. */
   readonly atHome: readonly number[]
   readonly onPaper: readonly number[]
 }
 
 interface Scene {
-  readonly size: Size
+  readonly size: VerneuilSize
   readonly directory: string
   readonly network: PagesTown
   readonly browser: Browser
-  readonly checks: Checks
+  readonly checks: NewspaperChecks
   readonly skipTo: SkipPagesTo
 }
 
-export function verneuil(size: Size): Promise<void> {
+export function verneuil(size: VerneuilSize): Promise<void> {
   return withDirectoryAndClock(async (directory, skipTo) => {
     const registrars = ['--registrars', `${COMMUNES.length}`]
     const place = join(directory, 'town')
@@ -84,7 +84,7 @@ export function verneuil(size: Size): Promise<void> {
     try {
       const clerks = await Promise.all(desks.map(({ url }) => aClerk(browser, url, true)))
       await hold(
-        { size, directory, network, browser, checks: new Checks(), skipTo: skippingPages(browser, skipTo) },
+        { size, directory, network, browser, checks: new NewspaperChecks(), skipTo: skippingPages(browser, skipTo) },
         clerks,
       ).catch(async (error) => {
         for (const { page } of clerks) say(`${page.url()}\n${await page.locator('main').innerText()}`)
@@ -98,7 +98,7 @@ export function verneuil(size: Size): Promise<void> {
   })
 }
 
-async function hold(scene: Scene, clerks: readonly Clerk[]): Promise<void> {
+async function hold(scene: Scene, clerks: readonly BrowserClerk[]): Promise<void> {
   const { network, checks } = scene
   const { poll, elections } = await draft(scene)
   const communes = COMMUNES.map(([name, counts], i): Commune => {

@@ -14,10 +14,10 @@ import type { VotingReader } from '../../client/voting/cast.ts'
 import { createReceipt } from '../../client/voting/receipt.ts'
 import { isTaken, submit } from '../../client/voting/submit.ts'
 import { present } from '../../core/base/index.ts'
-import { type AnyBallot, ballotId, type Replacement } from '../../core/election/index.ts'
+import { type AnyBallot, ballotId, type BallotReplacement } from '../../core/election/index.ts'
 import { aContext } from '../browser/clock.ts'
 import { atHeading } from '../browser/vote/screen.ts'
-import type { Offices } from '../e2e/town.ts'
+import type { TownOffices } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 
 export const random = (length: number): Uint8Array => new Uint8Array(randomBytes(length))
@@ -113,9 +113,9 @@ const PAUSE_MS = 200
  * such as `not-open`.
  */
 export async function castAll(
-  { trust, addresses, transport }: Pick<Offices, 'trust' | 'addresses' | 'transport'>,
+  { trust, addresses, transport }: Pick<TownOffices, 'trust' | 'addresses' | 'transport'>,
   ballots: readonly AnyBallot[],
-  replacements: ReadonlyMap<AnyBallot, Replacement> = new Map(),
+  replacements: ReadonlyMap<AnyBallot, BallotReplacement> = new Map(),
 ): Promise<readonly string[]> {
   const reader = createReader({ trust, peers: addresses }, { transport, random, now: Date.now })
   const until = Date.now() + MAX_WAIT_MS

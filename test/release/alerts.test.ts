@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process'
 import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
-import type { TaskCode } from '../../node/health/tasks.ts'
+import type { OperatorTaskCode } from '../../node/health/tasks.ts'
 import { saveNote } from '../../node/home/notes.ts'
 import { reservePorts } from '../e2e/ports.ts'
 import { HERE, type NodeProcess, psephosJson, requireBuild, startNode, until } from '../e2e/processes.ts'
@@ -13,10 +13,10 @@ import {
   anElectionOpenAtOnce,
   aStartedTown,
   aTownHere,
-  type Offices,
+  type TownOffices,
   skipToClosing,
   someOffices,
-  type Town,
+  type RunningTown,
 } from '../e2e/town.ts'
 import { occupy, startTroubledNode, type TroubledNode, withVisitors } from '../e2e/troubled-node.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
@@ -30,11 +30,11 @@ const OF_THIS_MACHINE = /^Psephos(?:Disk|SlowDisk|EventLoopLag|ClockOff|ManyRoun
 
 interface Stage {
   /** One validator with a live copy. Its pages have a certificate, and its trustee asks below two voters. */
-  readonly lone: Town
+  readonly lone: RunningTown
   readonly copy: NodeProcess
-  readonly pair: Town
+  readonly pair: RunningTown
   /** One validator with the protocol version before the newest, and with pages at `oldPages`. */
-  readonly old: Offices
+  readonly old: TownOffices
   readonly oldPages: number
   /** Returns the process of `old`, which starts at the first call. */
   oldNode(): TroubledNode
@@ -56,7 +56,7 @@ const proposeUpgrade = (home: string): Promise<unknown> =>
 type Case = readonly [alert: string, of: 'lone' | 'pair' | 'old', cause: (stage: Stage) => unknown]
 
 /** The case of each kind of task, except `limit`, which needs years of decisions. They run in this order. */
-const CASES: Readonly<Record<Exclude<TaskCode, 'limit'>, Case>> = {
+const CASES: Readonly<Record<Exclude<OperatorTaskCode, 'limit'>, Case>> = {
   backup: [
     'PsephosTask',
     'lone',
@@ -121,12 +121,12 @@ const CASES: Readonly<Record<Exclude<TaskCode, 'limit'>, Case>> = {
   ],
 }
 
-function addSettings({ homes }: Offices, lines: string): void {
+function addSettings({ homes }: TownOffices, lines: string): void {
   appendFileSync(join(homes[0]!, 'node.yaml'), `\n${lines}\n`)
 }
 
 /** Starts a live copy of the only validator, and names it in that validator's settings. */
-async function startCopy({ directory, genesis, homes }: Offices): Promise<NodeProcess> {
+async function startCopy({ directory, genesis, homes }: TownOffices): Promise<NodeProcess> {
   const listen = `/ip4/127.0.0.1/tcp/${await reservePorts(1)}`
   const copy = await startNode(
     join(directory, 'copy'),

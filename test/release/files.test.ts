@@ -5,7 +5,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Ajv } from 'ajv'
-import { BILL, type Component, manifestIn } from '../../scripts/build/packages.ts'
+import { BILL, type BomComponent, manifestIn } from '../../scripts/build/packages.ts'
 import { ROOT } from '../../scripts/build/settings.ts'
 import { canMakeDebianPackage } from '../../scripts/release/debian.ts'
 import { writeRelease } from '../../scripts/release/files.ts'
@@ -22,7 +22,7 @@ const schemaOf = (name: string): object =>
   JSON.parse(readFileSync(join(SCHEMAS, `${name}.SNAPSHOT.schema.json`), 'utf8'))
 
 const namesIn = (bill: string): readonly string[] =>
-  (JSON.parse(readFileSync(bill, 'utf8')).components as Component[]).map(
+  (JSON.parse(readFileSync(bill, 'utf8')).components as BomComponent[]).map(
     (one) => `${one.name} ${one.version}`,
   )
 
@@ -64,7 +64,7 @@ describe('a release', () => {
         name,
       )
     const { components } = JSON.parse(readFileSync(join(directory, WHOLE_BILL), 'utf8'))
-    const node = (components as Component[]).find(({ name }) => name === 'node')!
+    const node = (components as BomComponent[]).find(({ name }) => name === 'node')!
     assert.equal(node.cpe, `cpe:2.3:a:nodejs:node.js:${node.version}:*:*:*:*:*:*:*`)
   })
 

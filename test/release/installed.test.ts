@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Voter } from '../../client/programs.ts'
 import { psephosJson, until } from '../e2e/processes.ts'
-import { aStartedTown, skipToClosing, skipToOpening, someOffices, type Town } from '../e2e/town.ts'
+import { aStartedTown, skipToClosing, skipToOpening, someOffices, type RunningTown } from '../e2e/town.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { compile, install, pack, run } from '../support/releases/package.ts'
 import { ROOT } from '../support/source/source-files.ts'
@@ -95,7 +95,7 @@ describe('the installed package', () => {
   }
 
   async function vote(
-    town: Town,
+    town: RunningTown,
     election: string,
     member: number,
     answer: readonly number[],

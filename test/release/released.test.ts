@@ -9,11 +9,11 @@ import { MAIN, psephosJson, requireBuild } from '../e2e/processes.ts'
 import {
   anElectionOpenAtOnce,
   aStartedTown,
-  type OpenElection,
-  type Prepared,
+  type OpenTownElection,
+  type PreparedTownElection,
   skipToClosing,
   someOffices,
-  type Town,
+  type RunningTown,
 } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
@@ -62,7 +62,7 @@ describe('105071f and this release', () => {
     return withDirectoryAndClock(async (directory, skipTo) => {
       const offices = await someOffices(join(directory, 'town'), 1, [], { program: released })
       const before = await aStartedTown(offices, [released])
-      let election: OpenElection
+      let election: OpenTownElection
       try {
         election = await anElectionOpenAtOnce(before, 2, skipTo)
         await vote(before, election, 0, { program: released, peers: before.addresses })
@@ -83,8 +83,8 @@ describe('105071f and this release', () => {
 
 /** A voter votes for the first answer with the command; the path of the receipt. */
 async function vote(
-  { directory, genesis }: Town,
-  { uuid, letters }: Prepared,
+  { directory, genesis }: RunningTown,
+  { uuid, letters }: PreparedTownElection,
   voter: number,
   { program, peers }: Caller,
 ): Promise<string> {
@@ -96,15 +96,15 @@ async function vote(
   return receipt
 }
 
-async function assertTallied({ client }: Town, { uuid }: Prepared): Promise<void> {
+async function assertTallied({ client }: RunningTown, { uuid }: PreparedTownElection): Promise<void> {
   const { record } = await client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)
   assert.deepEqual(record.result, [[2n, 0n]])
 }
 
 /** The path of the election's archive, fetched with the command. */
 async function archive(
-  { directory, genesis }: Town,
-  { uuid }: Prepared,
+  { directory, genesis }: RunningTown,
+  { uuid }: PreparedTownElection,
   { program, peers }: Caller,
 ): Promise<string> {
   const out = join(directory, program === MAIN ? 'new.bel' : 'old.bel')

@@ -10,7 +10,7 @@ import { missingParts } from '../promises/answers.ts'
 import { withShiftedClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { releasedFiles } from '../support/releases/old-database.ts'
-import { type Observer, Stage } from './town/stage.ts'
+import { type StageObserver, ReleaseStage } from './town/stage.ts'
 import { STORIES, type TownRelease } from './town/stories.ts'
 
 /** Plays one half of a release's story with this release, and fails if an answer lacks something. */
@@ -20,14 +20,14 @@ function play(release: TownRelease, half: 'before' | 'after'): Promise<void> {
     readFileSync(new URL(`../promises/${release}-answers.json`, import.meta.url), 'utf8'),
   )
   const missing = new Set<string>()
-  const observe: Observer = (name, answer) => {
+  const observe: StageObserver = (name, answer) => {
     const parts =
       promised[name] ?? assert.fail(`${release} was not asked for "${name}": make its fixture again`)
     for (const one of missingParts(parts, answer)) missing.add(`${name}: ${one}`)
   }
   return inTemporaryDirectory((directory) =>
     withShiftedClock(half === 'after' ? story.hour : 0, async (setHour) => {
-      const stage = new Stage(directory, MAIN, observe)
+      const stage = new ReleaseStage(directory, MAIN, observe)
       if (half === 'after') releasedFiles(directory, release)
       try {
         for (const part of story[half]) await part(stage, setHour)

@@ -4,7 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { officialRefusals } from '../e2e/official-tool.ts'
+import { officialRejections } from '../e2e/official-tool.ts'
 import { isAlive, MAIN, type NodeProcess, psephos, requireBuild, until } from '../e2e/processes.ts'
 import { statusOf, testnet } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
@@ -13,7 +13,7 @@ import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { requireReleased } from '../support/releases/released.ts'
 import { DRAFTS, HOME, letterOf, REGISTRAR, voting } from './town/plan.ts'
-import { type Drafted, Stage } from './town/stage.ts'
+import { type DraftedIds, ReleaseStage } from './town/stage.ts'
 
 const SECOND = '--home ./town/node-2'
 const GENESIS = '--genesis ./town/genesis.json'
@@ -22,8 +22,8 @@ const BLOCKS_AHEAD = 30
 
 /** Both releases in one directory. */
 interface Releases {
-  readonly old: Stage
-  readonly young: Stage
+  readonly old: ReleaseStage
+  readonly young: ReleaseStage
   readonly setHour: SetHour
 }
 
@@ -41,7 +41,7 @@ describe('30508cf and this release', () => {
   it('hold an election together, and this release ends a ranking and an exchange that span the upgrade', () =>
     inTemporaryDirectory((directory) =>
       withShiftedClock(0, async (setHour) => {
-        const both = { old: new Stage(directory, released), young: new Stage(directory, MAIN), setHour }
+        const both = { old: new ReleaseStage(directory, released), young: new ReleaseStage(directory, MAIN), setHour }
         try {
           const ids = await openElections(both)
           await holdTogether(both, ids)
@@ -58,7 +58,7 @@ describe('30508cf and this release', () => {
 
   it('make the same genesis file from the same cards and version, and this release joins with the older file', () =>
     inTemporaryDirectory(async (directory) => {
-      const [old, young] = [new Stage(directory, released), new Stage(directory, MAIN)]
+      const [old, young] = [new ReleaseStage(directory, released), new ReleaseStage(directory, MAIN)]
       await old.run('init --home ./city --name City --listen /ip4/127.0.0.1/tcp/7001 --unencrypted')
       for (const office of ['administrator', 'registrar'])
         await old.run(`keys create --office ${office} --name ${office} --out ./${office}.key --unencrypted`)
@@ -80,8 +80,8 @@ describe('48e3addb, then ea5e889f9, beside this release', () => {
     const next = requireReleased(this, 'ea5e889f9')
     return inTemporaryDirectory((directory) =>
       withShiftedClock(0, async (setHour) => {
-        const both = { old: new Stage(directory, released), young: new Stage(directory, MAIN), setHour }
-        const later = { ...both, old: new Stage(directory, next) }
+        const both = { old: new ReleaseStage(directory, released), young: new ReleaseStage(directory, MAIN), setHour }
+        const later = { ...both, old: new ReleaseStage(directory, next) }
         try {
           const ids = await holdOnVersion4(both)
           await both.old.stop()
@@ -208,7 +208,7 @@ async function endOnVersion6(
 
 /** Each release votes at the other's node, and verifies the other's receipt. */
 async function voteAcross({ old, young }: Releases, uuid: string, name: string): Promise<void> {
-  const vote = async (by: Stage, other: Stage, home: string, voter: 0 | 1): Promise<void> => {
+  const vote = async (by: ReleaseStage, other: ReleaseStage, home: string, voter: 0 | 1): Promise<void> => {
     const receipt = `./${name}-${voter}.receipt`
     await by.run(`${voting(uuid, letterOf(name, voter), '[[1,0]]').replace(HOME, home)} --receipt ${receipt}`)
     await other.run(`receipt verify ${receipt} ${GENESIS}`)
@@ -218,7 +218,7 @@ async function voteAcross({ old, young }: Releases, uuid: string, name: string):
 
 /** Each release verifies an election at the other's node, and both export the same archive. */
 async function verifyAcross({ old, young }: Releases, uuid: string, name: string): Promise<void> {
-  const archive = async (by: Stage, home: string, file: string): Promise<Buffer> => {
+  const archive = async (by: ReleaseStage, home: string, file: string): Promise<Buffer> => {
     await by.run(`verify ${uuid} ${home}`)
     await by.run(`export ${uuid} --out ./${file} ${home}`)
     return readFileSync(by.path(file))
@@ -229,29 +229,29 @@ async function verifyAcross({ old, young }: Releases, uuid: string, name: string
   )
 }
 
-function draft(by: Stage, name: string, file: object): Promise<Drafted> {
+function draft(by: ReleaseStage, name: string, file: object): Promise<DraftedIds> {
   by.write(`${name}.json`, { name, ...file })
   return by.run(`election draft ./${name}.json --key ./town/administrator.key --yes ${HOME}`)
 }
 
-async function publish(by: Stage, name: string, uuid: string): Promise<void> {
+async function publish(by: ReleaseStage, name: string, uuid: string): Promise<void> {
   await by.run(`credentials generate --voters ./voters.csv --election ${uuid} --out ./${name} --yes`)
   await by.run(`roll publish ${uuid} ./${name}/roll.json ${REGISTRAR}`)
 }
 
 /** Drafts an election and publishes its roll. Returns its uuid. */
-async function prepared(by: Stage, name: string, file: object): Promise<string> {
+async function prepared(by: ReleaseStage, name: string, file: object): Promise<string> {
   const { election } = await draft(by, name, file)
   await publish(by, name, election)
   return election
 }
 
 /** Audits the archives of elections, with this release and with the official tool. */
-async function assertAccepted(stage: Stage, ids: Readonly<Record<string, string>>): Promise<void> {
+async function assertAccepted(stage: ReleaseStage, ids: Readonly<Record<string, string>>): Promise<void> {
   for (const [name, uuid] of Object.entries(ids)) {
     await stage.run(`export ${uuid} --out ./${name}.bel ${HOME}`)
     await stage.run(`audit ./${name}.bel`)
-    assert.deepEqual(officialRefusals(readFileSync(stage.path(`${name}.bel`)), uuid), [], name)
+    assert.deepEqual(officialRejections(readFileSync(stage.path(`${name}.bel`)), uuid), [], name)
   }
 }
 
@@ -303,7 +303,7 @@ async function holdTogether({ old, young, setHour }: Releases, ids: Ids): Promis
 }
 
 /** Has both validators decide on a version, does `meanwhile`, and waits for a block of it. */
-async function upgrade(stage: Stage, wanted: number, meanwhile?: () => Promise<void>): Promise<void> {
+async function upgrade(stage: ReleaseStage, wanted: number, meanwhile?: () => Promise<void>): Promise<void> {
   const status = (): ReturnType<typeof statusOf> => statusOf(stage.path('town/node-1'))
   const at = (await status()).height + BLOCKS_AHEAD
   const { motion } = await stage.run<{ motion: string }>(
@@ -315,7 +315,7 @@ async function upgrade(stage: Stage, wanted: number, meanwhile?: () => Promise<v
   assert.equal((await status()).protocol.version, wanted)
 }
 
-async function assertOldClientStops(old: Stage, { ranked }: Ids): Promise<void> {
+async function assertOldClientStops(old: ReleaseStage, { ranked }: Ids): Promise<void> {
   const errorOf = async (line: string): Promise<string> => {
     const { exitCode, stderr } = await psephos(old.words(line), {
       program: old.program,

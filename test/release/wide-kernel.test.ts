@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { createKernel } from '../../core/crypto/kernel/fastest.ts'
 import { loadWideKernel, WIDE_KERNEL_FILE } from '../../core/crypto/kernel/wide-kernel.ts'
-import { isSound } from '../../core/crypto/self-test.ts'
+import { passesSelfTest } from '../../core/crypto/self-test.ts'
 import { ROOT } from '../../scripts/build/settings.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { hasInstructions, WIDE_COMPILER } from '../support/election/kernels.ts'
@@ -23,7 +23,7 @@ describe('the built program', () => {
   it('has a sound wide kernel exactly if the processor has its instructions', () => {
     const wide = loadWideKernel(join(ROOT, 'dist/program', WIDE_KERNEL_FILE))
     const kernel = wide && createKernel(wide)
-    assert.equal(kernel !== undefined && isSound(kernel), hasInstructions('avx2', 'fma'))
+    assert.equal(kernel !== undefined && passesSelfTest(kernel), hasInstructions('avx2', 'fma'))
   })
 
   it('loads the wide kernel for an audit, and comes to the same result without its file', () =>

@@ -11,9 +11,9 @@ import {
   anOpenElection,
   aRunningNetwork,
   castThrough,
-  leastHeight,
+  minHeight,
   nameOf,
-  placeIn,
+  chainViewIn,
 } from '../support/node/node-network.ts'
 
 describe('absent validators', () => {
@@ -42,17 +42,17 @@ describe('absent validators', () => {
     await network.stop(3)
     await castThrough(network, 0, uuid, 0, [[1, 0]])
     const [from, values] = [network.height(0) + 16, { roundTimeoutMs: 2000 }]
-    const motion = aMotionFor(placeIn(network), nameOf(0), { kind: 'parameters', values, from })
+    const motion = aMotionFor(chainViewIn(network), nameOf(0), { kind: 'parameters', values, from })
     assert.equal(await network.submit(0, motion), 'accepted')
-    const isOpen = (index: number): boolean => governance(placeIn(network, index).state).motions.length === 1
+    const isOpen = (index: number): boolean => governance(chainViewIn(network, index).state).motions.length === 1
     await network.runUntil(() => [1, 2].every(isOpen), 20_000, 'the motion')
     for (const index of [1, 2]) await network.submit(index, anApproval(network, nameOf(index), motion))
-    await network.runUntil(() => leastHeight(network) > from + 5, 100_000, 'the new timing')
+    await network.runUntil(() => minHeight(network) > from + 5, 100_000, 'the new timing')
     assert.equal(network.record(0, uuid)?.phase, 'open')
     await network.stop(2)
     await network.start(3)
     await network.runUntil(() => network.record(3, uuid)?.phase === 'tallied', 180_000, 'the tally')
-    assert.equal(genesisAt(placeIn(network, 3).state, from).parameters.roundTimeoutMs, values.roundTimeoutMs)
+    assert.equal(genesisAt(chainViewIn(network, 3).state, from).parameters.roundTimeoutMs, values.roundTimeoutMs)
     assert.deepEqual(network.record(3, uuid)?.result, [[1n, 0n]])
     await network.stopAll()
   })
@@ -87,9 +87,9 @@ describe('absent validators', () => {
     await network.stop(2)
     await network.stop(3)
     await network.run(500)
-    const height = leastHeight(network)
+    const height = minHeight(network)
     await network.run(40_000)
-    assert.ok(leastHeight(network) <= height)
+    assert.ok(minHeight(network) <= height)
     const { waiting, checks } = network.running.get(0)!.node.diagnostics()
     assert.match(waiting ?? '', /nothing was finalised.*validator 3 and validator 4 have not been heard/)
     assert.deepEqual(
@@ -97,7 +97,7 @@ describe('absent validators', () => {
       ['progress', 'validators'],
     )
     await network.start(3)
-    await network.runUntil(() => leastHeight(network) > height + 1, 60_000, 'a block with three')
+    await network.runUntil(() => minHeight(network) > height + 1, 60_000, 'a block with three')
     await network.stopAll()
   })
 
@@ -106,8 +106,8 @@ describe('absent validators', () => {
     await network.run(700)
     await network.stopAll()
     for (let index = 0; index < 4; index++) await network.start(index)
-    const height = leastHeight(network)
-    await network.runUntil(() => leastHeight(network) > height + 1, 30_000, 'another block')
+    const height = minHeight(network)
+    await network.runUntil(() => minHeight(network) > height + 1, 30_000, 'another block')
     for (const { failures } of network.running.values()) assert.deepEqual(failures, [])
     await network.stopAll()
   })
@@ -117,9 +117,9 @@ describe('absent validators', () => {
     const links = [0, 1].flatMap((a) => [2, 3].map((b) => [nameOf(a), nameOf(b)] as const))
     for (const [a, b] of links) network.hub.cut(a, b)
     await network.run(10_000)
-    const height = leastHeight(network)
+    const height = minHeight(network)
     for (const [a, b] of links) network.hub.heal(a, b)
-    await network.runUntil(() => leastHeight(network) > height + 1, 60_000, 'a block together')
+    await network.runUntil(() => minHeight(network) > height + 1, 60_000, 'a block together')
     await network.stopAll()
   })
 
@@ -149,7 +149,7 @@ describe('absent validators', () => {
       const isLost = (): boolean => random(1)[0]! < 85
       await network.start(index, { transport: withFaults(network.hub.transport(nameOf(index)), { isLost }) })
     }
-    await network.runUntil(() => leastHeight(network) >= 6, 120_000, 'six blocks')
+    await network.runUntil(() => minHeight(network) >= 6, 120_000, 'six blocks')
     for (const { failures } of network.running.values()) assert.deepEqual(failures, [])
     await network.stopAll()
   })

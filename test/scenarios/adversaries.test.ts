@@ -12,7 +12,7 @@ import {
   anOpenElection,
   aRunningNetwork,
   electionAt,
-  leastHeight,
+  minHeight,
   type NodeNetwork,
   nameOf,
 } from '../support/node/node-network.ts'
@@ -34,7 +34,7 @@ function heardVotes(transport: Transport): Map<string, number> {
 
 /** Stops the validator that proposes the next block, and gives back its index and a transport in its name. */
 async function takeOver(network: NodeNetwork): Promise<{ index: number; transport: Transport }> {
-  const height = leastHeight(network) + 1
+  const height = minHeight(network) + 1
   const index = proposerOf(height, 0, 4)
   await network.stop(index)
   for (const [other] of network.running) assert.equal(network.height(other), height - 1)
@@ -75,7 +75,7 @@ describe('T09 a proposer that puts an invalid ballot into its block', () => {
       await transport.start()
       await transport.publish('consensus', aProposal(network.networkId, index, block))
       const { height } = block.header
-      await network.runUntil(() => leastHeight(network) >= height, 30_000, 'a block by another proposer')
+      await network.runUntil(() => minHeight(network) >= height, 30_000, 'a block by another proposer')
       const id = toHex(blockId(block.header))
       assert.equal(votes.get(id), undefined)
       assert.ok([...votes.keys()].length > 0, 'other blocks are voted on')
@@ -246,7 +246,7 @@ describe('a peer that claims heights which it cannot show', () => {
       // Nothing: the list ends at once.
     })
     await liar.start()
-    await network.runUntil(() => leastHeight(network) >= 5, 30_000, 'five blocks')
+    await network.runUntil(() => minHeight(network) >= 5, 30_000, 'five blocks')
     await network.stopAll()
   })
 })

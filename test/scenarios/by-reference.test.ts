@@ -15,7 +15,7 @@ import {
   anOpenElection,
   castThrough,
   electionAt,
-  leastHeight,
+  minHeight,
   type NodeNetwork,
   nameOf,
 } from '../support/node/node-network.ts'
@@ -38,7 +38,7 @@ async function threeOfFour(
     const isLost = (topic: string): boolean => isDeaf && index === deaf && topic === 'transactions'
     await network.start(index, { transport: withFaults(transport, { isLost }) })
   }
-  await network.runUntil(() => leastHeight(network) > 0, 20_000, 'the first block')
+  await network.runUntil(() => minHeight(network) > 0, 20_000, 'the first block')
   const { uuid } = await anOpenElection(network, voters)
   await network.stop(WITHHOLDER)
   isDeaf = true
@@ -87,10 +87,10 @@ describe('a block by reference in a network', () => {
     const stranger = network.hub.transport(nameOf(WITHHOLDER))
     await stranger.start()
     const isTurn = (): boolean =>
-      [0, 1, 2].every((index) => network.height(index) === leastHeight(network)) &&
-      proposerOf(leastHeight(network) + 1, 0, N) === WITHHOLDER
+      [0, 1, 2].every((index) => network.height(index) === minHeight(network)) &&
+      proposerOf(minHeight(network) + 1, 0, N) === WITHHOLDER
     await network.runUntil(isTurn, 60_000, "the withholder's turn")
-    const height = leastHeight(network) + 1
+    const height = minHeight(network) + 1
     const state = network.running.get(0)!.node.chain.state()
     const hidden = identified(cast(aBallot(electionAt(network, 0, uuid), 1, [[1, 0]], 'hidden')))
     const block = aForgedBlock(
@@ -117,7 +117,7 @@ describe('a block by reference in a network', () => {
       assert.ok(rounds.every(({ proposal, prepares }) => proposal !== id && prepares.length === 0))
     }
     await castThrough(network, 0, uuid, 0, [[0, 1]])
-    await network.runUntil(() => leastHeight(network) > height, 60_000, 'the heights after it')
+    await network.runUntil(() => minHeight(network) > height, 60_000, 'the heights after it')
     assert.ok(network.record(0, uuid)?.ballots === 1)
     for (const [, { node, failures }] of network.running) {
       const queue = node.queues().find((one) => one.queue === 'blocks by reference')

@@ -18,7 +18,7 @@ import {
   aNodeNetwork,
   anOpenElection,
   castThrough,
-  leastHeight,
+  minHeight,
   type NodeNetwork,
   nameOf,
 } from '../support/node/node-network.ts'
@@ -208,7 +208,7 @@ describe('T30 one faulty validator of four during an election', () => {
       const siege = await aSiege()
       const { network } = siege
       await network.start(PUPPET)
-      await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+      await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
       const { uuid } = await anOpenElection(network, 3)
       await network.stop(PUPPET)
       await beset(siege, name, 'run', uuid)

@@ -29,7 +29,7 @@ import {
   TWO_ATTEMPTS_MS,
   untilPhase,
 } from '../support/trustees/on-network.ts'
-import type { Adversary } from '../support/trustees/tampering.ts'
+import type { TrusteeAdversary } from '../support/trustees/tampering.ts'
 
 const V1 = nameOf(0)
 const V2 = nameOf(1)
@@ -40,7 +40,7 @@ const OPENS_AFTER_MS = 9000
 const LIMIT_MS = 30_000
 
 /** A network in which two honest trustees and mallory wait for elections. */
-async function aScene(adversary: Adversary): Promise<NodeNetwork> {
+async function aScene(adversary: TrusteeAdversary): Promise<NodeNetwork> {
   const network = await aRunningNetwork(1)
   attachTrustee(network, 0, 'bob')
   attachTrustee(network, 0, 'mallory', { adversary })
@@ -62,7 +62,7 @@ async function anElection(
 }
 
 /** The adversaries that the ceremony catches. */
-const CAUGHT: readonly (readonly [string, Adversary, string, string])[] = [
+const CAUGHT: readonly (readonly [string, TrusteeAdversary, string, string])[] = [
   ['T18 deals one member a wrong share', badDealer(0), `bad-share ${V1}`, `mallory dealt ${V1} a bad share`],
   ['T18 deals one member a share that does not decrypt', garbledDealer(1), 'bad-share bob', 'a bad share'],
   ['T18 complains of a good share', falseAccuser(1), 'false-complaint bob', 'complained falsely of bob'],

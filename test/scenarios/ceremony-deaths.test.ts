@@ -6,7 +6,7 @@ import {
   aNodeNetwork,
   aRunningNetwork,
   castThrough,
-  leastHeight,
+  minHeight,
   nameOf,
 } from '../support/node/node-network.ts'
 import { heldBy } from '../support/trustees/material.ts'
@@ -33,7 +33,7 @@ describe('T20 a trustee whose daemon dies for good', () => {
       const network = aNodeNetwork(4)
       const nodes = mortalNodes(network)
       for (const index of [0, 1, 2, 3]) await nodes.start(index)
-      await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+      await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
       const draft = aDraftFor(network, TWO_ATTEMPTS_MS, MIXED)
       if (step === 'certificates') nodes.kill(1)
       else

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { proposerOf } from '../../consensus/index.ts'
 import { type CeremonyStep, type ElectionDraft, electionCeremony } from '../../core/ledger/index.ts'
 import { type MortalNodes, mortalNodes } from '../support/node/mortal-nodes.ts'
-import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
+import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 import { heldBy, materialFromSeeds, materialOnChain } from '../support/trustees/material.ts'
 import {
   aDraftFor,
@@ -107,7 +107,7 @@ describe('T23 daemons that are killed in the middle of a ceremony and start agai
         const network = aNodeNetwork(4)
         const nodes = mortalNodes(network)
         for (const index of ALL) await nodes.start(index)
-        await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+        await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
         const draft = aDraftFor(network, 60_000, TRUSTEES)
         const killed = await killInEachStep(network, nodes, draft, victims, moments)
         assert.deepEqual([...new Set(killed.map((one) => one.split(':')[0]))], [...STEPS])
@@ -131,7 +131,7 @@ describe('T23 daemons that are killed in the middle of a ceremony and start agai
     const network = aNodeNetwork(4)
     const nodes = mortalNodes(network)
     for (const index of ALL) await nodes.start(index)
-    await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+    await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
     const draft = aDraftFor(network, 240_000, TRUSTEES)
     const killed = await killInEachStep(network, nodes, draft, () => ALL, begins, true)
     assert.equal(killed.length, STEPS.length * ALL.length)

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { type Checkpoint, checkpointFile, parseCheckpoint } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
-import { CheckpointKeeper } from '../../node/checkpoint-keeper.ts'
+import { CheckpointUpdater } from '../../node/checkpoint-keeper.ts'
 import { checkpointPath } from '../../node/home/checkpoint.ts'
 import { SILENT } from '../../node/index.ts'
 import { keyOf } from '../support/basics/parties.ts'
@@ -38,9 +38,9 @@ async function grown(lateMs = 0, protocolVersion?: number): Promise<NodeNetwork>
   return network
 }
 
-function aKeeper({ genesis, networkId }: NodeNetwork, directory: string): Promise<CheckpointKeeper> {
+function aKeeper({ genesis, networkId }: NodeNetwork, directory: string): Promise<CheckpointUpdater> {
   const settings = { name: 'node', listen: [], peers: [], logLevel: 'info' } as const
-  return CheckpointKeeper.open({ genesis, networkId, directory, settings }, SILENT)
+  return CheckpointUpdater.open({ genesis, networkId, directory, settings }, SILENT)
 }
 
 /** Calls `use` with the true network, and a home with the checkpoint that its founder has written. */

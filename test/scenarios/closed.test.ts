@@ -14,7 +14,7 @@ import {
 } from '../../core/ledger/index.ts'
 import { dueAt } from '../../node/agreement/pace.ts'
 import type { Chain } from '../../node/chain/chain.ts'
-import { Reviewer } from '../../node/chain/reviewer.ts'
+import { CountReviewer } from '../../node/chain/reviewer.ts'
 import { memoryDecryptions } from '../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../node/index.ts'
 import { memoryScratch } from '../../node/scratch.ts'
@@ -25,13 +25,13 @@ import { aDraftWith } from '../support/ledger/companions.ts'
 import * as ledger from '../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, anAnyBallot } from '../support/ledger/mixing-builders.ts'
 import { ALWAYS_REVIEWING, pieceLoader } from '../support/ledger/review-builders.ts'
-import { aNodeChain, ballotOn, type NodeChain, placeOf } from '../support/node/node-chain.ts'
+import { aNodeChain, ballotOn, type NodeChain, chainViewOf } from '../support/node/node-chain.ts'
 import {
   aNodeNetwork,
   castThrough,
   type NodeNetwork,
-  placeIn,
-  type Travel,
+  chainViewIn,
+  type GossipDelay,
 } from '../support/node/node-network.ts'
 import { createInlineMixer } from '../support/trustees/inline-mixer.ts'
 import { heldBy } from '../support/trustees/material.ts'
@@ -39,7 +39,7 @@ import {
   finaliseWaiting,
   passTo,
   recordOn,
-  standingOn,
+  electionWithCeremonyOn,
   startTrusteeOn,
   waitingOn,
 } from '../support/trustees/on-chain.ts'
@@ -64,7 +64,7 @@ async function withOneBallot(draft: AccompaniedDraft): Promise<NodeChain> {
 /** Runs two validators with an election that has opened, and that closes at second 80. */
 async function whileOpen(
   provisions: Provisions,
-  travel: Travel,
+  travel: GossipDelay,
   use: (network: NodeNetwork, uuid: string) => Promise<void>,
 ): Promise<void> {
   const network = aNodeNetwork(2, undefined, travel, { heartbeatMs: HEARTBEAT_MS })
@@ -105,7 +105,7 @@ describe('an outage over the closing', () => {
     const on = await withOneBallot(draft)
     const request = aRequest({ kind: 'cancel' }, { expiresAt: atSecond(72 * 3600) })
     for (const registrar of [1, 2]) {
-      const signature = aSignature(placeOf(on), draft.uuid, registrar, request)
+      const signature = aSignature(chainViewOf(on), draft.uuid, registrar, request)
       assert.equal((await on.pool.add(encodeTransaction(signature), undefined, true)).code, 'accepted')
     }
     // The first block does not even have the cancellation.
@@ -122,7 +122,7 @@ describe('an outage over the closing', () => {
   })
 
   it('costs no blocks for a late ballot, which is dropped if the voting cannot reopen', () => {
-    const travel: Travel = (_, now) => (now > atSecond(65) && now < atSecond(110) ? undefined : 0)
+    const travel: GossipDelay = (_, now) => (now > atSecond(65) && now < atSecond(110) ? undefined : 0)
     return whileOpen({ paper: false }, travel, async (network, uuid) => {
       await network.run(15_000)
       for (const index of [0, 1]) await castThrough(network, index, uuid, 0, [[1, 0]])
@@ -154,7 +154,7 @@ describe('a count that waits for its release', () => {
         const release = { kind: 'release', figures: releaseFigures(record) } as const
         for (const name of ['registrar 1', 'registrar 2'])
           assert.equal(
-            await network.submit(0, ledger.anAct(placeIn(network), uuid, name, release)),
+            await network.submit(0, ledger.anAct(chainViewIn(network), uuid, name, release)),
             'accepted',
           )
         await untilStatus(network, uuid, 'tallied', HEARTBEAT_MS / 4)
@@ -197,7 +197,7 @@ describe('a trustee that is shown a count with too few ballots', () => {
     assert.equal(recordOn(on, draft.uuid).ending?.awaits, 'ballots')
     const decryptions = memoryDecryptions()
     const counted = async (): Promise<readonly ElectionWithCeremony[]> => {
-      const { record, ceremony } = standingOn(on, draft.uuid)
+      const { record, ceremony } = electionWithCeremonyOn(on, draft.uuid)
       return [{ ceremony, record: { ...record, phase: 'decrypting' } }]
     }
     startTrusteeOn(on, 'City', {
@@ -230,7 +230,7 @@ describe('a count that has failed', () => {
     const clock = createManualClock(chain.state.head.time)
     const inline = createInlineMixer('validator')
     let jobs = 0
-    const reviewer = new Reviewer(ledger.privateKeyOf('validator 1'), {
+    const reviewer = new CountReviewer(ledger.privateKeyOf('validator 1'), {
       clock,
       chain: { state: () => chain.state } as Chain,
       pool: { add: async () => assert.fail('it sends nothing') },

@@ -8,7 +8,7 @@ import {
   anOpenElection,
   castThrough,
   electionAt,
-  leastHeight,
+  minHeight,
   type NodeNetwork,
 } from '../support/node/node-network.ts'
 
@@ -31,7 +31,7 @@ describe('the closing time', () => {
     const stopped = clockOf(network, () => Math.min(clock.now(), stopsAt))
     for (let index = 0; index < 4; index++)
       await network.start(index, index === faulty ? { clock: stopped } : {})
-    await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+    await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
     const { uuid, draft } = await anOpenElection(network, 2)
     stopsAt = draft.closesAt - 1
     await castThrough(network, 0, uuid, 0, [[1, 0]])
@@ -57,7 +57,7 @@ describe('the closing time', () => {
     let aheadMs = 0
     const wrong = clockOf(network, () => clock.now() + aheadMs)
     for (let index = 0; index < 4; index++) await network.start(index, index > 1 ? { clock: wrong } : {})
-    await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+    await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
     const { uuid, draft } = await anOpenElection(network, 2, 4, 120_000)
     aheadMs = 60_000
     // By the wrong clocks it closes in the middle of this.
@@ -76,7 +76,7 @@ describe('the closing time', () => {
     let behindMs = 0
     const clock = clockOf(network, () => network.clock.now() - behindMs)
     for (let index = 0; index < 4; index++) await network.start(index, { clock })
-    await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+    await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
     const { uuid, draft } = await anOpenElection(network, 1, 4, 5000)
     behindMs = 20_000
     await castThrough(network, 0, uuid, 0, [[1, 0]])

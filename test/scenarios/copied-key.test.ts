@@ -6,14 +6,14 @@ import { encodeStatementRequest, encodeStatus, type Transport } from '../../netw
 import { SILENCE } from '../../node/agreement/journal-record.ts'
 import { NodeError } from '../../node/index.ts'
 import { barrierAt } from '../../node/repair/signed-slots.ts'
-import { memoryJournal, memoryLastSigned } from '../../storage/index.ts'
+import { memoryWal, memoryLastSigned } from '../../storage/index.ts'
 import { aContradictionChecker, type ContradictionChecker } from '../support/consensus/contradictions.ts'
 import { keyOf, privateKeyOf } from '../support/ledger/ledger-builders.ts'
 import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aNodeNetwork,
-  type Disk,
-  leastHeight,
+  type NodeDisk,
+  minHeight,
   type NodeNetwork,
   nameOf,
   type TestNode,
@@ -40,7 +40,7 @@ async function aScene(): Promise<Scene> {
     ...disk,
     transport: mouthOf(network, nameOf(COPIED), checker),
   })
-  await network.runUntil(() => leastHeight(network) >= 3, 60_000, 'three blocks')
+  await network.runUntil(() => minHeight(network) >= 3, 60_000, 'three blocks')
   return { network, disk, original, checker }
 }
 
@@ -55,7 +55,7 @@ function mouthOf({ hub }: NodeNetwork, name: string, checker: ContradictionCheck
 /** Starts a second node with the key, beside the one that counts as running. */
 async function startCopy(
   { network, original }: Scene,
-  disk: Disk,
+  disk: NodeDisk,
   checker: ContradictionChecker,
 ): Promise<TestNode> {
   const copy = await network.start(COPIED, { ...disk, transport: mouthOf(network, 'the copy', checker) })
@@ -74,14 +74,14 @@ describe('a validator key on two machines', () => {
     const scene = await aScene()
     const { network, original } = scene
     const old = await scene.disk.copy()
-    await network.runUntil(() => leastHeight(network) >= 6, 60_000, 'time passes')
+    await network.runUntil(() => minHeight(network) >= 6, 60_000, 'time passes')
     const words = aContradictionChecker()
     const copy = await startCopy(scene, old, words)
     await network.runUntil(() => copy.failures.length > 0, 20_000, 'the refusal')
     assertInUse(copy)
     await copy.node.stop()
-    const height = leastHeight(network)
-    await network.runUntil(() => leastHeight(network) > height + 3, 60_000, 'going on')
+    const height = minHeight(network)
+    await network.runUntil(() => minHeight(network) > height + 3, 60_000, 'going on')
     assert.equal(words.statements(COPIED), 0)
     assert.deepEqual(original.failures, [])
     await network.stopAll()
@@ -95,15 +95,15 @@ describe('a validator key on two machines', () => {
     for (const one of [copy, original]) if (one.failures.length > 0) assertInUse(one)
     await copy.node.stop()
     await network.stop(COPIED)
-    const height = leastHeight(network)
-    await network.runUntil(() => leastHeight(network) > height + 2, 60_000, 'going on')
+    const height = minHeight(network)
+    await network.runUntil(() => minHeight(network) > height + 2, 60_000, 'going on')
     await network.stopAll()
   })
 
   it('T31 an old backup is refused while the original is away, and votes again after a repair', async () => {
     const { network, disk, checker } = await aScene()
     const old = await disk.copy()
-    await network.runUntil(() => leastHeight(network) >= 6, 60_000, 'time passes')
+    await network.runUntil(() => minHeight(network) >= 6, 60_000, 'time passes')
     await network.stop(COPIED)
     await network.run(10_000)
     const restored = await network.start(COPIED, {
@@ -116,7 +116,7 @@ describe('a validator key on two machines', () => {
 
     // What `psephos repair --signed-up-to` leaves.
     const barrier = Math.max(...[0, 1, 2].map((index) => network.height(index))) + 2
-    const [journal, lastSigned] = [memoryJournal(), memoryLastSigned()]
+    const [journal, lastSigned] = [memoryWal(), memoryLastSigned()]
     await journal.reset(barrier)
     await journal.append(SILENCE)
     await lastSigned.sign(barrierAt(barrier).slot, new Uint8Array(0), (bytes) => bytes)
@@ -148,8 +148,8 @@ describe('a validator key on two machines', () => {
       await network.stop(COPIED)
       await network.run(restart * 130)
       const { failures } = await network.start(COPIED, disk)
-      const height = leastHeight(network)
-      await network.runUntil(() => leastHeight(network) > height, 60_000, 'going on')
+      const height = minHeight(network)
+      await network.runUntil(() => minHeight(network) > height, 60_000, 'going on')
       await network.run(restart * 70)
       assert.deepEqual(failures, [], `restart ${restart}`)
     }
@@ -176,7 +176,7 @@ describe('what peers say that they heard of a validator', () => {
       })
       await liar.start()
       for (const index of [0, 1, 2, COPIED]) await network.start(index)
-      await network.runUntil(() => leastHeight(network) >= 2, 60_000, 'blocks')
+      await network.runUntil(() => minHeight(network) >= 2, 60_000, 'blocks')
       const { transport, failures } = network.running.get(COPIED)!
       assert.deepEqual(failures, [])
       assert.ok(!transport.peers().some(({ id }) => id === 'the liar'))

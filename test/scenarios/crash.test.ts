@@ -10,13 +10,13 @@ import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aDisk,
   aNodeNetwork,
-  type Disk,
+  type NodeDisk,
   heedless,
-  leastHeight,
+  minHeight,
   type NodeNetwork,
   nameOf,
 } from '../support/node/node-network.ts'
-import { aCrashingDisk, aVolatileJournal, type CrashingDisk } from '../support/storage/crashing-disk.ts'
+import { aCrashingDisk, aVolatileWal, type CrashingDisk } from '../support/storage/crashing-disk.ts'
 
 /** Proposes at height 1: it has most to contradict. */
 const VICTIM = 1
@@ -52,7 +52,7 @@ type Lost = 'nothing' | 'journal' | 'last-signed record' | 'both'
 async function cutAt(moment: number, lost: Lost = 'nothing'): Promise<Outcome> {
   const network = aNodeNetwork(4)
   const checker = aContradictionChecker()
-  const journal = aVolatileJournal()
+  const journal = aVolatileWal()
   const below = aDisk()
   const first = aCrashingDisk(below, journal, moment)
   const transport = overheard(network, checker, first)
@@ -68,15 +68,15 @@ async function cutAt(moment: number, lost: Lost = 'nothing'): Promise<Outcome> {
       // It does not look out for its own key: what is judged are the guards. `own-key.test.ts` has what it
       // would notice.
       isLost('last-signed record') ? { ...below, lastSigned: heedless(aDisk().lastSigned) } : below,
-      isLost('journal') ? aVolatileJournal() : journal,
+      isLost('journal') ? aVolatileWal() : journal,
       Number.POSITIVE_INFINITY,
     )
     const { failures } = await network.start(VICTIM, {
       ...again.disk,
       transport: overheard(network, checker, again),
     })
-    const height = leastHeight(network)
-    await network.runUntil(() => leastHeight(network) > height + 1, 40_000, 'going on together')
+    const height = minHeight(network)
+    await network.runUntil(() => minHeight(network) > height + 1, 40_000, 'going on together')
     assert.deepEqual(failures, [])
     assert.deepEqual(again.spokeTooEarly, [])
   }
@@ -133,7 +133,7 @@ function proposedIn(payload: Uint8Array): string | undefined {
   return height === 1 ? id : undefined
 }
 
-async function firstBlockId({ database }: Disk, networkId: Uint8Array): Promise<string> {
+async function firstBlockId({ database }: NodeDisk, networkId: Uint8Array): Promise<string> {
   const stored = await (await openChainStore(database, networkId)).block(1)
   assert.ok(stored)
   return toHex(blockId(unwrap(decodeBlock(stored.block)).header))
@@ -144,7 +144,7 @@ describe('a validator alone whose power is cut', () => {
     let cuts = 0
     for (let moment = 0; moment < 30; moment++) {
       const network = aNodeNetwork(1)
-      const [journal, below] = [aVolatileJournal(), aDisk()]
+      const [journal, below] = [aVolatileWal(), aDisk()]
       const crash = aCrashingDisk(below, journal, moment)
       const proposed: string[] = []
       const transport = withFaults(network.hub.transport(nameOf(0)), {

@@ -8,14 +8,14 @@ import {
   type TransactionOf,
   transactionId,
 } from '../../core/ledger/index.ts'
-import type { Committed } from '../../node/chain/chain.ts'
+import type { CommittedBlock } from '../../node/chain/chain.ts'
 import { SILENT } from '../../node/log.ts'
-import { EnvelopeAnswers } from '../../node/trustee/envelopes.ts'
+import { EnvelopeHandler } from '../../node/trustee/envelopes.ts'
 import { MAX_LATEST_BALLOTS, MAX_OLDER_REQUESTS } from '../../node/trustee/limits.ts'
-import { QUESTION_LINES } from '../../node/web/limits.ts'
+import { RPC_QUEUES } from '../../node/web/limits.ts'
 import { credentialOf } from '../support/ledger/changes.ts'
 import { aBallot, cast, seededRandom } from '../support/ledger/ledger-builders.ts'
-import { aNodeNetwork, electionAt, leastHeight, type NodeNetwork } from '../support/node/node-network.ts'
+import { aNodeNetwork, electionAt, minHeight, type NodeNetwork } from '../support/node/node-network.ts'
 import { anElectionWithReturnCodes } from '../support/node/return-codes.ts'
 import { seedOf } from '../support/trustees/material.ts'
 
@@ -29,7 +29,7 @@ describe('an administrator who floods a trustee with ballots', () => {
   before(async () => {
     network = aNodeNetwork(2, undefined, undefined, { administrators: 2 })
     for (const index of [0, 1]) await network.start(index)
-    await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+    await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
     await anElectionWithReturnCodes(network, { draft: { uuid: OTHER } })
     const flooded = { draft: { uuid: FLOODED }, voters: BALLOTS, administrator: 'administrator 2' }
     await anElectionWithReturnCodes(network, flooded)
@@ -45,7 +45,7 @@ describe('an administrator who floods a trustee with ballots', () => {
   /** Starts a trustee that has seen all ballots. The test ends its jobs. */
   function aTrustee() {
     const jobs: { readonly election: string; end(): void }[] = []
-    const answers = new EnvelopeAnswers(
+    const answers = new EnvelopeHandler(
       { networkId: network.networkId, seed: seedOf(network.genesis.trustees[0]!.name) },
       {
         chain: { state, snapshot: async () => ({ state, head: () => undefined }) },
@@ -60,7 +60,7 @@ describe('an administrator who floods a trustee with ballots', () => {
       },
     )
     const commit = (transactions: readonly { transaction: Transaction; id: string }[]): void =>
-      answers.afterCommit({ block: { transactions }, state: state() } as unknown as Committed)
+      answers.afterCommit({ block: { transactions }, state: state() } as unknown as CommittedBlock)
     commit(votes.map((transaction) => ({ transaction, id: toHex(transactionId(transaction)) })))
     const ask = (uuid: string, voter: number): Promise<Uint8Array> =>
       answers.answer({ uuid, credential: credentialOf(voter) }, `host ${voter}`, new AbortController().signal)
@@ -76,7 +76,7 @@ describe('an administrator who floods a trustee with ballots', () => {
 
   it("leaves places of the ports, and turns at the thread, to another administrator's voters", async () => {
     const { jobs, ask, endAll } = aTrustee()
-    const { atOnce } = QUESTION_LINES.envelopes
+    const { atOnce } = RPC_QUEUES.envelopes
     let waiting = atOnce
     for (let i = 0; i < atOnce; i++) ask(FLOODED, i % BALLOTS).catch(() => waiting--)
     await settle()

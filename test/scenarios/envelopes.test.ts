@@ -13,10 +13,10 @@ import {
   aDisk,
   aNodeNetwork,
   electionAt,
-  leastHeight,
+  minHeight,
   type NodeNetwork,
   nameOf,
-  placeIn,
+  chainViewIn,
 } from '../support/node/node-network.ts'
 import { aNewestNetwork, anElectionWithReturnCodes } from '../support/node/return-codes.ts'
 import { createInlineSealer } from '../support/trustees/inline-sealer.ts'
@@ -83,7 +83,7 @@ async function aScene(network: NodeNetwork, openMs = 60_000) {
     const request = aRequest(change)
     for (const registrar of [1, 2])
       assert.equal(
-        await network.submit(0, aSignature(placeIn(network), uuid, registrar, request)),
+        await network.submit(0, aSignature(chainViewIn(network), uuid, registrar, request)),
         'accepted',
       )
     await untilAll(({ changes }) => changes?.made.at(-1)?.request.change.kind === change.kind)
@@ -106,7 +106,7 @@ describe('a sentry', () => {
     for (const index of [0, 1, 2]) await network.start(index)
     await network.start(3, { transport: network.hub.transport(hidden) })
     await network.start(sentry, aDisk(), { keys: {}, pages: { address: 'https://vote.example' } })
-    await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+    await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
     const { aBallotFor, untilAll, ask } = await aScene(network)
     const ballot = aBallotFor(0, YES)
     assert.equal(await network.submit(sentry, ballot.transaction), 'accepted')
@@ -161,7 +161,7 @@ describe('the trustees of an election with return codes', () => {
     for (const ballot of ballots) assert.ok(await ballot.isConfirmedBy([0, 1, 3]))
     await change({ kind: 'remove', credential: credentialOf(1) })
     for (const name of ['registrar 1', 'registrar 2'])
-      await network.submit(0, aStrike(placeIn(network), uuid, name, [2]))
+      await network.submit(0, aStrike(chainViewIn(network), uuid, name, [2]))
     await untilAll(({ phase }) => phase === 'tallied')
     assert.ok(await ballots[0]!.isConfirmedBy([1, 2, 3]))
     for (const voter of [1, 2, 3, 99])

@@ -35,12 +35,12 @@ import {
   anOpenElection,
   castThrough,
   heedless,
-  leastHeight,
+  minHeight,
   type NodeNetwork,
   nameOf,
   validatorKey,
 } from '../support/node/node-network.ts'
-import { twoTongued } from '../support/node/two-tongued.ts'
+import { doubleSigner } from '../support/node/two-tongued.ts'
 
 const LIAR = 3
 const HONEST = [0, 1, 2]
@@ -72,12 +72,12 @@ function nodesOf(network: NodeNetwork): readonly RunningNode[] {
 /**
  * Four validators, the last of which is the liar. Its messages are fastest, because nodes drop late commits.
  */
-async function aNetworkWith(...kinds: Parameters<typeof twoTongued>[2]): Promise<NodeNetwork> {
+async function aNetworkWith(...kinds: Parameters<typeof doubleSigner>[2]): Promise<NodeNetwork> {
   const network = aNodeNetwork(4, SILENT, ({ from }) => (from === nameOf(LIAR) ? 0 : 1))
   for (const index of HONEST) await network.start(index)
   // Who lies does not stop when it hears its own lies.
   const lastSigned = heedless(network.disks[LIAR]!.lastSigned)
-  await network.start(LIAR, { transport: twoTongued(network, LIAR, kinds), lastSigned })
+  await network.start(LIAR, { transport: doubleSigner(network, LIAR, kinds), lastSigned })
   return network
 }
 
@@ -171,8 +171,8 @@ describe('T30 a validator that contradicts itself', () => {
       assert.equal(conviction.slot.kind, kind)
       for (const node of everybody) assert.deepEqual(convictedAt(node), [conviction])
       await assertServed(network, conviction)
-      const height = leastHeight(network)
-      await network.runUntil(() => leastHeight(network) > height + 2, 30_000, 'going on')
+      const height = minHeight(network)
+      await network.runUntil(() => minHeight(network) > height + 2, 30_000, 'going on')
       for (const { failures } of network.running.values()) assert.deepEqual(failures, [])
 
       await network.stop(0)
@@ -230,7 +230,7 @@ describe('T30 a validator that contradicts itself', () => {
       await castThrough(network, voter, uuid, voter, answers)
     await network.runUntil(() => network.record(0, uuid)?.phase === 'tallied', 120_000, 'the result')
     assert.deepEqual(network.record(0, uuid)?.result, [[1n, 1n]])
-    assert.ok(leastHeight(network) > 20)
+    assert.ok(minHeight(network) > 20)
     assert.equal(evidence.length, 1)
     assert.equal(convictedAt(network.running.get(0)!.node).length, 1)
     for (const index of HONEST) assert.equal(network.running.get(index)!.node.pool.size, 0)

@@ -30,7 +30,7 @@ import type { Mixer } from '../../node/trustee/mixer.ts'
 import { type ExchangingVoter, exchangingVoters } from '../support/ledger/exchanges.ts'
 import { aPreparation, aRoll, cast, seededRandom } from '../support/ledger/ledger-builders.ts'
 import { type MortalNodes, mortalNodes } from '../support/node/mortal-nodes.ts'
-import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
+import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 import { falseShuffler } from '../support/trustees/adversaries/false-shuffler.ts'
 import { createInlineMixer } from '../support/trustees/inline-mixer.ts'
 import { heldBy } from '../support/trustees/material.ts'
@@ -52,7 +52,7 @@ interface Drafted {
  * Drafts an election with an exchange and its reserve. `threshold` of the four validators decrypt together.
  */
 async function draftAll(network: NodeNetwork, threshold = 3): Promise<Drafted> {
-  await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+  await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
   const now = network.clock.now()
   const held = heldBy(threshold, VALIDATORS)
   const election = aDraftFor(network, 600_000, { ...held, closesAt: now + 610_000 })

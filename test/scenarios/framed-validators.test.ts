@@ -21,7 +21,7 @@ import {
   aNodeNetwork,
   anOpenElection,
   electionAt,
-  leastHeight,
+  minHeight,
   nameOf,
 } from '../support/node/node-network.ts'
 
@@ -100,7 +100,7 @@ describe('T30 a validator that replaces its key', () => {
     await net.hub.transport('cheat').start()
     const state = (index = 0): State => net.running.get(index)!.node.chain.state()
     const reach = (height: number): Promise<void> =>
-      net.runUntil(() => leastHeight(net) >= height, 120_000, `height ${height}`)
+      net.runUntil(() => minHeight(net) >= height, 120_000, `height ${height}`)
     await reach(1)
     const changes = [aChange('validator', { leaving: cheat, joining: 'new key' })]
     const motion = aMotionFor({ networkId: net.networkId, state: state() }, cheat, {

@@ -5,7 +5,7 @@ import { sha256 } from '../../core/crypto/index.ts'
 import { decodeBlock, encodeBlock } from '../../core/ledger/index.ts'
 import { decodeEnvelope, encodeEnvelope, type Transport } from '../../network/index.ts'
 import { SILENT } from '../../node/index.ts'
-import { aNodeNetwork, anOpenElection, castThrough, leastHeight } from '../support/node/node-network.ts'
+import { aNodeNetwork, anOpenElection, castThrough, minHeight } from '../support/node/node-network.ts'
 
 /**
  * Answers the first prepare of each height with altered copies of the proposal that name an invented
@@ -38,7 +38,7 @@ describe('T32 a stranger that sends proposals again with invented transactions, 
     it(`delays no ballot with ${ids} peer ids`, async () => {
       const network = aNodeNetwork(4, SILENT, () => 20)
       for (let index = 0; index < 4; index++) await network.start(index)
-      await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the start')
+      await network.runUntil(() => minHeight(network) > 0, 10_000, 'the start')
       const { uuid } = await anOpenElection(network, 3)
       const strangers = Array.from({ length: ids }, (_, i) => network.hub.transport(`stranger ${i}`))
       const count = baitWith(strangers, 240)

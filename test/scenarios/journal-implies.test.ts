@@ -4,7 +4,7 @@ import { sha256 } from '../../core/crypto/index.ts'
 import { type Signatory, signedAccordingTo } from '../../node/repair/signed-slots.ts'
 import { compareSlots, type LastSigned, type SignedSlot } from '../../storage/index.ts'
 import { withFaults } from '../support/network/faulty-transport.ts'
-import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
+import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 
 const N = 4
 /** Nobody hears anything for a while, again and again, so that rounds go by. */
@@ -50,7 +50,7 @@ describe('the last-signed record out of the journal', () => {
       await network.start(index, { transport, lastSigned: overheard(lastSigned, check) })
     }
     const failures = (): readonly unknown[] => [...network.running.values()].flatMap((node) => node.failures)
-    await network.runUntil(() => failures().length > 0 || leastHeight(network) >= 8, 300_000, 'eight blocks')
+    await network.runUntil(() => failures().length > 0 || minHeight(network) >= 8, 300_000, 'eight blocks')
     assert.deepEqual(failures(), [])
     await network.stopAll()
     assert.deepEqual([...steps].sort(), [0, 1, 2, 3], 'statements of every kind')

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { createClientBoard } from '../../apps/office/plans/trustee/client-board.ts'
 import type { Client } from '../../client/index.ts'
 import { NetworkError } from '../../network/index.ts'
-import { type Lies, startPeer, viewOf } from '../support/client/certified-peers.ts'
+import { type PeerLies, startPeer, viewOf } from '../support/client/certified-peers.ts'
 import { createClient } from '../support/client/client.ts'
 import {
   aChain,
@@ -22,25 +22,25 @@ const LIVE = 2 ** 32
 const ENDED = 12_400
 
 /** A peer of an earlier release. */
-const EARLIER: Lies = {
+const EARLIER: PeerLies = {
   elections: (answer, from) => {
     if (from >= LIVE) throw new NetworkError('refused', `there are fewer than ${from + 1} elections`)
     return answer
   },
 }
-const HIDING: Lies = {
+const HIDING: PeerLies = {
   elections: (answer, from) => (from >= LIVE ? { ...answer, proofs: answer.proofs.slice(-1) } : answer),
 }
 
 /** A client, and the places from which it has asked its first peer for the list. */
 async function aClient(
   chain: TestChain,
-  lies: readonly Lies[],
+  lies: readonly PeerLies[],
 ): Promise<{ client: Client; asked: number[] }> {
   const [hub, view, asked] = [createMemoryHub(), viewOf(chain), [] as number[]]
   const peers: string[] = []
   for (const [i, lie] of lies.entries()) {
-    const elections: Lies['elections'] = (answer, from) => {
+    const elections: PeerLies['elections'] = (answer, from) => {
       if (i === 0) asked.push(from)
       return lie.elections?.(answer, from) ?? answer
     }

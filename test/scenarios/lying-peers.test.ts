@@ -13,11 +13,11 @@ import { mute } from '../support/liars/mute.ts'
 import { oversized } from '../support/liars/oversized.ts'
 import { resultSwapper } from '../support/liars/result-swapper.ts'
 import { rollSwapper } from '../support/liars/roll-swapper.ts'
-import { aClientOf, aScene, honestAnswers, type Liar, QUESTIONS, type Scene } from '../support/liars/scene.ts'
+import { aClientOf, aScene, honestResponses, type Liar, QUERIES, type LiarScene } from '../support/liars/scene.ts'
 import { subjectChanger } from '../support/liars/subject-changer.ts'
 import { truncator } from '../support/liars/truncator.ts'
 
-const LIARS: Readonly<Record<string, (scene: Scene) => Liar>> = {
+const LIARS: Readonly<Record<string, (scene: LiarScene) => Liar>> = {
   'T24 T26 shows a ceremony and a key of its own': keySwapper,
   'T25 T26 leaves out the end of the board': truncator,
   'T26 shows another result, with its decryptions': resultSwapper,
@@ -33,16 +33,16 @@ const LIARS: Readonly<Record<string, (scene: Scene) => Liar>> = {
 
 describe('a client of a peer that', () => {
   const scene = aScene()
-  let right: Awaited<ReturnType<typeof honestAnswers>>
+  let right: Awaited<ReturnType<typeof honestResponses>>
 
   before(async () => {
-    right = await honestAnswers(scene)
+    right = await honestResponses(scene)
   })
 
   for (const [lie, make] of Object.entries(LIARS)) {
     it(`${lie}: is told nothing wrong by three of its kind, and knows whom not to believe`, async () => {
       const liar = make(scene)
-      for (const [question, ask] of Object.entries(QUESTIONS)) {
+      for (const [question, ask] of Object.entries(QUERIES)) {
         const { client, close } = await aClientOf(scene, [liar, liar, liar])
         const answer = await ask(client, scene)
         if (!answer.ok && (answer.error.code === 'untrusted-answer' || answer.error.code === 'no-peer'))
@@ -54,7 +54,7 @@ describe('a client of a peer that', () => {
 
     it(`${lie}: has the right answer as soon as one honest peer is asked`, async () => {
       const liar = make(scene)
-      for (const [question, ask] of Object.entries(QUESTIONS)) {
+      for (const [question, ask] of Object.entries(QUERIES)) {
         const { client, close } = await aClientOf(scene, [liar, { view: scene.view }, liar])
         assert.deepEqual(await ask(client, scene), right.get(question), question)
         await close()

@@ -13,7 +13,7 @@ import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aNodeNetwork,
   aRunningNetwork,
-  leastHeight,
+  minHeight,
   nameOf,
   validatorKey,
 } from '../support/node/node-network.ts'
@@ -55,7 +55,7 @@ async function aLostRound({ protocolVersion = NEWEST_VERSION, isLost, isFirstUna
   }
   /** Runs until the first block is final, and checks that round 1 proposed the block of round 0 again. */
   const finish = async (): Promise<void> => {
-    await network.runUntil(() => leastHeight(network) > 0, 20_000, 'the first block')
+    await network.runUntil(() => minHeight(network) > 0, 20_000, 'the first block')
     const proposed = sent.flatMap((one) => (one.kind === 'proposal' ? [one.signed.statement] : []))
     assert.deepEqual(
       proposed.findLast(({ height }) => height === 1),
@@ -121,7 +121,7 @@ describe('a conflicting vote that arrives after its height is final', () => {
       const message = encodeMessage({ kind: 'prepare', signed: { statement, validator, signature } })
       network.hub.whisper(nameOf(3), nameOf(0), 'consensus', encodeEnvelope({ message }))
     }
-    await network.runUntil(() => leastHeight(network) >= 4, 20_000, 'three more blocks')
+    await network.runUntil(() => minHeight(network) >= 4, 20_000, 'three more blocks')
     const convicted = convictions(network.running.get(0)!.node.chain.state())
     assert.deepEqual(
       convicted.map(({ validator }) => validator),

@@ -17,7 +17,7 @@ import {
   aNodeNetwork,
   anOpenElection,
   castThrough,
-  leastHeight,
+  minHeight,
   type NodeNetwork,
   nameOf,
 } from '../support/node/node-network.ts'
@@ -52,7 +52,7 @@ async function decide(network: NodeNetwork, change: OfficeChange): Promise<void>
     // The last ones come too late: it is decided without them.
     assert.ok(code === 'accepted' || code === 'unknown-motion', code)
   }
-  await network.runUntil(() => leastHeight(network) >= from, BLOCKS_MS, 'the height of the change')
+  await network.runUntil(() => minHeight(network) >= from, BLOCKS_MS, 'the height of the change')
 }
 
 describe('a network whose validators change', () => {
@@ -101,8 +101,8 @@ describe('a network whose validators change', () => {
     await network.runUntil(() => cast.every(isFinal), BLOCKS_MS, 'every ballot')
     // Who left follows on as an observer. Three of the five that are left are no quorum, four are.
     for (const index of [0, 1, 4, 7]) await network.stop(index)
-    const height = leastHeight(network)
-    await network.runUntil(() => leastHeight(network) >= height + 3, BLOCKS_MS, 'blocks without one of five')
+    const height = minHeight(network)
+    await network.runUntil(() => minHeight(network) >= height + 3, BLOCKS_MS, 'blocks without one of five')
     const areAtOne = (): boolean =>
       new Set([...network.running.keys()].map((index) => network.height(index))).size === 1
     await network.runUntil(areAtOne, BLOCKS_MS, 'one height')
@@ -137,7 +137,7 @@ describe('a network whose validators change', () => {
     const network = aNodeNetwork(5, undefined, undefined, { noticeBlocks: NOTICE })
     for (let index = 0; index < 4; index++) await network.start(index)
     await startPuppet(network, { index: 4, adversary: squatter.conspire(createDice('squatter'))() })
-    await network.runUntil(() => leastHeight(network) > 0, BLOCKS_MS, 'the first block')
+    await network.runUntil(() => minHeight(network) > 0, BLOCKS_MS, 'the first block')
     await decide(network, aChange('validator', { leaving: nameOf(4) }))
     assert.deepEqual(seated(network), [0, 1, 2, 3])
 

@@ -13,7 +13,7 @@ import { cast, secretOf, seededRandom } from '../support/ledger/ledger-builders.
 import { ALL_TYPES, answersOf } from '../support/ledger/mixing-builders.ts'
 import { ALWAYS_REVIEWING } from '../support/ledger/review-builders.ts'
 import { mortalNodes } from '../support/node/mortal-nodes.ts'
-import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
+import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 import { falseShuffler } from '../support/trustees/adversaries/false-shuffler.ts'
 import { startAloneOn } from '../support/trustees/alone.ts'
 import { createInlineMixer } from '../support/trustees/inline-mixer.ts'
@@ -32,7 +32,7 @@ async function vote(
   trustees: readonly string[],
   threshold: number,
 ): Promise<ElectionDraft> {
-  await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+  await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
   const opensAfterMs = 60_000
   const closesAt = network.clock.now() + opensAfterMs + 5000
   const changes = { questions: ALL_TYPES, ...heldBy(threshold, trustees), closesAt }
@@ -135,8 +135,8 @@ describe('an election whose count validators review, in a network', () => {
     const waiting = () => network.record(0, draft.uuid)?.review?.waiting[0]?.owner
     await network.runUntil(() => waiting() === 2, 60_000, 'the second shuffle')
     nodes.kill(3)
-    const height = leastHeight(network)
-    await network.runUntil(() => leastHeight(network) > height + 10, 120_000, 'further blocks')
+    const height = minHeight(network)
+    await network.runUntil(() => minHeight(network) > height + 10, 120_000, 'further blocks')
     assert.equal(waiting(), 2)
     nodes.kill(2)
     for (const index of [2, 3]) await nodes.start(index)

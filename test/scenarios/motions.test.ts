@@ -1,7 +1,7 @@
 /** The trustees of a meeting's motions, if one of them is down or some homes were restored. */
 import { strict as assert } from 'node:assert'
 import { motionDraft } from '../../apps/office/plans/meeting/drafts.ts'
-import type { Proceedings } from '../../client/index.ts'
+import type { MeetingProceedings } from '../../client/index.ts'
 import {
   type AccompaniedDraft,
   isDraft,
@@ -16,7 +16,7 @@ import { memoryDecryptions } from '../../node/home/trustee-decryptions.ts'
 import { aRequest, aSignature, atSecond } from '../support/ledger/changes.ts'
 import { aDraftWith } from '../support/ledger/companions.ts'
 import { aDraft, aPreparation, aRoll, keyOf } from '../support/ledger/ledger-builders.ts'
-import { aNodeChain, ballotOn, type NodeChain, placeOf } from '../support/node/node-chain.ts'
+import { aNodeChain, ballotOn, type NodeChain, chainViewOf } from '../support/node/node-chain.ts'
 import { heldBy } from '../support/trustees/material.ts'
 import { finaliseWaiting, passTo, recordOn, startTrusteeOn } from '../support/trustees/on-chain.ts'
 
@@ -56,12 +56,12 @@ async function aMotion({ down = 0, restored = 0 }): Promise<{ keyMs: number; sta
 
   const roster = { record: recordOn(on, memberUuid(id, 0)), time: on.clock.now() }
   const meeting = { roster, motions: [], uuids: memberUuids(id, series).slice(1) }
-  const draft = motionDraft(meeting as unknown as Proceedings, WORDING)
+  const draft = motionDraft(meeting as unknown as MeetingProceedings, WORDING)
   const keyMs = await untilKey(on, draft)
   const agree = (change: PlanChange): Promise<void> =>
     nextBlock(
       on,
-      [1, 2].map((registrar) => aSignature(placeOf(on), draft.uuid, registrar, aRequest(change))),
+      [1, 2].map((registrar) => aSignature(chainViewOf(on), draft.uuid, registrar, aRequest(change))),
     )
   await agree({ kind: 'open' })
   await nextBlock(

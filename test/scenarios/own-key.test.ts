@@ -8,7 +8,7 @@ import { sign } from '../../core/crypto/index.ts'
 import { decodeEnvelope, encodeEnvelope, type Transport } from '../../network/index.ts'
 import { decodeRecord } from '../../node/agreement/journal-record.ts'
 import { NodeError } from '../../node/index.ts'
-import { type Database, memoryFiles, openJournal, openLastSigned } from '../../storage/index.ts'
+import { type Database, memoryFiles, openWal, openLastSigned } from '../../storage/index.ts'
 import { memoryDatabase } from '../../storage/memory-database.ts'
 import { aContradictionChecker } from '../support/consensus/contradictions.ts'
 import { privateKeyOf } from '../support/ledger/ledger-builders.ts'
@@ -16,13 +16,13 @@ import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aDisk,
   aNodeNetwork,
-  type Disk,
+  type NodeDisk,
   heedless,
-  leastHeight,
+  minHeight,
   type NodeNetwork,
   nameOf,
   type TestNode,
-  type Travel,
+  type GossipDelay,
 } from '../support/node/node-network.ts'
 
 const VICTIM = 3
@@ -30,7 +30,7 @@ const LIMIT = 1_000_000
 
 /** A disk whose journal and last-signed record are files, which can be opened again and copied. */
 interface Home {
-  open(): Promise<Disk>
+  open(): Promise<NodeDisk>
   /** Another home with what this one has on its disk now. */
   copy(): Promise<Home>
 }
@@ -52,7 +52,7 @@ async function aHome(
         entries: (range) => database.entries(range),
         close,
       },
-      journal: await openJournal('journal', files),
+      journal: await openWal('journal', files),
       lastSigned: await openLastSigned('last-signed', files),
     }),
     copy: async () => {
@@ -77,7 +77,7 @@ interface Stage {
 }
 
 /** Four validators at height 4 or above, the victim on a home that can be copied. */
-async function aStage(travel?: Travel): Promise<Stage> {
+async function aStage(travel?: GossipDelay): Promise<Stage> {
   const network = aNodeNetwork(4, undefined, travel)
   const checker = aContradictionChecker()
   let isDeaf = false
@@ -99,7 +99,7 @@ async function aStage(travel?: Travel): Promise<Stage> {
     ...(await home.open()),
     transport: transport(nameOf(VICTIM)),
   })
-  await network.runUntil(() => leastHeight(network) >= 4, 30_000, 'four blocks')
+  await network.runUntil(() => minHeight(network) >= 4, 30_000, 'four blocks')
   const setDeaf = (next: boolean): void => {
     isDeaf = next
   }
@@ -114,8 +114,8 @@ function authorOf(payload: Uint8Array): number | undefined {
 }
 
 async function goOn(network: NodeNetwork, blocks: number): Promise<void> {
-  const height = leastHeight(network)
-  await network.runUntil(() => leastHeight(network) >= height + blocks, 60_000, `${blocks} more blocks`)
+  const height = minHeight(network)
+  await network.runUntil(() => minHeight(network) >= height + blocks, 60_000, `${blocks} more blocks`)
 }
 
 function assertKeyInUse(error: unknown): void {
@@ -125,7 +125,7 @@ function assertKeyInUse(error: unknown): void {
 }
 
 /** Starts on a disk and expects it to stop, at the start or soon after. */
-async function expectRefusal(network: NodeNetwork, disk: Disk, transport: Transport): Promise<void> {
+async function expectRefusal(network: NodeNetwork, disk: NodeDisk, transport: Transport): Promise<void> {
   let started: TestNode | undefined
   try {
     started = await network.start(VICTIM, { ...disk, transport })
@@ -257,7 +257,7 @@ describe('T31 a copied key', () => {
   it('is nothing that an empty home sees in a new network', async () => {
     const network = aNodeNetwork(4)
     for (let index = 0; index < 4; index++) await network.start(index)
-    await network.runUntil(() => leastHeight(network) >= 2, 20_000, 'two blocks')
+    await network.runUntil(() => minHeight(network) >= 2, 20_000, 'two blocks')
     for (const { failures } of network.running.values()) assert.deepEqual(failures, [])
     await network.stopAll()
   })

@@ -4,7 +4,7 @@ import { encodeStatus } from '../../network/index.ts'
 import { type Logger, SILENT, sleep } from '../../node/index.ts'
 import { BLOCKS_TIMEOUT_MS } from '../../node/sync/limits.ts'
 import { aDraft, aPreparation, aRoll } from '../support/ledger/ledger-builders.ts'
-import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
+import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 
 const OTHERS = [0, 1, 2]
 const PAUSED = 3
@@ -34,7 +34,7 @@ describe('a validator that has missed a few blocks', () => {
     const logger: Logger = { ...SILENT, info: (message) => said.push(message), child: () => logger }
     for (const index of OTHERS) await network.start(index)
     await network.start(PAUSED, { logger })
-    await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+    await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
 
     for (const index of OTHERS) network.hub.cut(nameOf(index), nameOf(PAUSED))
     // A few empty blocks are imported in one step, which needs no pause. So one block gets a transaction.

@@ -15,7 +15,7 @@ import { createClient } from '../support/client/client.ts'
 import { evidenceAgainst } from '../support/ledger/evidence-builders.ts'
 import { aMotion, anApproval, NEXT_RELEASE, OLD_RELEASE } from '../support/ledger/governance-builders.ts'
 import { aCollectedLog } from '../support/node/collected-log.ts'
-import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
+import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 
 const NEW: { readonly release: Release } = { release: NEXT_RELEASE }
 const OLD: { readonly release: Release } = { release: OLD_RELEASE }
@@ -34,7 +34,7 @@ interface Stage {
 async function aDecidedUpgrade(isNew: readonly boolean[], logger?: Logger): Promise<Stage> {
   const network = aNodeNetwork(isNew.length, logger, undefined, { protocolVersion: 1, noticeBlocks: NOTICE })
   for (const [index, next] of isNew.entries()) await network.start(index, {}, next ? NEW : OLD)
-  await network.runUntil(() => leastHeight(network) > 0, BLOCKS_MS, 'the first block')
+  await network.runUntil(() => minHeight(network) > 0, BLOCKS_MS, 'the first block')
   const from = network.height(0) + 4 * NOTICE
   const place = { networkId: network.networkId, state: network.running.get(0)!.node.chain.state() }
   const motion = aMotion(place, nameOf(0), { from })
@@ -117,7 +117,7 @@ describe('an upgrade of the protocol', () => {
     assert.equal(await stopped(stage, 3), 'upgrade-needed')
     assert.equal(old.node.chain.height(), from - 1)
     assert.ok(network.disks[3]!.lastSigned.last()!.height < from)
-    await network.runUntil(() => leastHeight(network) >= from + 3, BLOCKS_MS, 'three blocks of version 2')
+    await network.runUntil(() => minHeight(network) >= from + 3, BLOCKS_MS, 'three blocks of version 2')
 
     const evidence = evidenceAgainst(network.networkId, nameOf(3))
     assert.equal(await network.submit(0, evidence), 'wrong-version')
@@ -126,8 +126,8 @@ describe('an upgrade of the protocol', () => {
     await network.runUntil(() => network.height(3) >= from + 3, BLOCKS_MS, 'it has caught up')
     // Now its vote is needed.
     await network.stop(0)
-    const height = leastHeight(network)
-    await network.runUntil(() => leastHeight(network) >= height + 3, BLOCKS_MS, 'three blocks with its votes')
+    const height = minHeight(network)
+    await network.runUntil(() => minHeight(network) >= height + 3, BLOCKS_MS, 'three blocks with its votes')
     const { transport, ask } = await aClient(network)
     assert.ok((await ask((client) => asResult(client.elections()))).ok)
     // The state has dropped the motion, and nodes still find it by the first digits of its id.
@@ -147,7 +147,7 @@ describe('an upgrade of the protocol', () => {
     await network.run(5 * BLOCKS_MS)
     for (const index of [0, 2]) assert.equal(network.height(index), from - 1)
     await network.start(1, {}, NEW)
-    await network.runUntil(() => leastHeight(network) >= from + 3, BLOCKS_MS, 'three blocks of version 2')
+    await network.runUntil(() => minHeight(network) >= from + 3, BLOCKS_MS, 'three blocks of version 2')
     await network.stopAll()
     await assertOneChain(stage)
   })
@@ -156,7 +156,7 @@ describe('an upgrade of the protocol', () => {
     const stage = await aDecidedUpgrade([true, true, true, false])
     const { network, from } = stage
     await network.stop(3)
-    await network.runUntil(() => leastHeight(network) >= from + 3, BLOCKS_MS, 'three blocks of version 2')
+    await network.runUntil(() => minHeight(network) >= from + 3, BLOCKS_MS, 'three blocks of version 2')
     for (const options of [OLD, { ...OLD, keys: {} }]) {
       const late = await network.start(3, {}, options).catch((error: unknown) => error)
       if (late instanceof NodeError) assert.equal(late.code, 'upgrade-needed')

@@ -4,12 +4,12 @@ import { decodeMessage } from '../../consensus/index.ts'
 import { decodeEnvelope } from '../../network/index.ts'
 import { SILENCE } from '../../node/agreement/journal-record.ts'
 import { barrierAt } from '../../node/repair/signed-slots.ts'
-import { memoryJournal, memoryLastSigned } from '../../storage/index.ts'
+import { memoryWal, memoryLastSigned } from '../../storage/index.ts'
 import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aRunningNetwork,
-  type Disk,
-  leastHeight,
+  type NodeDisk,
+  minHeight,
   type NodeNetwork,
   nameOf,
 } from '../support/node/node-network.ts'
@@ -20,7 +20,7 @@ const REPAIRED = 3
  * Stops a node, starts it on another disk, and gives the heights that it spoke at until it and the others
  * have reached a height.
  */
-async function spokenAt(network: NodeNetwork, disk: Disk, until: number): Promise<readonly number[]> {
+async function spokenAt(network: NodeNetwork, disk: NodeDisk, until: number): Promise<readonly number[]> {
   const heights: number[] = []
   const transport = withFaults(network.hub.transport(nameOf(REPAIRED)), {
     onPublish: async (topic, payload) => {
@@ -30,14 +30,14 @@ async function spokenAt(network: NodeNetwork, disk: Disk, until: number): Promis
     },
   })
   const { failures } = await network.start(REPAIRED, { ...disk, transport })
-  await network.runUntil(() => leastHeight(network) >= until, 120_000, `height ${until}`)
+  await network.runUntil(() => minHeight(network) >= until, 120_000, `height ${until}`)
   assert.deepEqual(failures, [])
   return heights
 }
 
 async function stopped(): Promise<{ readonly network: NodeNetwork; readonly head: number }> {
   const network = await aRunningNetwork(4)
-  await network.runUntil(() => leastHeight(network) >= 2, 60_000, 'two blocks')
+  await network.runUntil(() => minHeight(network) >= 2, 60_000, 'two blocks')
   const head = network.height(REPAIRED)
   await network.stop(REPAIRED)
   return { network, head }
@@ -47,7 +47,7 @@ describe('a validator after a repair', () => {
   it('T31 says nothing at the heights of the barrier, and votes again above it: the journal alone', async () => {
     const { network, head } = await stopped()
     const barrier = head + 3
-    const journal = memoryJournal()
+    const journal = memoryWal()
     await journal.reset(barrier)
     await journal.append(SILENCE)
     const disk = { ...network.disks[REPAIRED]!, journal }
@@ -71,7 +71,7 @@ describe('a validator after a repair', () => {
   it('follows a silent height across restarts, and the others wait for it where they are too few', async () => {
     const { network, head } = await stopped()
     await network.stop(0)
-    const journal = memoryJournal()
+    const journal = memoryWal()
     await journal.reset(head + 2)
     await journal.append(SILENCE)
     const disk = { ...network.disks[REPAIRED]!, journal: { ...openEnded(journal) } }
@@ -79,7 +79,7 @@ describe('a validator after a repair', () => {
       const { failures } = await network.start(REPAIRED, disk)
       await network.run(20_000)
       assert.deepEqual(failures, [])
-      assert.ok(leastHeight(network) <= head + 1, 'two of four are no quorum')
+      assert.ok(minHeight(network) <= head + 1, 'two of four are no quorum')
       await network.stop(REPAIRED)
     }
     await network.start(0)
@@ -89,7 +89,7 @@ describe('a validator after a repair', () => {
 })
 
 /** A journal that outlives its node. */
-function openEnded(journal: Disk['journal']): Disk['journal'] {
+function openEnded(journal: NodeDisk['journal']): NodeDisk['journal'] {
   return {
     height: () => journal.height(),
     records: () => journal.records(),

@@ -14,7 +14,7 @@ import {
   electionAt,
   type NodeNetwork,
   nameOf,
-  type Travel,
+  type GossipDelay,
 } from '../support/node/node-network.ts'
 
 const MINUTE_MS = 60_000
@@ -34,7 +34,7 @@ describe('a network at rest', () => {
     report().validators.flatMap(({ isSilent, index }) => (isSilent ? [index] : []))
   const isResting = (): boolean => [...network.running.values()].every(({ node }) => node.vitals().isResting)
 
-  async function start(travel?: Travel, protocolVersion = NEWEST_VERSION): Promise<void> {
+  async function start(travel?: GossipDelay, protocolVersion = NEWEST_VERSION): Promise<void> {
     network = aNodeNetwork(4, SILENT, travel, { protocolVersion, heartbeatMs: HEARTBEAT_MS, noticeBlocks: 2 })
     for (const index of [0, 1, 2, 3]) await network.start(index)
     await network.runUntil(() => network.height(0) > 0, MINUTE_MS, 'the first block')

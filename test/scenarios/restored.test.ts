@@ -10,9 +10,9 @@ import { HomeGuards, markFirst, markRestored } from '../../node/repair/restored-
 import {
   type Database,
   memoryFiles,
-  memoryJournal,
+  memoryWal,
   memoryLastSigned,
-  type Operation,
+  type BatchOperation,
 } from '../../storage/index.ts'
 import { memoryDatabase } from '../../storage/memory-database.ts'
 import { aContradictionChecker, type ContradictionChecker } from '../support/consensus/contradictions.ts'
@@ -20,13 +20,13 @@ import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aDisk,
   aNodeNetwork,
-  type Disk,
+  type NodeDisk,
   heedless,
-  leastHeight,
+  minHeight,
   type NodeNetwork,
   nameOf,
 } from '../support/node/node-network.ts'
-import { aCrashingDisk, aVolatileJournal, type CrashingDisk } from '../support/storage/crashing-disk.ts'
+import { aCrashingDisk, aVolatileWal, type CrashingDisk } from '../support/storage/crashing-disk.ts'
 
 /** Proposes at height 5, the first one after the backup: it has most to contradict. */
 const VICTIM = 1
@@ -42,7 +42,7 @@ interface Outcome {
 }
 
 /** The disk of a restored home: the database of the backup, and guards of some kind. */
-type Restore = (database: Database) => Promise<Disk & { readonly guards?: HomeGuards }>
+type Restore = (database: Database) => Promise<NodeDisk & { readonly guards?: HomeGuards }>
 
 /**
  * Takes a backup of a running validator, cuts its power at a moment after that, restores the backup, and lets
@@ -53,7 +53,7 @@ async function restoredAfter(moment: number, restore: Restore): Promise<Outcome>
   const network = aNodeNetwork(4)
   const checker = aContradictionChecker()
   const below = aDisk()
-  const old = aCrashingDisk(below, aVolatileJournal(), moment)
+  const old = aCrashingDisk(below, aVolatileWal(), moment)
   const transport = overheard(network, checker, old)
   for (const index of [0, 2]) await network.start(index)
   void network.start(VICTIM, { ...old.disk, transport })
@@ -81,7 +81,7 @@ async function restoredAfter(moment: number, restore: Restore): Promise<Outcome>
   await network.runUntil(
     () =>
       checker.contradictions.length > 0 ||
-      (heard.statements(VICTIM) > 0 && leastHeight(network) > height + 4),
+      (heard.statements(VICTIM) > 0 && minHeight(network) > height + 4),
     60_000,
     'it votes again',
   )
@@ -118,7 +118,7 @@ function marked({ written = Promise.resolve(), goesFirst = false } = {}): Restor
 /** As if nothing had been signed, and without looking out for its own key. */
 const forgetful: Restore = async (database) => ({
   database,
-  journal: memoryJournal(),
+  journal: memoryWal(),
   lastSigned: heedless(memoryLastSigned()),
 })
 
@@ -151,7 +151,7 @@ async function bothRestoredAfter(moment: number): Promise<BothOutcome> {
   }
   const watched: (readonly unknown[])[] = []
   const below = aDisk()
-  const old = aCrashingDisk(below, aVolatileJournal(), moment)
+  const old = aCrashingDisk(below, aVolatileWal(), moment)
   const cut = withFaults(network.hub.transport(nameOf(LATE)), {
     isAlone: () => old.isDead(),
     isLost: () => old.isDead(),
@@ -193,15 +193,15 @@ async function bothRestoredAfter(moment: number): Promise<BothOutcome> {
   await network.run(10_000)
   const height = network.height(0)
   await network.run(60_000)
-  assert.equal(leastHeight(network), height, 'nothing becomes final while both wait')
+  assert.equal(minHeight(network), height, 'nothing becomes final while both wait')
   const waiting = network.running.get(VICTIM)?.node.diagnostics().waiting ?? ''
   assert.match(waiting, /2 have, without validator 4\. .*psephos repair --first/)
   await network.stop(VICTIM)
   await restore(VICTIM, true)
-  await network.runUntil(() => leastHeight(network) > height + 6, 120_000, 'both vote again')
+  await network.runUntil(() => minHeight(network) > height + 6, 120_000, 'both vote again')
   await network.stop(0)
-  const last = leastHeight(network)
-  await network.runUntil(() => leastHeight(network) > last + 2, 60_000, 'a quorum with both')
+  const last = minHeight(network)
+  await network.runUntil(() => minHeight(network) > last + 2, 60_000, 'a quorum with both')
   await network.stopAll()
   for (const own of watched) failures.push(...own)
   return { checker, before, moments: old.moments(), failures, forks }
@@ -209,7 +209,7 @@ async function bothRestoredAfter(moment: number): Promise<BothOutcome> {
 
 async function copyOf(database: Database): Promise<Database> {
   const copy = memoryDatabase()
-  const batch: Operation[] = []
+  const batch: BatchOperation[] = []
   for await (const [key, value] of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) }))
     batch.push({ type: 'put', key, value })
   await copy.write(batch)
@@ -249,7 +249,7 @@ describe('T31 a validator that was restored from a backup', () => {
   it('T31 stops before its first word where the original still runs', async () => {
     const network = aNodeNetwork(4)
     for (let index = 0; index < 4; index++) await network.start(index)
-    await network.runUntil(() => leastHeight(network) >= 3, 20_000, 'three blocks')
+    await network.runUntil(() => minHeight(network) >= 3, 20_000, 'three blocks')
     const original = network.running.get(VICTIM)!
     const words = aContradictionChecker()
     const transport = withFaults(network.hub.transport('the copy'), {
@@ -263,8 +263,8 @@ describe('T31 a validator that was restored from a backup', () => {
     await network.runUntil(() => copy.failures.length > 0, 60_000, 'the refusal')
     assert.ok(copy.failures[0] instanceof NodeError && copy.failures[0].code === 'key-in-use')
     await copy.node.stop()
-    const height = leastHeight(network)
-    await network.runUntil(() => leastHeight(network) > height + 2, 60_000, 'going on')
+    const height = minHeight(network)
+    await network.runUntil(() => minHeight(network) > height + 2, 60_000, 'going on')
     assert.equal(words.statements(VICTIM), 0)
     assert.deepEqual(original.failures, [])
     await network.stopAll()
@@ -273,7 +273,7 @@ describe('T31 a validator that was restored from a backup', () => {
   it('votes as soon as its guards are open, however far the others went on meanwhile', async () => {
     const network = aNodeNetwork(4)
     for (let index = 0; index < 4; index++) await network.start(index)
-    await network.runUntil(() => leastHeight(network) >= 3, 20_000, 'three blocks')
+    await network.runUntil(() => minHeight(network) >= 3, 20_000, 'three blocks')
     const backup = await copyOf(network.disks[VICTIM]!.database)
     await network.stop(VICTIM)
     let isWritten = (): void => undefined
@@ -281,23 +281,23 @@ describe('T31 a validator that was restored from a backup', () => {
       isWritten = resolve
     })
     await network.start(VICTIM, await marked({ written: slowDisk })(backup))
-    await network.runUntil(() => leastHeight(network) >= 12, 60_000, 'going on without it')
+    await network.runUntil(() => minHeight(network) >= 12, 60_000, 'going on without it')
     await network.stop(LATE)
     isWritten()
-    await network.runUntil(() => leastHeight(network) >= 15, 60_000, 'a quorum with the restored one')
+    await network.runUntil(() => minHeight(network) >= 15, 60_000, 'a quorum with the restored one')
     await network.stopAll()
   })
 
   it('T31 asks the only other one in a network of two', async () => {
     const network = aNodeNetwork(2)
     for (const index of [0, 1]) await network.start(index)
-    await network.runUntil(() => leastHeight(network) >= 3, 20_000, 'three blocks')
+    await network.runUntil(() => minHeight(network) >= 3, 20_000, 'three blocks')
     const backup = await copyOf(network.disks[1]!.database)
-    await network.runUntil(() => leastHeight(network) >= 6, 20_000, 'three more')
+    await network.runUntil(() => minHeight(network) >= 6, 20_000, 'three more')
     await network.stop(1)
     await network.run(5000)
     const { failures } = await network.start(1, await marked()(backup))
-    await network.runUntil(() => leastHeight(network) >= 12, 120_000, 'going on')
+    await network.runUntil(() => minHeight(network) >= 12, 120_000, 'going on')
     assert.deepEqual(failures, [])
     await network.stopAll()
   })

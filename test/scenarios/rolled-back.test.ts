@@ -2,26 +2,26 @@
 import { strict as assert } from 'node:assert'
 import { dataPaths } from '../../node/home/home.ts'
 import { openDecryptions } from '../../node/home/trustee-decryptions.ts'
-import { Consent } from '../../node/repair/consent.ts'
+import { OperatorConsent } from '../../node/repair/consent.ts'
 import { markRestored } from '../../node/repair/restored-home.ts'
 import { createDice } from '../simulator/dice.ts'
-import { withRemembered } from '../simulator/elections/world/remembered.ts'
+import { withMemoized } from '../simulator/elections/world/remembered.ts'
 import { PROFILES, runRollback } from '../simulator/rollbacks/run.ts'
-import { addressOf, aWorld, HOME, Machine, type World } from '../simulator/rollbacks/world.ts'
+import { addressOf, aWorld, HOME, RollbackMachine, type RollbackWorld } from '../simulator/rollbacks/world.ts'
 
 /** Runs a test in a network with an open election. `second` is the live copy if `n` is 1. */
-function inWorld(n: number, test: (world: World, first: Machine, second: Machine) => Promise<void>) {
+function inWorld(n: number, test: (world: RollbackWorld, first: RollbackMachine, second: RollbackMachine) => Promise<void>) {
   return () =>
-    withRemembered(async () => {
+    withMemoized(async () => {
       const world = await aWorld(n, { dice: createDice('scenario') })
       await test(world, world.machines[0]!, world.machines[1]!)
       assert.deepEqual(world.checkers.violations, [])
     })
 }
 
-const waitingOf = ({ node }: Machine): string => node?.diagnostics().waiting ?? ''
+const waitingOf = ({ node }: RollbackMachine): string => node?.diagnostics().waiting ?? ''
 
-async function reasonsOf({ files }: Machine): Promise<readonly string[]> {
+async function reasonsOf({ files }: RollbackMachine): Promise<readonly string[]> {
   return (await openDecryptions(HOME, files).waiting()).map(({ reason }) => reason)
 }
 
@@ -49,7 +49,7 @@ describe('T31 a node whose disk was put back', () => {
     it(
       `stops for good, without a vote, beside a running twin: ${n} validators`,
       inWorld(n, async (world, original) => {
-        const twin = new Machine(world, 'twin', 0)
+        const twin = new RollbackMachine(world, 'twin', 0)
         twin.writes = [...original.writes]
         twin.peers = original.peers
         await world.run(2000)
@@ -68,7 +68,7 @@ describe('T31 a node whose disk was put back', () => {
     'returns through its sentry, although another validator is behind a sentry, too',
     inWorld(4, async (world, first, second) => {
       const snapshot = [...first.writes]
-      const sentries = ['first sentry', 'second sentry'].map((name) => new Machine(world, name))
+      const sentries = ['first sentry', 'second sentry'].map((name) => new RollbackMachine(world, name))
       for (const [index, hidden] of [first, second].entries()) {
         const sentry = sentries[index]!
         for (const other of [...world.machines, ...sentries])
@@ -125,7 +125,7 @@ describe('T22 the only validator, whose live copy is off', () => {
         assert.deepEqual([validator.height, copy.height], [height, height])
         assert.match(waitingOf(validator), /may have signed.*--without-copy$/)
       }
-      const consent = new Consent(HOME, validator.files)
+      const consent = new OperatorConsent(HOME, validator.files)
       await consent.give((await consent.loadWait())!)
       await world.until(() => copy.height > height)
     }),
@@ -138,7 +138,7 @@ describe('T22 the only validator, whose live copy is off', () => {
       const { height } = validator
       validator.start()
       await world.until(() => waitingOf(validator).endsWith('--without-copy'))
-      const consent = new Consent(HOME, validator.files)
+      const consent = new OperatorConsent(HOME, validator.files)
       await consent.give((await consent.loadWait())!)
       const snapshot = [...validator.writes]
       await world.until(() => validator.height > height)

@@ -9,7 +9,7 @@ import { promisify } from 'node:util'
 import { ADVERSARIES } from '../simulator/adversaries/index.ts'
 import { CHECKERS } from '../simulator/checkers/index.ts'
 import { main } from '../simulator/cli.ts'
-import type { Report } from '../simulator/report.ts'
+import type { SimulationReport } from '../simulator/report.ts'
 import { livenessBound, run } from '../simulator/run.ts'
 import { WITH_LOADER } from '../support/source/loader.ts'
 import { ROOT } from '../support/source/source-files.ts'
@@ -35,7 +35,7 @@ async function command(...words: readonly string[]): Promise<{
 describe('the simulator', () => {
   it('violates nothing in twelve seeds', async () => {
     const { code, stdout } = await command('--seeds', '12', '--jobs', '1', '--json')
-    const report = JSON.parse(stdout) as Report
+    const report = JSON.parse(stdout) as SimulationReport
     assert.deepEqual(report.failures, [])
     assert.equal(code, 0)
     assert.equal(report.seeds, 12)
@@ -46,13 +46,13 @@ describe('the simulator', () => {
 
   it('violates nothing where the protocol changes its version and some have the old release', async () => {
     const { code, stdout } = await command('--profile', 'upgrade', '--seeds', '3', '--jobs', '1', '--json')
-    assert.deepEqual((JSON.parse(stdout) as Report).failures, [])
+    assert.deepEqual((JSON.parse(stdout) as SimulationReport).failures, [])
     assert.equal(code, 0)
   })
 
   it('violates nothing where validators join, leave and rotate keys', async () => {
     const { code, stdout } = await command('--profile', 'membership', '--seeds', '4', '--jobs', '1', '--json')
-    const { failures, changes } = JSON.parse(stdout) as Report
+    const { failures, changes } = JSON.parse(stdout) as SimulationReport
     assert.deepEqual(failures, [])
     assert.equal(code, 0)
     assert.ok(changes.inForce >= 3 && changes.decided > changes.inForce, JSON.stringify(changes))
@@ -60,13 +60,13 @@ describe('the simulator', () => {
 
   it('violates nothing where voters vote on paper, and trustees open their tickets', async () => {
     const { code, stdout } = await command('--profile', 'paper', '--seeds', '2', '--jobs', '1', '--json')
-    assert.deepEqual((JSON.parse(stdout) as Report).failures, [])
+    assert.deepEqual((JSON.parse(stdout) as SimulationReport).failures, [])
     assert.equal(code, 0)
   })
 
   it('violates nothing where the network rests, also if a node dies as a ballot wakes it', async () => {
     const { code, stdout } = await command('--profile', 'rests', '--seed', '714', '--json')
-    assert.deepEqual((JSON.parse(stdout) as Report).failures, [])
+    assert.deepEqual((JSON.parse(stdout) as SimulationReport).failures, [])
     assert.equal(code, 0)
   })
 
@@ -78,7 +78,7 @@ describe('the simulator', () => {
     assert.notEqual(other.hash, once.hash)
     const words = [WITH_LOADER, 'test/simulator/main.ts', '--seed', `${SEED}`, '--json']
     const { stdout } = await promisify(execFile)(process.execPath, words, { cwd: join(ROOT) })
-    assert.equal((JSON.parse(stdout) as Report).hash, once.hash)
+    assert.equal((JSON.parse(stdout) as SimulationReport).hash, once.hash)
   })
 
   it('ends a run at the first broken promise, and says how to replay it', async () => {

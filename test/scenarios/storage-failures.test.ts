@@ -7,7 +7,7 @@ import { type Database, openChainStore, StorageError } from '../../storage/index
 import { memoryDatabase } from '../../storage/memory-database.ts'
 import { withFaults } from '../support/network/faulty-transport.ts'
 import { aCollectedLog } from '../support/node/collected-log.ts'
-import { aDisk, aNodeNetwork, leastHeight, nameOf } from '../support/node/node-network.ts'
+import { aDisk, aNodeNetwork, minHeight, nameOf } from '../support/node/node-network.ts'
 
 /** The same chain, with each value of the state's image passed through `alter`. */
 async function copyOf(
@@ -54,8 +54,8 @@ describe('a node whose storage fails', () => {
     await network.runUntil(() => failures.length > 0, 20_000, 'the failure')
     assert.match(String(failures[0]), /no space left/)
     await network.stop(3)
-    const height = leastHeight(network)
-    await network.runUntil(() => leastHeight(network) > height + 1, 30_000, 'the others')
+    const height = minHeight(network)
+    await network.runUntil(() => minHeight(network) > height + 1, 30_000, 'the others')
     await network.stopAll()
   })
 
@@ -93,7 +93,7 @@ describe('a node whose storage fails', () => {
   it('T31 says nothing at heights below its journal, until it has caught up', async () => {
     const network = aNodeNetwork(4)
     for (let index = 0; index < 4; index++) await network.start(index)
-    await network.runUntil(() => leastHeight(network) >= 4, 20_000, 'four blocks')
+    await network.runUntil(() => minHeight(network) >= 4, 20_000, 'four blocks')
     await network.stop(3)
     const { journal, lastSigned } = network.disks[3]!
     const bound = journal.height()

@@ -20,10 +20,10 @@ import { aTicketStrike, credentialNumber, credentialOf, ELECTION } from '../supp
 import {
   aNodeNetwork,
   castThrough,
-  leastHeight,
+  minHeight,
   type NodeNetwork,
   nameOf,
-  placeIn,
+  chainViewIn,
   trusteeAt,
 } from '../support/node/node-network.ts'
 import { untilPhase } from '../support/trustees/on-network.ts'
@@ -62,7 +62,7 @@ async function open(
 
 /** Holds an exchange and opens its election for `openMs`. The first two voters vote. */
 async function vote(network: NodeNetwork, openMs: number): Promise<ElectionDraft> {
-  await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+  await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
   const stated = { election: ELECTION, weight: 1n, group: 0, groups: 1, isReserve: false }
   const questions = [exchangeQuestion(stated)]
   const exchange = await open(network, { uuid: EXCHANGE, questions }, aRoll(VOTERS.length), 5000)
@@ -84,7 +84,7 @@ async function vote(network: NodeNetwork, openMs: number): Promise<ElectionDraft
 /** Two registrars strike off the first voter. */
 async function strike(network: NodeNetwork, expected = 'accepted'): Promise<void> {
   for (const name of ['registrar 1', 'registrar 2'])
-    assert.equal(await network.submit(0, aTicketStrike(placeIn(network), name, [0])), expected)
+    assert.equal(await network.submit(0, aTicketStrike(chainViewIn(network), name, [0])), expected)
 }
 
 describe('voters struck off by their tickets, in a network', () => {
@@ -105,7 +105,7 @@ describe('voters struck off by their tickets, in a network', () => {
     await network.runUntil(() => failures.length > 0, 60_000, 'the old release gives up')
     assert.ok(failures[0] instanceof NodeError && failures[0].code === 'upgrade-needed')
     await network.stop(3)
-    await network.runUntil(() => leastHeight(network) > from, 60_000, 'blocks of version 3')
+    await network.runUntil(() => minHeight(network) > from, 60_000, 'blocks of version 3')
     await strike(network)
     await untilPhase(network, draft, 'tallied', 300_000)
     const record = network.record(0, ELECTION)!

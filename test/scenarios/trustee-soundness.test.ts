@@ -11,11 +11,11 @@ import { memoryDecryptions } from '../../node/home/trustee-decryptions.ts'
 import { createManualClock, type ManualClock } from '../support/basics/manual-clock.ts'
 import { aBallot, aGenesis, aStrike, cast } from '../support/ledger/ledger-builders.ts'
 import { aCollectedLog } from '../support/node/collected-log.ts'
-import { aNodeChain, type NodeChain, placeOf } from '../support/node/node-chain.ts'
+import { aNodeChain, type NodeChain, chainViewOf } from '../support/node/node-chain.ts'
 import {
   type AloneOptions,
   revealed,
-  type Shown,
+  type ShownChain,
   showChain,
   startAloneOn,
 } from '../support/trustees/alone.ts'
@@ -80,7 +80,7 @@ const casts = (ballots: readonly Ballot[]): readonly Transaction[] => ballots.ma
 
 /** Three trustees look at what is shown, for a while; what they logged, errors and warnings. */
 async function look(
-  shown: Shown,
+  shown: ShownChain,
   { network }: Stage,
   clock: ManualClock,
   options: Partial<AloneOptions> = {},
@@ -107,7 +107,7 @@ describe('trustees that run alone', () => {
     const { network, uuid, closesAt, ballots } = stage
     for (const one of casts(ballots)) await network.extend([one])
     await network.extend(
-      ['registrar 1', 'registrar 2'].map((name) => aStrike(placeOf(network), uuid, name, [1])),
+      ['registrar 1', 'registrar 2'].map((name) => aStrike(chainViewOf(network), uuid, name, [1])),
     )
     await passTo(network, closesAt)
     const shown = await showChain(network)

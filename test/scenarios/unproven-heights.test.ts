@@ -8,7 +8,7 @@ import { sleep } from '../../node/clock.ts'
 import { type Logger, SILENT } from '../../node/index.ts'
 import { BLOCKS_TIMEOUT_MS, SYNC_HEDGE_MS } from '../../node/sync/limits.ts'
 import type { MemoryTransport } from '../support/network/memory-transport.ts'
-import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
+import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 
 const FAR = 1_000_000
 const LONGEST_START_MS = BLOCKS_TIMEOUT_MS + 2 * SYNC_HEDGE_MS
@@ -57,7 +57,7 @@ describe('a validator that starts among strangers', () => {
   beforeEach(async () => {
     network = aNodeNetwork(4, SILENT, () => 20, { heartbeatMs: 1000 })
     for (const index of [0, 1, 2, 3]) await network.start(index)
-    await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+    await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
     await network.stop(3)
   })
   afterEach(() => network.stopAll())

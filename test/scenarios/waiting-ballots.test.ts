@@ -4,7 +4,7 @@ import { MAX_BALLOTS_PER_MINUTE, NEWEST_VERSION } from '../../core/ledger/index.
 import { agreed, atSecond } from '../support/ledger/changes.ts'
 import { aDraftWith } from '../support/ledger/companions.ts'
 import { aChain, aPreparation, aRoll } from '../support/ledger/ledger-builders.ts'
-import { aNodeNetwork, castThrough, type NodeNetwork, type Travel } from '../support/node/node-network.ts'
+import { aNodeNetwork, castThrough, type NodeNetwork, type GossipDelay } from '../support/node/node-network.ts'
 
 const HEARTBEAT_MS = 7000
 const YES = [[1, 0]]
@@ -15,7 +15,7 @@ async function whileOpen(
     closesAt,
     travel,
     version,
-  }: { readonly closesAt: number; readonly travel: Travel; readonly version: number },
+  }: { readonly closesAt: number; readonly travel: GossipDelay; readonly version: number },
   use: (network: NodeNetwork, uuid: string) => Promise<void>,
 ): Promise<void> {
   const network = aNodeNetwork(2, undefined, travel, { heartbeatMs: HEARTBEAT_MS, protocolVersion: version })
@@ -49,7 +49,7 @@ describe('a ballot that must wait', () => {
   it('does the same during a hold of protocol version 4', () => waitsFor(4))
 
   function waitsFor(version: number): Promise<void> {
-    const travel: Travel = (_, now) => (now > atSecond(65) && now < atSecond(110) ? undefined : 0)
+    const travel: GossipDelay = (_, now) => (now > atSecond(65) && now < atSecond(110) ? undefined : 0)
     return whileOpen({ closesAt: atSecond(80), travel, version }, async (network, uuid) => {
       await network.run(15_000)
       for (const index of [0, 1]) await castThrough(network, index, uuid, 0, YES)

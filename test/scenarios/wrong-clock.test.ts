@@ -4,7 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import type { Clock } from '../../node/index.ts'
-import { aNodeNetwork, leastHeight } from '../support/node/node-network.ts'
+import { aNodeNetwork, minHeight } from '../support/node/node-network.ts'
 
 /** A clock on the wall that is wrong by `offsetMs()`, in a machine whose timers are right. */
 function wrongBy(clock: Clock, offsetMs: () => number): Clock {
@@ -39,10 +39,10 @@ describe('a wrong clock', () => {
       let jumpedMs = 0
       const clock = wrongBy(network.clock, () => jumpedMs)
       for (let index = 0; index < 4; index++) await network.start(index, { clock })
-      await network.runUntil(() => leastHeight(network) >= 2, 10_000, 'the first blocks')
+      await network.runUntil(() => minHeight(network) >= 2, 10_000, 'the first blocks')
       jumpedMs = minutes * 60_000
-      const before = leastHeight(network)
-      await network.runUntil(() => leastHeight(network) >= before + 3, 8000, 'three blocks after the jump')
+      const before = minHeight(network)
+      await network.runUntil(() => minHeight(network) >= before + 3, 8000, 'three blocks after the jump')
       const report = network.running.get(0)!.node.diagnostics()
       const isSaid = report.situations.some(({ text }) => text.startsWith('the time of the chain is '))
       assert.equal(isSaid, minutes < 0)

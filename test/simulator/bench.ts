@@ -1,15 +1,15 @@
 /** The bench of judges: every checker hears everything; the first broken promise ends the run. */
-import type { Checker, CreateChecker, Facts, Happening, Violation } from './types.ts'
+import type { SimulationChecker, CreateSimulationChecker, SimulationFacts, Happening, SimulationViolation } from './types.ts'
 
 /** What a node's own assertions, and whatever escapes, are held against. */
 const NOTHING_ESCAPES = 'crash'
 
 export class Bench {
-  readonly #checkers: readonly (readonly [string, Checker])[]
+  readonly #checkers: readonly (readonly [string, SimulationChecker])[]
   readonly #clock: { now(): number }
-  #violation: Violation | undefined
+  #violation: SimulationViolation | undefined
 
-  constructor(checkers: Readonly<Record<string, CreateChecker>>, facts: Facts, clock: { now(): number }) {
+  constructor(checkers: Readonly<Record<string, CreateSimulationChecker>>, facts: SimulationFacts, clock: { now(): number }) {
     this.#clock = clock
     this.#checkers = Object.entries(checkers).map(
       ([name, create]) => [name, create(facts, (detail) => this.convict(name, detail))] as const,
@@ -17,7 +17,7 @@ export class Bench {
   }
 
   /** The first broken promise. */
-  get violation(): Violation | undefined {
+  get violation(): SimulationViolation | undefined {
     return this.#violation
   }
 

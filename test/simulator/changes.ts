@@ -7,7 +7,7 @@ import { maxFaulty } from '../../consensus/index.ts'
 import type { Dice } from './types.ts'
 
 /** Names of validators' seats. Both: one takes the other's place, as when a key is rotated. */
-export interface SeatChange {
+export interface NamedSeatChange {
   readonly leaving?: string
   readonly joining?: string
 }
@@ -16,13 +16,13 @@ export interface SeatChange {
  * A change, when it is agreed on, and how many blocks more than the notice there shall be until it is in
  * force.
  */
-export interface Wish extends SeatChange {
+export interface Wish extends NamedSeatChange {
   readonly atMs: number
   readonly blocks: number
 }
 
 /** Names of who sits first, of whoever may ever sit, and of the adversaries among these. */
-export interface People {
+export interface SeatHolders {
   readonly first: readonly string[]
   readonly all: readonly string[]
   readonly adversaries: ReadonlySet<string>
@@ -37,7 +37,7 @@ const MAX_BLOCKS = 8
 /** The validators after a change, in the order of their places; undefined where it makes no sense. */
 export function afterChange(
   members: readonly string[],
-  { leaving, joining }: SeatChange,
+  { leaving, joining }: NamedSeatChange,
 ): readonly string[] | undefined {
   const isSensible =
     (leaving === undefined || members.includes(leaving)) &&
@@ -55,7 +55,7 @@ export function isBearable(members: readonly string[], adversaries: ReadonlySet<
 }
 
 /** So many wishes up to a time, in order: each is for the set that there is if all before it come to pass. */
-export function wishes(dice: Dice, count: number, people: People, untilMs: number): readonly Wish[] {
+export function wishes(dice: Dice, count: number, people: SeatHolders, untilMs: number): readonly Wish[] {
   const changes = sensibleChanges(dice, count, people)
   const times = changes.map(() => dice.between(FIRST_MS, untilMs)).sort((a, b) => a - b)
   return changes.map((change, i) => ({ ...change, atMs: times[i]!, blocks: dice.between(1, MAX_BLOCKS) }))
@@ -64,9 +64,9 @@ export function wishes(dice: Dice, count: number, people: People, untilMs: numbe
 function sensibleChanges(
   dice: Dice,
   count: number,
-  { first, all, adversaries }: People,
-): readonly SeatChange[] {
-  const changes: SeatChange[] = []
+  { first, all, adversaries }: SeatHolders,
+): readonly NamedSeatChange[] {
+  const changes: NamedSeatChange[] = []
   let members = first
   for (let tries = count * TRIES; tries > 0 && changes.length < count; tries--) {
     const change = anyChange(
@@ -82,7 +82,7 @@ function sensibleChanges(
   return changes
 }
 
-function anyChange(dice: Dice, members: readonly string[], others: readonly string[]): SeatChange {
+function anyChange(dice: Dice, members: readonly string[], others: readonly string[]): NamedSeatChange {
   const leaving = dice.pick(members)
   if (others.length === 0) return { leaving }
   const joining = dice.pick(others)

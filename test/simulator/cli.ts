@@ -7,7 +7,7 @@ import { TRICKS } from './elections/tricks/index.ts'
 import { runPlanted } from './planted/run.ts'
 import { PROFILES } from './profiles.ts'
 import { NETWORKS, SIMULATIONS } from './simulations.ts'
-import { type Judged, type Simulation, work } from './workers.ts'
+import { type JudgedSeed, type Simulation, work } from './workers.ts'
 
 /** Where text goes. */
 export interface Streams {
@@ -167,9 +167,9 @@ async function simulate(options: Options, { stdout, stderr }: Streams): Promise<
   const began = performance.now()
   const seconds = (): number => (performance.now() - began) / 1000
   const file = trace === undefined ? undefined : createWriteStream(trace)
-  const outcomes: Judged[] = []
+  const outcomes: JudgedSeed[] = []
   let lastTold = began
-  const onOutcome = (outcome: Judged): void => {
+  const onOutcome = (outcome: JudgedSeed): void => {
     outcomes.push(outcome)
     const { seed, violation } = outcome
     if (violation !== undefined) stderr.write(`seed ${seed}: ${violation.checker}: ${violation.detail}\n`)

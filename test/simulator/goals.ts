@@ -6,7 +6,7 @@
 
 import { toHex } from '../../core/base/index.ts'
 import { decodeBlock, decodeTransaction, transactionId } from '../../core/ledger/index.ts'
-import type { Facts, Happening } from './types.ts'
+import type { SimulationFacts, Happening } from './types.ts'
 
 /** An election that closes so soon after faults ended is waited for. */
 const SOON_MS = 5000
@@ -14,7 +14,7 @@ const SOON_MS = 5000
 const NEW_BLOCKS = 2
 
 export class Goals {
-  readonly #facts: Facts
+  readonly #facts: SimulationFacts
   readonly #heads = new Map<string, number>()
   readonly #retired = new Set<string>()
   /** Accepted and not yet final: who accepted them. */
@@ -27,7 +27,7 @@ export class Goals {
   #reachedAtMs: number | undefined
 
   /** `isTallied`: whether every correct node has the result. */
-  constructor(facts: Facts, isTallied: () => boolean) {
+  constructor(facts: SimulationFacts, isTallied: () => boolean) {
     this.#facts = facts
     this.#height = facts.startHeight
     this.#isTallied = isTallied

@@ -6,7 +6,7 @@
 import { maxFaulty } from '../../consensus/index.ts'
 import { type Wish, wishes } from './changes.ts'
 import { choose, createDice } from './dice.ts'
-import { PROFILES, type Profile, profileNamed, type Range } from './profiles.ts'
+import { PROFILES, type SimulationProfile, profileNamed, type InclusiveRange } from './profiles.ts'
 import type { AdversaryKind, Dice, Seat } from './types.ts'
 import type { Ailment } from './world/files.ts'
 
@@ -66,7 +66,7 @@ export type Event = { readonly atMs: number } & (
 )
 
 export interface NetworkPlan {
-  readonly delayMs: Range
+  readonly delayMs: InclusiveRange
   /** Probabilities. */
   readonly dropped: number
   readonly repeated: number
@@ -74,7 +74,7 @@ export interface NetworkPlan {
   readonly failedRequests: number
 }
 
-export interface Plan {
+export interface SimulationPlan {
   readonly seed: number
   readonly profile: string
   /** Validators at the beginning. */
@@ -119,7 +119,7 @@ const FAR_MS = 1_800_000
  * Where validators change: how many have no seat at first, and how often such a one is an adversary if there
  * may be any.
  */
-const NEWCOMERS: Range = [2, 3]
+const NEWCOMERS: InclusiveRange = [2, 3]
 const FAULTY_NEWCOMER = 0.3
 /** A newcomer begins with an empty disk, at most so late. */
 const LAST_ARRIVAL_MS = 9000
@@ -128,7 +128,7 @@ const LAST_ARRIVAL_MS = 9000
  * How wrong clocks are set: a time server that corrects drift, one that was out of reach, a machine with
  * another time zone.
  */
-const WRONG_MS: readonly Range[] = [
+const WRONG_MS: readonly InclusiveRange[] = [
   [1000, 10_000],
   [60_000, 600_000],
   [3_600_000, 4 * 3_600_000],
@@ -144,7 +144,7 @@ export function createPlan(
   seed: number,
   profileName: string | undefined,
   kinds: Readonly<Record<string, AdversaryKind>>,
-): Plan {
+): SimulationPlan {
   const dice = createDice(`psephos ${seed}`)
   const profile = profileName ?? pickProfile(dice.fork('profile'))
   const knobs = profileNamed(profile, kinds)
@@ -192,7 +192,7 @@ function faultyNewcomers(
   dice: Dice,
   n: number,
   all: number,
-  { adversaries, only }: Profile,
+  { adversaries, only }: SimulationProfile,
   kinds: Readonly<Record<string, AdversaryKind>>,
 ): ReadonlyMap<number, string> {
   const names = Object.keys(kinds)
@@ -216,7 +216,7 @@ function changes(
   n: number,
   all: number,
   adversaries: ReadonlyMap<number, string>,
-  knobs: Profile,
+  knobs: SimulationProfile,
   safetyMs: number,
 ): readonly Event[] {
   if (knobs.changes === undefined) return []
@@ -251,7 +251,7 @@ function strikes(
   dice: Dice,
   seats: readonly Seat[],
   closesAfterMs: number,
-  { onPaper = [0, 0] }: Profile,
+  { onPaper = [0, 0] }: SimulationProfile,
 ): readonly Event[] {
   const correct = seats.filter(({ role }) => role === 'correct').map(({ name }) => name)
   return Array.from({ length: dice.between(...onPaper) }, (): readonly Event[] => {
@@ -275,7 +275,7 @@ function strikes(
 function wrongClocks(
   dice: Dice,
   seats: readonly Seat[],
-  { clocks = [0, 0] }: Profile,
+  { clocks = [0, 0] }: SimulationProfile,
   safetyMs: number,
 ): readonly Event[] {
   const names = seats.map(({ name }) => name)
@@ -317,7 +317,7 @@ function pickProfile(dice: Dice): string {
 function placeAdversaries(
   dice: Dice,
   n: number,
-  { adversaries, only }: Profile,
+  { adversaries, only }: SimulationProfile,
   kinds: Readonly<Record<string, AdversaryKind>>,
 ): ReadonlyMap<number, string> {
   const names = Object.keys(kinds)
@@ -332,7 +332,7 @@ function placeAdversaries(
 function seatsOf(
   dice: Dice,
   validatorCount: number,
-  knobs: Profile,
+  knobs: SimulationProfile,
   adversaries: ReadonlyMap<number, string>,
   kinds: Readonly<Record<string, AdversaryKind>>,
 ): readonly Seat[] {
@@ -347,8 +347,8 @@ function seatsOf(
   return [...validators.flat(), ...(dice.chance(knobs.observer / 100) ? [observer] : [])]
 }
 
-function networkOf(dice: Dice, knobs: Profile): NetworkPlan {
-  const thousandth = (range: Range): number => dice.between(...range) / 1000
+function networkOf(dice: Dice, knobs: SimulationProfile): NetworkPlan {
+  const thousandth = (range: InclusiveRange): number => dice.between(...range) / 1000
   return {
     delayMs: [dice.between(0, 5), dice.between(...knobs.delayMs) + 5],
     dropped: thousandth(knobs.dropped),
@@ -358,12 +358,12 @@ function networkOf(dice: Dice, knobs: Profile): NetworkPlan {
   }
 }
 
-function eventsOf(dice: Dice, knobs: Profile, seats: readonly Seat[], safetyMs: number): readonly Event[] {
+function eventsOf(dice: Dice, knobs: SimulationProfile, seats: readonly Seat[], safetyMs: number): readonly Event[] {
   const names = seats.map(({ name }) => name)
   const correct = seats.filter(({ role }) => role === 'correct').map(({ name }) => name)
   const mortal = seats.filter(({ role }) => role !== 'puppet').map(({ name }) => name)
   const lastMs = safetyMs - QUIET_END_MS
-  const some = (name: string, range: Range, make: (dice: Dice, atMs: number) => Event): readonly Event[] => {
+  const some = (name: string, range: InclusiveRange, make: (dice: Dice, atMs: number) => Event): readonly Event[] => {
     const own = dice.fork(name)
     return Array.from({ length: own.between(...range) }, () => make(own, own.between(200, lastMs)))
   }

@@ -7,30 +7,30 @@ import { assert } from '../../core/base/index.ts'
 import type { AdversaryKind } from './types.ts'
 
 /** From, to; both possible. */
-export type Range = readonly [low: number, high: number]
+export type InclusiveRange = readonly [low: number, high: number]
 
-export interface Profile {
+export interface SimulationProfile {
   /** One line for people. */
   readonly describe: string
   /** How often it is taken when none is named. */
   readonly weight: number
   /** Milliseconds that a message takes, at most so long. */
-  readonly delayMs: Range
+  readonly delayMs: InclusiveRange
   /** In a thousand: messages lost, doubled, and held up for longer than a round. */
-  readonly dropped: Range
-  readonly repeated: Range
-  readonly heldUp: Range
+  readonly dropped: InclusiveRange
+  readonly repeated: InclusiveRange
+  readonly heldUp: InclusiveRange
   /** In a thousand: requests that fail, before or in the middle of their answer. */
-  readonly failedRequests: Range
+  readonly failedRequests: InclusiveRange
   /** How many of each in the safety phase. */
-  readonly partitions: Range
+  readonly partitions: InclusiveRange
   /** Windows in which some do not hear one or two kinds of statements. */
-  readonly deafness: Range
-  readonly kills: Range
-  readonly powerCuts: Range
-  readonly diskFailures: Range
+  readonly deafness: InclusiveRange
+  readonly kills: InclusiveRange
+  readonly powerCuts: InclusiveRange
+  readonly diskFailures: InclusiveRange
   /** Adversaries: at most as many as n bears. */
-  readonly adversaries: Range
+  readonly adversaries: InclusiveRange
   /** The one kind that there is, if there is only one. */
   readonly only?: string
   /** In a hundred: an observer comes late; the election closes before the end. */
@@ -40,28 +40,28 @@ export interface Profile {
    * When it closes after the beginning of the run, if it does; and how long faults last, instead of the usual
    * ranges.
    */
-  readonly closesAfterMs?: Range
-  readonly safetySeconds?: Range
+  readonly closesAfterMs?: InclusiveRange
+  readonly safetySeconds?: InclusiveRange
   /** How often wall clocks are set wrong. */
-  readonly clocks?: Range
+  readonly clocks?: InclusiveRange
   /** Ballots cast. */
-  readonly ballots: Range
+  readonly ballots: InclusiveRange
   /** Whether the protocol changes its version in the run, while some still have the old release. */
   readonly isUpgrading?: true
   /** How often validators join, leave or hand over their seats; their number stays without it. */
-  readonly changes?: Range
+  readonly changes?: InclusiveRange
   /**
    * How many groups of voters vote on paper. The roll then comes from an exchange, and registrars name
    * tickets.
    */
-  readonly onPaper?: Range
+  readonly onPaper?: InclusiveRange
   /** Whether the network has protocol version 4, and rests while nothing is due. */
   readonly isResting?: true
 }
 
-const NONE: Range = [0, 0]
+const NONE: InclusiveRange = [0, 0]
 
-const CALM: Profile = {
+const CALM: SimulationProfile = {
   describe: 'delays only: what every other profile must be better than',
   weight: 4,
   delayMs: [5, 60],
@@ -80,7 +80,7 @@ const CALM: Profile = {
   ballots: [6, 14],
 }
 
-const BYZANTINE: Profile = {
+const BYZANTINE: SimulationProfile = {
   ...CALM,
   describe: 'as many adversaries as n bears, in a network that is nearly well',
   weight: 16,
@@ -91,7 +91,7 @@ const BYZANTINE: Profile = {
 }
 
 /** By name. */
-export const PROFILES: Readonly<Record<string, Profile>> = {
+export const PROFILES: Readonly<Record<string, SimulationProfile>> = {
   calm: CALM,
   lossy: {
     ...CALM,
@@ -257,7 +257,7 @@ export function profileNames(kinds: Readonly<Record<string, AdversaryKind>>): re
 /**
  * A profile by name; the name of a kind of adversary is the profile in which there is that kind and no other.
  */
-export function profileNamed(name: string, kinds: Readonly<Record<string, AdversaryKind>>): Profile {
+export function profileNamed(name: string, kinds: Readonly<Record<string, AdversaryKind>>): SimulationProfile {
   const profile = PROFILES[name] ?? (Object.hasOwn(kinds, name) ? { ...BYZANTINE, only: name } : undefined)
   assert(profile !== undefined, `there is a profile ${name}`)
   return profile

@@ -1,11 +1,11 @@
 /** What many runs came to: sums, the rules that fired, and each failure with the command that replays it. */
 import { createHash } from 'node:crypto'
 import { RULES } from '../../consensus/index.ts'
-import type { Outcome } from './run.ts'
-import type { Decided } from './world/heads.ts'
-import type { Faults } from './world/tally.ts'
+import type { SimulationOutcome } from './run.ts'
+import type { DecidedChanges } from './world/heads.ts'
+import type { FaultCounts } from './world/tally.ts'
 
-export interface Failure {
+export interface SeedFailure {
   readonly seed: number
   readonly checker: string
   readonly detail: string
@@ -16,17 +16,17 @@ export interface Failure {
   readonly hash: string
 }
 
-export interface Report {
+export interface SimulationReport {
   readonly ok: boolean
   readonly seeds: number
   readonly violations: number
   /** Blocks that became final, all runs together; in the run of the middle. */
   readonly heights: number
   readonly medianHeights: number
-  readonly faults: Faults
+  readonly faults: FaultCounts
   readonly ballots: number
   /** Changes of the validators. */
-  readonly changes: Decided
+  readonly changes: DecidedChanges
   /** Runs in which the election was tallied. */
   readonly tallied: number
   /** Runs by kind of adversary, by profile, by number of validators. */
@@ -39,17 +39,17 @@ export interface Report {
   readonly seconds: number
   /** Of one run its trace's; of several a hash over theirs in the order of seeds. */
   readonly hash: string
-  readonly failures: readonly Failure[]
+  readonly failures: readonly SeedFailure[]
 }
 
 /** `commandOf`: what replays a seed. */
 export function report(
-  outcomes: readonly Outcome[],
+  outcomes: readonly SimulationOutcome[],
   seconds: number,
-  commandOf: (outcome: Outcome) => string,
-): Report {
+  commandOf: (outcome: SimulationOutcome) => string,
+): SimulationReport {
   const inOrder = [...outcomes].sort((a, b) => a.seed - b.seed)
-  const failures = inOrder.flatMap((outcome): readonly Failure[] =>
+  const failures = inOrder.flatMap((outcome): readonly SeedFailure[] =>
     outcome.violation === undefined
       ? []
       : [
@@ -69,9 +69,9 @@ export function report(
     violations: failures.length,
     heights: heights.reduce((total, each) => total + each, 0),
     medianHeights: heights[heights.length >> 1] ?? 0,
-    faults: sum(inOrder.map(({ faults }) => ({ ...faults }))) as unknown as Faults,
+    faults: sum(inOrder.map(({ faults }) => ({ ...faults }))) as unknown as FaultCounts,
     ballots: inOrder.reduce((total, { ballots }) => total + ballots, 0),
-    changes: sum(inOrder.map(({ changes }) => ({ ...changes }))) as unknown as Decided,
+    changes: sum(inOrder.map(({ changes }) => ({ ...changes }))) as unknown as DecidedChanges,
     tallied: inOrder.filter(({ isTallied }) => isTallied).length,
     adversaries: count(inOrder.flatMap(({ adversaries }) => adversaries)),
     profiles: count(inOrder.map(({ profile }) => profile)),
@@ -85,7 +85,7 @@ export function report(
 }
 
 /** The report for people. */
-export function reportText(result: Report): string {
+export function reportText(result: SimulationReport): string {
   const { faults, failures } = result
   const silent = Object.entries(result.rules).flatMap(([rule, times]) => (times === 0 ? [rule] : []))
   const list = (counts: Readonly<Record<string, number>>): string =>
@@ -123,7 +123,7 @@ function count(names: readonly string[]): Readonly<Record<string, number>> {
   return sum([...names].sort().map((name) => ({ [name]: 1 })))
 }
 
-function hashOf(outcomes: readonly Outcome[]): string {
+function hashOf(outcomes: readonly SimulationOutcome[]): string {
   const [only, ...others] = outcomes
   if (only !== undefined && others.length === 0) return only.hash
   return createHash('sha256')

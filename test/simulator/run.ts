@@ -13,46 +13,46 @@ import { MAX_CLOCK_LEAD_MS } from '../../node/agreement/limits.ts'
 import { REPUBLISH_AFTER_MS } from '../../node/peers/limits.ts'
 import { START_WAIT_MS, STATUS_INTERVAL_MS } from '../../node/sync/limits.ts'
 import { TRUSTEE_RETRY_MS } from '../../node/trustee/limits.ts'
-import { rememberSignatures } from '../support/consensus/remembered-signatures.ts'
+import { memoizeSignatures } from '../support/consensus/remembered-signatures.ts'
 import { validatorKey } from '../support/node/node-network.ts'
 import { Bench } from './bench.ts'
 import { Goals } from './goals.ts'
-import { createPlan, MAX_SKEW_MS, type Plan } from './plan.ts'
-import type { AdversaryKind, CreateChecker, Facts, Happening, Violation } from './types.ts'
+import { createPlan, MAX_SKEW_MS, type SimulationPlan } from './plan.ts'
+import type { AdversaryKind, CreateSimulationChecker, SimulationFacts, Happening, SimulationViolation } from './types.ts'
 import { VirtualClock } from './world/clock.ts'
 import { credentialsByTicket } from './world/exchange.ts'
-import { areTallied, type Decided, decidedBy, type Head, headOf } from './world/heads.ts'
+import { areTallied, type DecidedChanges, decidedBy, type EndedHead, headOf } from './world/heads.ts'
 import { hermetic } from './world/hermetic.ts'
 import type { Happened } from './world/machine.ts'
-import { type Prepared, type Prospect, prepared, TIMING } from './world/prepared.ts'
-import { createTally, type Faults } from './world/tally.ts'
-import { Trace, type WriteLine } from './world/trace.ts'
-import { World } from './world/world.ts'
+import { type PreparedWorld, type Prospect, prepared, TIMING } from './world/prepared.ts'
+import { createTally, type FaultCounts } from './world/tally.ts'
+import { SimulationTrace, type WriteLine } from './world/trace.ts'
+import { SimulatedWorld } from './world/world.ts'
 
-export interface RunOptions {
+export interface SimulationOptions {
   readonly seed: number
   /** Instead of the one that the seed takes. */
   readonly profile?: string | undefined
-  readonly checkers: Readonly<Record<string, CreateChecker>>
+  readonly checkers: Readonly<Record<string, CreateSimulationChecker>>
   readonly adversaries: Readonly<Record<string, AdversaryKind>>
   /** Gets the trace as lines. */
   readonly write?: WriteLine | undefined
 }
 
 /** What came of a run. */
-export interface Outcome {
+export interface SimulationOutcome {
   readonly seed: number
   readonly profile: string
   readonly n: number
   readonly hash: string
   /** `atMs` counts from the beginning of the run. */
-  readonly violation: Violation | undefined
+  readonly violation: SimulationViolation | undefined
   /** Blocks that became final above the prepared chain. */
   readonly heights: number
   readonly ballots: number
   /** Of the validators, in a run in which they change. */
-  readonly changes: Decided
-  readonly faults: Faults
+  readonly changes: DecidedChanges
+  readonly faults: FaultCounts
   readonly rules: Readonly<Record<string, number>>
   readonly adversaries: readonly string[]
   /**
@@ -91,14 +91,14 @@ export function livenessBound(adversaries: number, hasTickets = false): number {
 }
 
 /** Runs a seed. */
-export async function run(options: RunOptions): Promise<Outcome> {
-  rememberSignatures()
+export async function run(options: SimulationOptions): Promise<SimulationOutcome> {
+  memoizeSignatures()
   const plan = createPlan(options.seed, options.profile, options.adversaries)
   const ground = await prepared(plan.n, prospectOf(plan))
   const facts = factsOf(plan, ground)
   const clock = new VirtualClock(ground.draft.closesAt - plan.closesAfterMs)
   const startMs = clock.now()
-  const trace = new Trace(startMs, options.write)
+  const trace = new SimulationTrace(startMs, options.write)
   const tally = createTally()
   const goals: Goals = new Goals(facts, () => areTallied(world.correct(), facts.election.uuid))
   const bench = new Bench(options.checkers, facts, clock)
@@ -109,7 +109,7 @@ export async function run(options: RunOptions): Promise<Outcome> {
     goals.observe(happening)
     bench.observe(happening)
   }
-  const world: World = await World.create({
+  const world: SimulatedWorld = await SimulatedWorld.create({
     plan,
     prepared: ground,
     clock,
@@ -119,7 +119,7 @@ export async function run(options: RunOptions): Promise<Outcome> {
     tell,
   })
   trace.fault(clock.now(), describe(plan))
-  const heads = async (): Promise<readonly Head[]> => {
+  const heads = async (): Promise<readonly EndedHead[]> => {
     const all = world.correct().map((machine) => headOf(machine, facts.election.uuid, ground.credentials))
     // A node that has restarted since the count loads the election's lists, and pauses meanwhile.
     await clock.run(clock.now(), () => true)
@@ -158,14 +158,14 @@ export async function run(options: RunOptions): Promise<Outcome> {
   }
 }
 
-function prospectOf({ old, isChanging, isOnPaper, isResting }: Plan): Prospect {
+function prospectOf({ old, isChanging, isOnPaper, isResting }: SimulationPlan): Prospect {
   if (isResting === true) return 'rests'
   if (isOnPaper === true) return 'paper'
   if (isChanging === true) return 'changes'
   return old === undefined ? 'nothing' : 'upgrade'
 }
 
-function factsOf(plan: Plan, ground: Prepared): Facts {
+function factsOf(plan: SimulationPlan, ground: PreparedWorld): SimulationFacts {
   const { draft } = ground
   const indices = new Set(plan.seats.flatMap(({ index }) => index ?? []))
   return {
@@ -195,6 +195,6 @@ function factsOf(plan: Plan, ground: Prepared): Facts {
   }
 }
 
-function describe({ events: _, adversaries, skewsMs, ...plan }: Plan): string {
+function describe({ events: _, adversaries, skewsMs, ...plan }: SimulationPlan): string {
   return JSON.stringify({ ...plan, adversaries: [...adversaries], skewsMs: [...skewsMs] })
 }

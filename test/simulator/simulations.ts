@@ -6,16 +6,16 @@ import { PROFILES as ELECTION_PROFILES } from './elections/plan.ts'
 import { PLANTED_IN_ELECTIONS } from './elections/planted/index.ts'
 import { electionsReport, electionsReportText } from './elections/report.ts'
 import { runElection } from './elections/run.ts'
-import type { Outcome as ElectionOutcome } from './elections/types.ts'
+import type { ElectionRunOutcome as ElectionOutcome } from './elections/types.ts'
 import { PLANTED } from './planted/index.ts'
 import { profileNames } from './profiles.ts'
 import { report, reportText } from './report.ts'
 import { ROLLBACKS } from './rollbacks/simulation.ts'
-import { type Outcome, run } from './run.ts'
-import type { Simulation, Task } from './workers.ts'
+import { type SimulationOutcome, run } from './run.ts'
+import type { Simulation, SeedTask } from './workers.ts'
 import { createTally } from './world/tally.ts'
 
-export const NETWORKS: Simulation<Outcome> = {
+export const NETWORKS: Simulation<SimulationOutcome> = {
   name: 'networks',
   words: [],
   profiles: profileNames(ADVERSARIES),
@@ -53,7 +53,7 @@ export const ELECTIONS: Simulation<ElectionOutcome> = {
 export const SIMULATIONS: readonly Simulation[] = [NETWORKS, ELECTIONS, ROLLBACKS]
 
 /** What is known of a run whose process was lost. */
-function lost({ seed, profile }: Task, detail: string): Outcome {
+function lost({ seed, profile }: SeedTask, detail: string): SimulationOutcome {
   const { faults } = createTally()
   return {
     seed,

@@ -25,7 +25,7 @@ export interface Seat {
  * What is fixed before a run begins. Everything here is public in a real network, but for `voters` and
  * `validBallots`.
  */
-export interface Facts {
+export interface SimulationFacts {
   /** How many validators there are when the run begins. */
   readonly n: number
   readonly seats: readonly Seat[]
@@ -74,7 +74,7 @@ export interface Facts {
 }
 
 /** A ballot that a voter made: the world keeps the truth that the ledger must find out. */
-export interface MadeBallot {
+export interface SimulatedBallot {
   /** Tracker, hexadecimal. */
   readonly id: string
   /** Public credential, hexadecimal. */
@@ -88,7 +88,7 @@ export interface MadeBallot {
 }
 
 /** How full a queue is and may be. */
-export interface QueueFill {
+export interface ObservedQueueFill {
   readonly queue: string
   readonly length: number
   readonly limit: number
@@ -149,11 +149,11 @@ export type Happening = { readonly atMs: number } & (
    * A voter handed a ballot to a correct node; the pool's answer. Or a friend to an adversary, which tells
    * nobody: `kept`.
    */
-  | { readonly type: 'cast'; readonly seat: string; readonly ballot: MadeBallot; readonly outcome: string }
+  | { readonly type: 'cast'; readonly seat: string; readonly ballot: SimulatedBallot; readonly outcome: string }
   /** Evidence of equivocation that a node produced: encoded. */
   | { readonly type: 'evidence'; readonly seat: string; readonly evidence: Uint8Array }
   /** What a node keeps in memory, looked at now and then. */
-  | { readonly type: 'fill'; readonly seat: string; readonly queues: readonly QueueFill[] }
+  | { readonly type: 'fill'; readonly seat: string; readonly queues: readonly ObservedQueueFill[] }
   /** Faults end: from now on everything correct is up, and messages arrive. */
   | { readonly type: 'healed' }
   /** Has no seat, will get none, and is switched off for good: nobody may need it. */
@@ -174,7 +174,7 @@ export type Happening = { readonly atMs: number } & (
 )
 
 /** A broken promise. */
-export interface Violation {
+export interface SimulationViolation {
   /** The name of the checker. */
   readonly checker: string
   readonly atMs: number
@@ -185,12 +185,12 @@ export interface Violation {
 export type Convict = (detail: string) => void
 
 /** Judges a run as it goes. Knows nothing but the facts and what it observed. */
-export interface Checker {
+export interface SimulationChecker {
   observe(happening: Happening): void
 }
 
 /** How a checker is made: one file each, listed in `checkers/index.ts` by name. */
-export type CreateChecker = (facts: Facts, convict: Convict) => Checker
+export type CreateSimulationChecker = (facts: SimulationFacts, convict: Convict) => SimulationChecker
 
 /** Numbers out of the seed; the only source of chance. */
 export interface Dice {
@@ -255,9 +255,9 @@ export interface Hands {
    */
   forgedBlock(transactions: readonly Uint8Array[], timeMs: number): Promise<Uint8Array | undefined>
   /** Ballots of a voter whose proofs do not hold. */
-  forgedBallot(): MadeBallot
+  forgedBallot(): SimulatedBallot
   /** A valid ballot that a friend casts at this moment, and shows nobody else. */
-  friendsBallot(): MadeBallot
+  friendsBallot(): SimulatedBallot
   /** When the election closes. */
   readonly closesAt: number
   /** Sends at once, without waiting for the puppet's next word or tick: how one answers what it hears. */
@@ -269,7 +269,7 @@ export interface Hands {
  * the puppet would send passes through `say`, what it would hear through `hear`. The puppet never hears its
  * own index from others.
  */
-export interface Adversary {
+export interface SimulatedAdversary {
   /** What leaves instead of a message of the puppet. Without it: the message, to all. */
   say?(message: Gossiped, hands: Hands): Promise<readonly Sending[]> | readonly Sending[]
   /** Whether the puppet hears a message. Without it: yes. */
@@ -289,7 +289,7 @@ export type Reaches = (from: string, to: string, atMs: number) => boolean
  * `reaches`: partitions that the attack needs; they hold for everything that travels between any two seats
  * until `healed`.
  */
-export type CreateAdversary = (() => Adversary) & { readonly reaches?: Reaches }
+export type CreateAdversary = (() => SimulatedAdversary) & { readonly reaches?: Reaches }
 
 /** A kind of adversary: one file each, listed in `adversaries/index.ts` by name. */
 export interface AdversaryKind {

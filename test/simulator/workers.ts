@@ -7,21 +7,21 @@ import type { Suite } from './planted/types.ts'
 import type { WriteLine } from './world/trace.ts'
 
 /** What all outcomes have. */
-export interface Judged {
+export interface JudgedSeed {
   readonly seed: number
   readonly violation: { readonly checker: string; readonly detail: string } | undefined
 }
 
 /** A kind of run. */
-export interface Runner<O extends Judged> {
+export interface SeedRunner<O extends JudgedSeed> {
   /** Tells a process which kind of run it is to do. */
   readonly name: string
-  run(task: Task, write?: WriteLine): Promise<O>
+  run(task: SeedTask, write?: WriteLine): Promise<O>
   /** Returns the outcome of a run whose process was lost. */
-  lost(task: Task, detail: string): O
+  lost(task: SeedTask, detail: string): O
 }
 
-export interface Simulation<O extends Judged = Judged> extends Runner<O>, Suite {
+export interface Simulation<O extends JudgedSeed = JudgedSeed> extends SeedRunner<O>, Suite {
   /** What `--profile` can name. */
   readonly profiles: readonly string[]
   /** Sums up the outcomes, as data and as text. */
@@ -32,7 +32,7 @@ export interface Simulation<O extends Judged = Judged> extends Runner<O>, Suite 
   ): { readonly data: { readonly ok: boolean }; readonly text: string }
 }
 
-export interface Work<O> {
+export interface SeedWork<O> {
   readonly from: number
   readonly count: number
   readonly profile: string | undefined
@@ -54,19 +54,19 @@ const YOUNG_MIB = 64
 /** The argument of a process that runs seeds for another one. */
 export const WORKER_ARGUMENT = '--worker'
 
-export interface Task {
+export interface SeedTask {
   readonly seed: number
   readonly profile: string | undefined
 }
 
 /** Runs all seeds, in any order. */
-export async function work<O extends Judged>(
-  runner: Runner<O>,
-  { from, count, profile, jobs, isUntilViolation, write, onOutcome }: Work<O>,
+export async function work<O extends JudgedSeed>(
+  runner: SeedRunner<O>,
+  { from, count, profile, jobs, isUntilViolation, write, onOutcome }: SeedWork<O>,
 ): Promise<void> {
   let next = from
   let hasFailed = false
-  const take = (): Task | undefined =>
+  const take = (): SeedTask | undefined =>
     next >= from + count || (hasFailed && isUntilViolation) ? undefined : { seed: next++, profile }
   const give = (outcome: O): void => {
     hasFailed ||= outcome.violation !== undefined
@@ -83,9 +83,9 @@ export async function work<O extends Judged>(
  * Gives tasks to a process, one after the other. A process that dies over a seed has failed it, and another
  * one goes on.
  */
-async function serve<O extends Judged>(
-  runner: Runner<O>,
-  take: () => Task | undefined,
+async function serve<O extends JudgedSeed>(
+  runner: SeedRunner<O>,
+  take: () => SeedTask | undefined,
   give: (outcome: O) => void,
 ): Promise<void> {
   let child: ChildProcess | undefined
@@ -106,7 +106,7 @@ function startWorker(name: string): ChildProcess {
   return fork(process.argv[1]!, [WORKER_ARGUMENT, name], { execArgv, serialization: 'advanced' })
 }
 
-function ask<O extends Judged>({ lost }: Runner<O>, child: ChildProcess, task: Task): Promise<O> {
+function ask<O extends JudgedSeed>({ lost }: SeedRunner<O>, child: ChildProcess, task: SeedTask): Promise<O> {
   return new Promise((resolve) => {
     const finish = (outcome: O): void => {
       clearTimeout(timer)
@@ -128,8 +128,8 @@ function ask<O extends Judged>({ lost }: Runner<O>, child: ChildProcess, task: T
 }
 
 /** The other end: runs what it is given until its parent has no more. */
-export function beWorker(runner: Runner<Judged>): void {
-  process.on('message', (task: Task) => {
+export function beWorker(runner: SeedRunner<JudgedSeed>): void {
+  process.on('message', (task: SeedTask) => {
     runner.run(task).then((outcome) => process.send?.(outcome))
   })
   process.on('disconnect', () => process.exit(0))

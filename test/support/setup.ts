@@ -8,19 +8,19 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { collectWithoutHelpers } from '../../apps/cli/memory.ts'
-import { compileLate } from '../../node/compile-late.ts'
+import { delayJit } from '../../node/compile-late.ts'
 import { buildLocales } from '../../scripts/build/locales.ts'
-import { rememberScrypt } from './basics/remembered-scrypt.ts'
+import { memoizeScrypt } from './basics/remembered-scrypt.ts'
 
 // The source imports the compiled translations, which are not in git.
 await buildLocales()
 
 // Like a busy daemon, tests have no spare core for V8's helper threads. These settings and the larger young
 // generation in `.mocharc.json` save about a fifth of a scenario's processor time.
-compileLate('daemon')
+delayJit('daemon')
 collectWithoutHelpers()
 
-rememberScrypt()
+memoizeScrypt()
 
 // `psephos vote` stores a ballot until it is final, and sends it again before the voter's next one. Each test
 // process stores ballots in its own directory, because many tests use the same election and credential.

@@ -6,8 +6,8 @@ import { chmodSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:
 import { basename, join } from 'node:path'
 import { promisify } from 'node:util'
 import type { Computer } from '../journeys/support/computer.ts'
-import { Person } from '../journeys/support/person.ts'
-import { Terminal } from '../journeys/support/terminal.ts'
+import { TerminalUser } from '../journeys/support/person.ts'
+import { JourneyTerminal } from '../journeys/support/terminal.ts'
 import { until } from '../journeys/support/until.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { ROOT } from '../support/source/source-files.ts'
@@ -23,9 +23,9 @@ const SHARED = [
 /** The name in the certificate /srv/local.pem. The first machine has it, and each has NAME.test. */
 export const DOMAIN = 'vote.town.example'
 
-export interface Machine {
+export interface SystemdMachine {
   /** Boots the machine, and returns root at a terminal. */
-  boot(): Promise<Person>
+  boot(): Promise<TerminalUser>
   halt(): Promise<void>
   /** Copies the disk of the halted machine, and returns a function that puts the copy back. */
   snapshot(): Promise<() => Promise<void>>
@@ -34,7 +34,7 @@ export interface Machine {
 }
 
 /** What the machines are made of: a bootstrapped Debian, and the folder with the packages. */
-export interface Media {
+export interface InstallMedia {
   readonly debian: string
   readonly packages: string
 }
@@ -45,14 +45,14 @@ interface Lan {
   /** The arguments with which `nsenter` calls a function of the script. */
   readonly words: readonly string[]
   readonly clock: Pick<Computer, 'now' | 'skipTo'>
-  readonly terminals: Terminal[]
+  readonly terminals: JourneyTerminal[]
 }
 
 /** Calls `use` with two machines that are off. Afterwards nothing of them is left. */
 export function withMachines(
-  { debian, packages }: Media,
+  { debian, packages }: InstallMedia,
   names: readonly [string, string],
-  use: (first: Machine, second: Machine) => Promise<void>,
+  use: (first: SystemdMachine, second: SystemdMachine) => Promise<void>,
 ): Promise<void> {
   return inTemporaryDirectory(async (work) => {
     const srv = join(work, 'srv')
@@ -127,11 +127,11 @@ async function call({ words, env }: Lan, ...more: readonly string[]): Promise<st
   return (await run('nsenter', [...words, ...more], { env })).stdout
 }
 
-function machine(lan: Lan, name: string): Machine {
+function machine(lan: Lan, name: string): SystemdMachine {
   const [disk, saved] = [join(lan.work, name, 'disk'), join(lan.work, name, 'snapshot')]
-  const ask: Machine['ask'] = (command) =>
+  const ask: SystemdMachine['ask'] = (command) =>
     call(lan, 'enter', name, 'bash', '-c', command).catch(() => undefined)
-  const open: Terminal[] = []
+  const open: JourneyTerminal[] = []
   let running: Promise<unknown> | undefined
   return {
     ask,
@@ -145,7 +145,7 @@ function machine(lan: Lan, name: string): Machine {
         return /^(?:running|degraded)/.test((await ask('systemctl is-system-running --wait; true')) ?? '')
       })
       const computer = computerOf(lan, name, open)
-      return new Person(computer, await computer.terminal())
+      return new TerminalUser(computer, await computer.terminal())
     },
     async halt() {
       // The shutdown sends SIGSTOP to all programs. `nsenter` would stop with them, and never continue.
@@ -163,14 +163,14 @@ function machine(lan: Lan, name: string): Machine {
   }
 }
 
-function computerOf({ words, env, clock, terminals }: Lan, name: string, open: Terminal[]): Computer {
+function computerOf({ words, env, clock, terminals }: Lan, name: string, open: JourneyTerminal[]): Computer {
   const enter = [...words, 'enter', name]
   return {
     ...clock,
     home: '/root',
     installation: '/usr/lib/psephos',
     async terminal() {
-      const terminal = new Terminal({ env }, ['nsenter', ...enter])
+      const terminal = new JourneyTerminal({ env }, ['nsenter', ...enter])
       terminals.push(terminal)
       open.push(terminal)
       await terminal.ends()

@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { buildWhole } from '../support/releases/released.ts'
 import { ROOT } from '../support/source/source-files.ts'
-import type { Media } from './lan.ts'
+import type { InstallMedia } from './lan.ts'
 
 /** Runs in a built checkout, so that each release is packed by its own scripts. */
 const PACK = `
@@ -17,7 +17,7 @@ const PACK = `
   writeDebianPackage(out + '/' + writeTarball(out), runtime, out)`
 
 /** Makes Debian, and the packages in the folders `old` and `new`. Reuses Debian and `old` if they exist. */
-export function makeMedia(directory: string): Media {
+export function makeMedia(directory: string): InstallMedia {
   const media = { debian: join(directory, 'debian'), packages: join(directory, 'packages') }
   if (!existsSync(join(media.debian, 'ready'))) bootstrap(media.debian)
   const old = join(media.packages, 'old')

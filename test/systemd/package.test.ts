@@ -6,11 +6,11 @@ import { strict as assert } from 'node:assert'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { AGREE, CONFIRM, choosing, NEW_PASSPHRASE, type Person } from '../journeys/support/person.ts'
-import { Town } from '../journeys/support/town.ts'
+import { AGREE, CONFIRM, choosing, NEW_PASSPHRASE, type TerminalUser } from '../journeys/support/person.ts'
+import { JourneyTown } from '../journeys/support/town.ts'
 import { until } from '../journeys/support/until.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
-import { DOMAIN, type Machine, type Media, withMachines } from './lan.ts'
+import { DOMAIN, type SystemdMachine, type InstallMedia, withMachines } from './lan.ts'
 import { makeMedia } from './media.ts'
 
 const HOME = '/var/lib/psephos/node'
@@ -21,7 +21,7 @@ const NPM_LINK = '/usr/local/bin/psephos'
 const NPM_FOLDER = '/usr/local/lib/node_modules/psephos'
 
 describe('the Debian package under systemd', () => {
-  let media: Media
+  let media: InstallMedia
   let temporary: string | undefined
 
   before(function () {
@@ -111,35 +111,35 @@ describe('the Debian package under systemd', () => {
     }))
 })
 
-async function logIn(machine: Machine, election = 'UUID'): Promise<Person> {
+async function logIn(machine: SystemdMachine, election = 'UUID'): Promise<TerminalUser> {
   const root = await machine.boot()
   root.uses({ DIR: HOME, './town/node-1': HOME, UUID: election })
   root.uses({ './town/administrator.key': 'administrator.key', './town/registrar-1.key': 'registrar.key' })
   return root
 }
 
-function holds(machine: Machine, command: string): Promise<void> {
+function holds(machine: SystemdMachine, command: string): Promise<void> {
   return until(command, async () => (await machine.ask(command)) !== undefined)
 }
 
-async function heightAt(machine: Machine): Promise<number> {
+async function heightAt(machine: SystemdMachine): Promise<number> {
   return JSON.parse((await machine.ask(`psephos status --home ${HOME} --json`)) ?? '{}').height
 }
 
-function townAt(machine: Machine, root: Person): Town {
-  return new Town(root, HOME, { page: PAGE, get: (url) => machine.ask(`curl -sf ${url}`) })
+function townAt(machine: SystemdMachine, root: TerminalUser): JourneyTown {
+  return new JourneyTown(root, HOME, { page: PAGE, get: (url) => machine.ask(`curl -sf ${url}`) })
 }
 
-async function install(root: Person, release: 'old' | 'new'): Promise<void> {
+async function install(root: TerminalUser, release: 'old' | 'new'): Promise<void> {
   await root.runs(`(cd /srv/${release} && ${root.looksUp('operators', 'apt install')} --yes)`)
   assert.equal(await root.runs('command -v node; dpkg --verify psephos'), '')
 }
 
-async function linkLikeNpm(root: Person): Promise<void> {
+async function linkLikeNpm(root: TerminalUser): Promise<void> {
   await root.runs(`install -D /dev/null ${NPM_FOLDER}/main.js && ln -sr ${NPM_FOLDER}/main.js ${NPM_LINK}`)
 }
 
-async function usesPackagedUnits(root: Person): Promise<void> {
+async function usesPackagedUnits(root: TerminalUser): Promise<void> {
   for (const unit of ['psephos@node', 'psephos-backup@node.timer']) {
     await root.runs(`systemctl is-active ${unit} && systemctl show -P FragmentPath,DropInPaths ${unit}`)
     await root.sees(/^active (?:\/usr)?\/lib\/systemd\/\S+ $/)
@@ -147,7 +147,7 @@ async function usesPackagedUnits(root: Person): Promise<void> {
 }
 
 /** Follows the advice of the validator's setup at a second machine, and that machine's advice here. */
-async function addCopy(root: Person, machine: Machine, options: string): Promise<void> {
+async function addCopy(root: TerminalUser, machine: SystemdMachine, options: string): Promise<void> {
   const command = root.terminal.advice('psephos setup copy') + options
   const id = await root.sees(/(?:[0-9a-f]{4} ){16}/)
   const other = await logIn(machine)
@@ -158,7 +158,7 @@ async function addCopy(root: Person, machine: Machine, options: string): Promise
 }
 
 /** Admits a clerk whose keys only root can read, and returns the id of an open election. */
-async function openElection(machine: Machine, root: Person): Promise<string> {
+async function openElection(machine: SystemdMachine, root: TerminalUser): Promise<string> {
   let fingerprints = ''
   for (const office of ['administrator', 'registrar']) {
     await root.runs(`psephos keys create --office ${office} --name Clerk --out ${office}.key --unencrypted`)
@@ -175,20 +175,20 @@ async function openElection(machine: Machine, root: Person): Promise<string> {
   return root.fill('UUID')
 }
 
-async function vote(root: Person, voter: string): Promise<void> {
+async function vote(root: TerminalUser, voter: string): Promise<void> {
   const network = `--genesis DIR/genesis.json --peer ${PAGE}`
   await root.runs(`psephos vote UUID --credential letters/voters/${voter}.txt ${network}`, ...choosing('No'))
   await root.sees('Your ballot is final')
 }
 
 /** Makes the timer catch up on a backup at the next boot, without its random delay. */
-async function missNight(root: Person): Promise<void> {
+async function missNight(root: TerminalUser): Promise<void> {
   await root.runs('mkdir /etc/systemd/system/timer.d')
   root.computer.write('/etc/systemd/system/timer.d/now.conf', '[Timer]\nRandomizedDelaySec=0\n')
   await root.runs('touch -d "2 days ago" /var/lib/systemd/timers/stamp-psephos-backup@node.timer')
 }
 
-async function goOnWithoutCopy(machine: Machine, root: Person): Promise<void> {
+async function goOnWithoutCopy(machine: SystemdMachine, root: TerminalUser): Promise<void> {
   await root.runs('systemctl restart psephos@node')
   const height = await heightAt(machine)
   await holds(machine, `psephos status --home ${HOME} | grep -e --without-copy`)
@@ -199,7 +199,7 @@ async function goOnWithoutCopy(machine: Machine, root: Person): Promise<void> {
   await root.runs('psephos setup --live-copy none', AGREE)
 }
 
-async function loseBackupFolder(machine: Machine, root: Person): Promise<void> {
+async function loseBackupFolder(machine: SystemdMachine, root: TerminalUser): Promise<void> {
   await root.runs('ls /mnt/backups/*Z && rm -r /mnt/backups && ! systemctl start psephos-backup@node')
   await root.runs('psephos status --home DIR')
   await root.sees('The last backup failed')
@@ -207,7 +207,7 @@ async function loseBackupFolder(machine: Machine, root: Person): Promise<void> {
   assert.equal(await machine.ask(`find /mnt/backups ${HOME} ! -user psephos`), '')
 }
 
-async function losePort(machine: Machine, root: Person): Promise<void> {
+async function losePort(machine: SystemdMachine, root: TerminalUser): Promise<void> {
   await root.runs('systemctl stop psephos@node')
   await root.runs('systemd-run -u other --socket-property=ListenStream=443 sleep infinity')
   await root.isRefused('psephos setup', '443')
@@ -216,7 +216,7 @@ async function losePort(machine: Machine, root: Person): Promise<void> {
 }
 
 /** Replaces the home by a backup that only root can read. */
-async function restore(machine: Machine, root: Person): Promise<void> {
+async function restore(machine: SystemdMachine, root: TerminalUser): Promise<void> {
   await root.runs('psephos backup --home DIR --out saved && systemctl stop psephos@node && rm -r DIR')
   await root.runs('journalctl --rotate --vacuum-size=1')
   await root.runs('psephos restore saved --home DIR')
@@ -225,7 +225,7 @@ async function restore(machine: Machine, root: Person): Promise<void> {
 }
 
 /** Changes the stopped home as root, without typing the stored passphrase. */
-async function maintain(root: Person): Promise<void> {
+async function maintain(root: TerminalUser): Promise<void> {
   await root.runs('psephos backup --home DIR --out saved')
   await root.isRefused('psephos db check --home DIR', 'home-in-use')
   await root.pastes('systemctl stop')

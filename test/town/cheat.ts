@@ -4,12 +4,12 @@ import type { Dice } from '../simulator/types.ts'
 import { anAct, keyOf } from '../support/ledger/ledger-builders.ts'
 import { totalsOf } from './clerks.ts'
 import { CHOICES } from './people.ts'
-import { credentialOf, type Place, type Ward } from './ward.ts'
+import { credentialOf, type DraftingContext, type TownWard } from './ward.ts'
 
 const CHEAT = 'registrar 3'
 
 /** Signs one act, or sends an earlier transaction of the other registrars again. */
-export function cheat({ network, setting: { contest } }: Place, ward: Ward, dice: Dice): void {
+export function cheat({ network, setting: { contest } }: DraftingContext, ward: TownWard, dice: Dice): void {
   if (network.overheard.length > 0 && dice.chance(0.3)) {
     network.submit(dice.pick(network.overheard))
     return

@@ -3,9 +3,9 @@
 import { strict as assert } from 'node:assert'
 import type { TaskId } from '../../apps/desk/model/tasks/task.ts'
 import { isFailure } from '../../apps/office/error.ts'
-import type { Connection } from '../../apps/office/network.ts'
-import { openSession, type Session } from '../../apps/office/offices.ts'
-import { type Approved, approve, hashOfPlan, type Plan } from '../../apps/office/plan.ts'
+import type { NetworkConnection } from '../../apps/office/network.ts'
+import { openSession, type SigningSession } from '../../apps/office/offices.ts'
+import { type ApprovedPlan, approve, hashOfPlan, type ActPlan } from '../../apps/office/plan.ts'
 import { type AnyPlan, planChange, signChange } from '../../apps/office/plans/changes/plan.ts'
 import { contestsOf, planDeclaration } from '../../apps/office/plans/ending/declaration.ts'
 import { planRelease, readOriginals } from '../../apps/office/plans/ending/release.ts'
@@ -22,11 +22,11 @@ import { type ElectionRecord, type PaperTotals, pilesOf, seatOf } from '../../co
 import { aChange, changeOffices } from '../support/ledger/governance-builders.ts'
 import { keyOf, privateKeyOf } from '../support/ledger/ledger-builders.ts'
 import type { ReadTasks } from './desks.ts'
-import { CHOICES, type Contest, type Person, sums, type Vote } from './people.ts'
-import { credentialOf, marksOf, type Place, type Ward } from './ward.ts'
+import { CHOICES, type TownContest, type Townsperson, sums, type PersonVote } from './people.ts'
+import { credentialOf, marksOf, type DraftingContext, type TownWard } from './ward.ts'
 
-export interface Office extends Place {
-  readonly connection: Connection
+export interface TownOffice extends DraftingContext {
+  readonly connection: NetworkConnection
   /** Writes a line into the story of the seed. */
   readonly tell: (line: string) => void
   /** Runs before each signature, so that others can interfere. */
@@ -58,16 +58,16 @@ const TASKS: Readonly<Record<string, { readonly ids: readonly TaskId[]; readonly
 }
 
 /** Each act returns whether psephos took the signatures. */
-export class Clerks {
-  readonly #office: Office
-  readonly #sessions = new Map<string, Session>()
+export class TownClerks {
+  readonly #office: TownOffice
+  readonly #sessions = new Map<string, SigningSession>()
   #names: readonly string[] = ['registrar 1', 'registrar 2']
 
-  constructor(office: Office) {
+  constructor(office: TownOffice) {
     this.#office = office
   }
 
-  async #session(name: string): Promise<Session> {
+  async #session(name: string): Promise<SigningSession> {
     const key = { office: 'registrar', privateKey: privateKeyOf(name), path: name } as const
     const session =
       this.#sessions.get(name) ??
@@ -78,7 +78,7 @@ export class Clerks {
 
   async #each(
     act: string,
-    sign: (session: Session, index: number) => Promise<unknown>,
+    sign: (session: SigningSession, index: number) => Promise<unknown>,
     names = this.#names,
   ): Promise<boolean> {
     const { tell, meanwhile, network, tasksOf } = this.#office
@@ -105,17 +105,17 @@ export class Clerks {
 
   #request(
     act: string,
-    plan: (session: Session) => AnyPlan | Promise<AnyPlan>,
+    plan: (session: SigningSession) => AnyPlan | Promise<AnyPlan>,
     names?: readonly string[],
   ): Promise<boolean> {
     return this.#each(act, async (session) => signChange(approved(await plan(session)), session), names)
   }
 
-  #records(wards: readonly Ward[]): readonly ElectionRecord[] {
+  #records(wards: readonly TownWard[]): readonly ElectionRecord[] {
     return wards.map(({ uuid }) => this.#office.network.record(uuid))
   }
 
-  async strike(ward: Ward, people: readonly Person[]): Promise<void> {
+  async strike(ward: TownWard, people: readonly Townsperson[]): Promise<void> {
     if (people.length === 0) return
     const isSigned = await this.#each(`strike off ${namesOf(ward, people)}`, async (session) => {
       const boxes = [{ read: await session.client.election(ward.uuid) }]
@@ -125,7 +125,7 @@ export class Clerks {
     if (isSigned) for (const person of people) ward.struck.add(person)
   }
 
-  async takeBack(ward: Ward, people: readonly Person[]): Promise<void> {
+  async takeBack(ward: TownWard, people: readonly Townsperson[]): Promise<void> {
     if (people.length === 0) return
     const isSigned = await this.#request(
       `take back the strikes of ${namesOf(ward, people)}`,
@@ -138,9 +138,9 @@ export class Clerks {
   }
 
   /** Replaces or removes a code. `signers` are the places of the clerks who sign now. */
-  async revoke(ward: Ward, person: Person, kind: 'replace' | 'remove', signers = [0, 1]): Promise<boolean> {
+  async revoke(ward: TownWard, person: Townsperson, kind: 'replace' | 'remove', signers = [0, 1]): Promise<boolean> {
     let spare: number | undefined
-    const plan = async ({ client, key }: Session): Promise<AnyPlan> => {
+    const plan = async ({ client, key }: SigningSession): Promise<AnyPlan> => {
       const register = await loadVoterRegister(singleRegister(this.#records([ward])[0]!, ward.codes.register))
       const planned = await planVoterChange(client, register, { kind, person, reason: REASON }, key)
       spare = planned.spare
@@ -152,7 +152,7 @@ export class Clerks {
     return isSigned
   }
 
-  async stateTotals(ward: Ward, votes: readonly Vote[]): Promise<void> {
+  async stateTotals(ward: TownWard, votes: readonly PersonVote[]): Promise<void> {
     const { network, setting } = this.#office
     const totals = totalsOf(setting.contest, votes)
     const isSigned = await this.#each(
@@ -165,27 +165,27 @@ export class Clerks {
     if (isSigned) ward.stated = votes
   }
 
-  async #planRelease(wards: readonly Ward[], { client, key }: Session): Promise<AnyPlan> {
+  async #planRelease(wards: readonly TownWard[], { client, key }: SigningSession): Promise<AnyPlan> {
     const records = this.#records(wards)
     return planRelease(records, key, { originals: await readOriginals(client, records) })
   }
 
   /** Looks at the plan of the release, and says whether it shows a problem. */
-  async doubtRelease(wards: readonly Ward[]): Promise<boolean> {
+  async doubtRelease(wards: readonly TownWard[]): Promise<boolean> {
     let problems: readonly unknown[] = []
-    const look = async (session: Session): Promise<void> => {
+    const look = async (session: SigningSession): Promise<void> => {
       problems = (await this.#planRelease(wards, session)).problems
     }
     await this.#each('look at the release', look, this.#names.slice(0, 1))
     return problems.length > 0
   }
 
-  release(wards: readonly Ward[]): Promise<boolean> {
+  release(wards: readonly TownWard[]): Promise<boolean> {
     return this.#request('release the count', (session) => this.#planRelease(wards, session))
   }
 
   /** Cancels elections, or voids their result. */
-  cancel(wards: readonly Ward[], reason: string = REASON): Promise<boolean> {
+  cancel(wards: readonly TownWard[], reason: string = REASON): Promise<boolean> {
     return this.#request(`cancel ${wards.map(({ uuid }) => uuid).join(', ')}`, ({ key }) =>
       planChange(this.#records(wards), { kind: 'cancel' }, reason, key),
     )
@@ -198,7 +198,7 @@ export class Clerks {
   }
 
   /** Publishes and signs the roll of a corrected copy. */
-  signCopy(copy: Ward): Promise<boolean> {
+  signCopy(copy: TownWard): Promise<boolean> {
     const { roll, register, voters } = copy.codes
     return this.#each(`sign the roll of the copy ${copy.uuid}`, async (session, index) => {
       const input = {
@@ -213,7 +213,7 @@ export class Clerks {
   }
 
   /** Repeats the original's strikes in a copy. psephos finds the people. */
-  async carry(copy: Ward): Promise<void> {
+  async carry(copy: TownWard): Promise<void> {
     const original = copy.original!
     const files = { register: copy.codes.register, oldRegister: original.codes.register }
     const isSigned = await this.#each(`carry the strikes over to ${copy.uuid}`, async (session) => {
@@ -226,12 +226,12 @@ export class Clerks {
   }
 
   /** Returns the answers between which the declaration needs a lot, once any difference is accepted. */
-  tiedAnswers(wards: readonly Ward[]): readonly number[] {
+  tiedAnswers(wards: readonly TownWard[]): readonly number[] {
     const all = this.#records(wards)
     return contestsOf({ all, isPoll: wards.length > 1 }, {}, all)[0]?.ties[0]?.answers ?? []
   }
 
-  declare(wards: readonly Ward[], order: readonly number[], acceptsDifference: boolean): Promise<boolean> {
+  declare(wards: readonly TownWard[], order: readonly number[], acceptsDifference: boolean): Promise<boolean> {
     const lots = order.length === 0 ? {} : { [wards[0]!.uuid]: [{ question: 0, order }] }
     return this.#request('declare the result', ({ key }) =>
       planDeclaration({ all: this.#records(wards), isPoll: wards.length > 1 }, key, {
@@ -243,7 +243,7 @@ export class Clerks {
   }
 
   /** The second clerk loses the key. The validators admit a new one, and remove a cheat who signs nothing. */
-  async replaceKey(wards: readonly Ward[]): Promise<boolean> {
+  async replaceKey(wards: readonly TownWard[]): Promise<boolean> {
     const { network, setting } = this.#office
     const [leaving, joining] = ['registrar 2', 'registrar 4']
     const cheat = setting.hasCheat ? [aChange('registrar', { leaving: 'registrar 3' })] : []
@@ -260,19 +260,19 @@ export class Clerks {
   }
 }
 
-function approved<P extends Plan>(plan: P): Approved<P> {
+function approved<P extends ActPlan>(plan: P): ApprovedPlan<P> {
   return approve(plan, hashOfPlan(plan))
 }
 
-function linesOf(ward: Ward, people: readonly Person[]) {
+function linesOf(ward: TownWard, people: readonly Townsperson[]) {
   return people.map((person) => ({ name: person.name, credential: credentialOf(ward, person) }))
 }
 
-function namesOf({ uuid }: Ward, people: readonly Person[]): string {
+function namesOf({ uuid }: TownWard, people: readonly Townsperson[]): string {
   return `${people.map(({ name }) => name).join(', ')} in ${uuid}`
 }
 
-export function totalsOf(contest: Contest, votes: readonly Vote[]): PaperTotals {
+export function totalsOf(contest: TownContest, votes: readonly PersonVote[]): PaperTotals {
   const isRanked = contest === 'ranking'
   const piles = pilesOf(votes.map(({ choice }) => ({ numbers: marksOf(contest, choice), count: 1 })))
   return {

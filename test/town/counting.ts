@@ -2,13 +2,13 @@
 import { strict as assert } from 'node:assert'
 import { isBeforeCount } from '../../core/ledger/index.ts'
 import { MINUTE_MS } from './network.ts'
-import { CHOICES, MIN_ONLINE_BALLOTS, paperVotes, type Vote } from './people.ts'
-import type { Town } from './types.ts'
+import { CHOICES, MIN_ONLINE_BALLOTS, paperVotes, type PersonVote } from './people.ts'
+import type { TownModel } from './types.ts'
 import { wronglyStruck } from './voting.ts'
-import { RELEASE_MS, type Ward } from './ward.ts'
+import { RELEASE_MS, type TownWard } from './ward.ts'
 
 /** Brings all wards to the end of their counts. Returns whether the clerks checked all before the count. */
-export async function count(town: Town): Promise<boolean> {
+export async function count(town: TownModel): Promise<boolean> {
   const { network, wards, clerks, setting } = town
   if (!town.events.has('a lost key') && town.happens('a lost key', 0.12))
     assert.ok(await clerks.replaceKey(wards), 'dead end: a lost key gets no successor')
@@ -31,7 +31,7 @@ export async function count(town: Town): Promise<boolean> {
 }
 
 /** Returns the paper ballots as the clerks type them first. */
-function typedTotals(town: Town, { people }: Ward): readonly Vote[] {
+function typedTotals(town: TownModel, { people }: TownWard): readonly PersonVote[] {
   const votes = paperVotes(people)
   const [first] = votes
   if (first === undefined) return votes
@@ -43,7 +43,7 @@ function typedTotals(town: Town, { people }: Ward): readonly Vote[] {
 }
 
 /** The clerks fetch the missing lists, compare all lines, and count the box again. */
-async function putRight({ clerks }: Town, ward: Ward): Promise<void> {
+async function putRight({ clerks }: TownModel, ward: TownWard): Promise<void> {
   await clerks.takeBack(ward, wronglyStruck(ward))
   await clerks.strike(
     ward,
@@ -54,7 +54,7 @@ async function putRight({ clerks }: Town, ward: Ward): Promise<void> {
 }
 
 /** Decrypts a ward, and fails if the result shows anything of too few people. */
-function decrypt({ network }: Town, { uuid, people, struck }: Ward): void {
+function decrypt({ network }: TownModel, { uuid, people, struck }: TownWard): void {
   network.decrypt(uuid)
   const { result = [], mixing } = network.record(uuid)
   const online = people.filter((person) => person.online !== undefined && !struck.has(person)).length

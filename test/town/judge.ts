@@ -1,14 +1,14 @@
 /** Compares the verdict of psephos with what the people chose, and with the clerks' own notes. */
 import { strict as assert } from 'node:assert'
 import { addFigures, recordFigures } from '../../client/index.ts'
-import { type Decision, decide } from '../../client/verdict/index.ts'
+import { type DecidedElection, decide } from '../../client/verdict/index.ts'
 import { CHOICES, lastVotes, MIN_ONLINE_BALLOTS, paperVotes, plainVerdict, sums } from './people.ts'
-import type { Town } from './types.ts'
+import type { TownModel } from './types.ts'
 import { wronglyStruck } from './voting.ts'
-import type { Ward } from './ward.ts'
+import type { TownWard } from './ward.ts'
 
 /** Reads the decision as an observer does. Undefined if a ward has no result. */
-export function decisionOf({ wards, network, setting }: Town): Decision | undefined {
+export function decisionOf({ wards, network, setting }: TownModel): DecidedElection | undefined {
   const all = wards.map(({ uuid }) => recordFigures(network.record(uuid)))
   if (all.some(({ result }) => result === undefined)) return undefined
   const figures = all.length > 1 ? addFigures(all)! : all[0]!
@@ -17,7 +17,7 @@ export function decisionOf({ wards, network, setting }: Town): Decision | undefi
 }
 
 /** Writes a verdict in the words of `plainVerdict`, or as `withheld`. */
-export function verdictOf({ questions }: Decision): string {
+export function verdictOf({ questions }: DecidedElection): string {
   const { verdict } = questions[0]!
   if (verdict.status !== 'elected') return verdict.status
   if (verdict.kind === 'seats') return `elected ${verdict.elected}`
@@ -25,12 +25,12 @@ export function verdictOf({ questions }: Decision): string {
   return `elected ${verdict.counted.outcome.winners}`
 }
 
-export function peoplesVerdict({ wards, setting }: Town, lot?: readonly number[]): string {
+export function peoplesVerdict({ wards, setting }: TownModel, lot?: readonly number[]): string {
   return plainVerdict(setting.contest, lastVotes(wards.flatMap(({ people }) => people)), lot)
 }
 
 /** What the figures of the wards can show. */
-export function visibleCauses(wards: readonly Ward[]): { surplus: number; missing: number; sealed: number } {
+export function visibleCauses(wards: readonly TownWard[]): { surplus: number; missing: number; sealed: number } {
   const causes = { surplus: 0, missing: 0, sealed: 0 }
   for (const { people, struck, stated = [] } of wards) {
     const online = people.filter((person) => person.online !== undefined && !struck.has(person)).length
@@ -42,7 +42,7 @@ export function visibleCauses(wards: readonly Ward[]): { surplus: number; missin
 }
 
 /** Names a mistake in a ward that no program can see, because the figures are those of a correct count. */
-export function invisibleMistake(ward: Ward): string | undefined {
+export function invisibleError(ward: TownWard): string | undefined {
   const { people, struck, stated = [] } = ward
   const box = paperVotes(people)
   if (stated.length === box.length && JSON.stringify(stated) !== JSON.stringify(box))
@@ -53,19 +53,19 @@ export function invisibleMistake(ward: Ward): string | undefined {
 }
 
 /** Fails unless a decision states the true numbers of uncertain ballots, whether its verdict stands or not. */
-export function checkCauses({ wards }: Town, { uncertain }: Decision): void {
+export function checkCauses({ wards }: TownModel, { uncertain }: DecidedElection): void {
   const { surplus = 0, missing = 0, sealed = 0 } = uncertain ?? {}
   assert.deepEqual({ surplus, missing, sealed }, visibleCauses(wards), 'false numbers of uncertain ballots')
 }
 
 /** Fails unless a withheld verdict names its true cause, and that cause is large enough to matter. */
-export function checkWithheld(town: Town, decision: Decision): void {
+export function checkWithheld(town: TownModel, decision: DecidedElection): void {
   const { wards, setting } = town
   const { surplus, missing, sealed } = visibleCauses(wards)
   const { verdict } = decision.questions[0]!
   assert.ok(verdict.kind === 'withheld' && verdict.gap === 'uncertain', 'withheld with a false cause')
-  assert.ok(surplus + missing + sealed > 0 || wards.some(invisibleMistake), 'withheld without a cause')
-  if (setting.isWeighted || setting.contest === 'ranking' || wards.some(invisibleMistake)) return
+  assert.ok(surplus + missing + sealed > 0 || wards.some(invisibleError), 'withheld without a cause')
+  if (setting.isWeighted || setting.contest === 'ranking' || wards.some(invisibleError)) return
   const votes = lastVotes(wards.flatMap(({ people }) => people))
   const [first, second] = sums(votes, CHOICES[setting.contest].flat()).toSorted((a, b) => b - a)
   assert.ok(first! - second! <= 2 * (surplus + missing + sealed), 'needlessly withheld: the lead is clear')

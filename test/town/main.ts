@@ -2,9 +2,9 @@
 import { parseArgs } from 'node:util'
 import { groupBy } from '../../core/base/index.ts'
 import { hashNatively } from '../../node/native-hasher.ts'
-import { withRemembered } from '../simulator/elections/world/remembered.ts'
+import { withMemoized } from '../simulator/elections/world/remembered.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { type Run, runTown } from './town.ts'
+import { type TownRun, runTown } from './town.ts'
 
 const { values } = parseArgs({
   options: {
@@ -23,7 +23,7 @@ function print(line: string): void {
   process.stdout.write(`${line}\n`)
 }
 
-function printStory({ town, story }: Run): void {
+function printStory({ town, story }: TownRun): void {
   print(JSON.stringify(town.setting))
   print(story.join('\n'))
   for (const { uuid, people, struck } of town.wards) {
@@ -41,7 +41,7 @@ function printCounts(heading: string, lines: readonly string[]): void {
 await hashNatively()
 await inTemporaryDirectory(async (folder) => {
   for (const seed of seeds) {
-    const run = await withRemembered(() => runTown(seed, values['old-rules'], folder))
+    const run = await withMemoized(() => runTown(seed, values['old-rules'], folder))
     ends.push(run.isFault ? `FAULT: ${run.end}` : run.end)
     events.push(...run.town.events)
     if (values.seed) printStory(run)

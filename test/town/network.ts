@@ -1,5 +1,5 @@
 /** Runs the real ledger for the town, with a trustee, and serves it to the real client. */
-import type { Connection } from '../../apps/office/network.ts'
+import type { NetworkConnection } from '../../apps/office/network.ts'
 import { unwrap } from '../../core/base/index.ts'
 import {
   type Block,
@@ -14,7 +14,7 @@ import {
 } from '../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../network/index.ts'
 import { remembering } from '../simulator/elections/world/remembered.ts'
-import { aHub, aPeer, type View, viewOf } from '../support/client/certified-peers.ts'
+import { aHub, aPeer, type PeerView, viewOf } from '../support/client/certified-peers.ts'
 import { createClient } from '../support/client/client.ts'
 import * as ledger from '../support/ledger/ledger-builders.ts'
 import { aLongDecryption, aShuffle } from '../support/ledger/mixing-builders.ts'
@@ -23,11 +23,11 @@ export const MINUTE_MS = 60_000
 export const TRUSTEE = 'validator 1'
 const BLOCK_MS = 100
 
-export class Network {
+export class TownNetwork {
   readonly chain: ledger.TestChain
   /** The registrars' transactions, also refused ones. A cheat can send them again. */
   readonly overheard: Transaction[] = []
-  #view: View | undefined
+  #view: PeerView | undefined
 
   constructor(protocolVersion: number) {
     const genesis = ledger.aGenesis({ protocolVersion, noticeBlocks: 2, heartbeatMs: 10 * MINUTE_MS })
@@ -89,9 +89,9 @@ export class Network {
     for (const work of [aShuffle, aLongDecryption]) if (isDue()) this.block(work(chain, uuid, TRUSTEE))
   }
 
-  async connect(): Promise<Connection> {
+  async connect(): Promise<NetworkConnection> {
     const { hub, transport } = await aHub()
-    const view = (): View => {
+    const view = (): PeerView => {
       if (this.#view?.state !== this.chain.state) this.#view = viewOf(this.chain)
       return this.#view
     }

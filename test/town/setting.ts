@@ -1,20 +1,20 @@
 /** Draws the town of a seed: its contest, wards and clerks. */
 import type { Dice } from '../simulator/types.ts'
-import type { Contest } from './people.ts'
+import type { TownContest } from './people.ts'
 
 /**
  * `careful` clerks put all their mistakes right before the release. `heedful` ones do so if the plan of the
  * release shows a problem. `hasty` ones sign whatever psephos lets them sign.
  */
-export type Temper = 'careful' | 'heedful' | 'hasty'
+export type ClerkTemper = 'careful' | 'heedful' | 'hasty'
 
-export interface Setting {
+export interface TownSetting {
   /**
    * Whether the town works without reconciliation: in protocol version 5, with the verdict that a declaration
    * has there, and without being asked about a copy's paper voters. The checks must then find faults.
    */
   readonly hasOldRules: boolean
-  readonly contest: Contest
+  readonly contest: TownContest
   readonly wards: number
   readonly isWeighted: boolean
   /** Whether the draft is the desk's, or a file with `paper: true`, whose count has a deadline. */
@@ -23,10 +23,10 @@ export interface Setting {
   readonly registrars: 2 | 3
   /** Whether the third registrar works against the others. */
   readonly hasCheat: boolean
-  readonly temper: Temper
+  readonly temper: ClerkTemper
 }
 
-export function drawSetting(dice: Dice, hasOldRules: boolean): Setting {
+export function drawSetting(dice: Dice, hasOldRules: boolean): TownSetting {
   const contest = dice.chance(0.1) ? 'ranking' : dice.pick(['motion', 'mayor'] as const)
   const registrars = dice.pick([2, 3] as const)
   return {

@@ -1,16 +1,16 @@
 import { strict as assert } from 'node:assert'
-import { withRemembered } from '../simulator/elections/world/remembered.ts'
+import { withMemoized } from '../simulator/elections/world/remembered.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { type Run, runTown } from './town.ts'
+import { type TownRun, runTown } from './town.ts'
 
 /** Reading the task lists after each step takes longer than the rest of a seed. */
 const SEEDS_WITH_DESKS = 12
 
-function runAll(seeds: readonly number[], hasOldRules: boolean): Promise<readonly Run[]> {
+function runAll(seeds: readonly number[], hasOldRules: boolean): Promise<readonly TownRun[]> {
   return inTemporaryDirectory(async (folder) => {
-    const runs: Run[] = []
+    const runs: TownRun[] = []
     for (const seed of seeds)
-      runs.push(await withRemembered(() => runTown(seed, hasOldRules, folder, seed <= SEEDS_WITH_DESKS)))
+      runs.push(await withMemoized(() => runTown(seed, hasOldRules, folder, seed <= SEEDS_WITH_DESKS)))
     return runs
   })
 }

@@ -3,30 +3,30 @@ import { AssertionError, strict as assert } from 'node:assert'
 import { NEWEST_VERSION, statusOf } from '../../core/ledger/index.ts'
 import { createDice } from '../simulator/dice.ts'
 import { cheat } from './cheat.ts'
-import { Clerks } from './clerks.ts'
+import { TownClerks } from './clerks.ts'
 import { count } from './counting.ts'
 import { desksOf } from './desks.ts'
 import {
   checkCauses,
   checkWithheld,
   decisionOf,
-  invisibleMistake,
+  invisibleError,
   peoplesVerdict,
   verdictOf,
   visibleCauses,
 } from './judge.ts'
-import { Network } from './network.ts'
+import { TownNetwork } from './network.ts'
 import { CHOICES } from './people.ts'
 import { drawSetting } from './setting.ts'
-import type { Town } from './types.ts'
+import type { TownModel } from './types.ts'
 import { repeat, vote } from './voting.ts'
 import { draftWards } from './ward.ts'
 
-export interface Run {
+export interface TownRun {
   /** How the election ended, or the promise that psephos broke. */
   readonly end: string
   readonly isFault: boolean
-  readonly town: Town
+  readonly town: TownModel
   readonly story: readonly string[]
 }
 
@@ -36,7 +36,7 @@ export async function runTown(
   hasOldRules: boolean,
   folder: string,
   hasDesks = true,
-): Promise<Run> {
+): Promise<TownRun> {
   const story: string[] = []
   const town = await foundTown(seed, hasOldRules, folder, hasDesks, (line) => story.push(line))
   const { now } = Date
@@ -58,9 +58,9 @@ async function foundTown(
   folder: string,
   hasDesks: boolean,
   tell: (line: string) => void,
-): Promise<Town> {
+): Promise<TownModel> {
   const dice = createDice(`town ${seed}`)
-  const network = new Network(hasOldRules ? 5 : NEWEST_VERSION)
+  const network = new TownNetwork(hasOldRules ? 5 : NEWEST_VERSION)
   const setting = drawSetting(dice, hasOldRules)
   const place = { network, setting, folder }
   const wards = await draftWards(place)
@@ -69,7 +69,7 @@ async function foundTown(
     if (setting.hasCheat && tricks.chance(0.6)) cheat(place, tricks.pick(wards), tricks)
   }
   const events = new Set(setting.hasCheat ? ['a cheating registrar'] : [])
-  const happens: Town['happens'] = (event, chance) => {
+  const happens: TownModel['happens'] = (event, chance) => {
     if (!dice.chance(chance)) return false
     events.add(event)
     tell(`(${event})`)
@@ -77,19 +77,19 @@ async function foundTown(
   }
   const connection = await network.connect()
   const tasksOf = hasDesks ? desksOf(folder, connection, wards) : undefined
-  const clerks = new Clerks({ ...place, connection, tell, meanwhile, tasksOf })
+  const clerks = new TownClerks({ ...place, connection, tell, meanwhile, tasksOf })
   const mood = { favourite: dice.pick(CHOICES[setting.contest]), lead: dice.pick([0, 0, 0.3, 0.6]) }
   return { ...place, dice, wards, clerks, mood, events, happens }
 }
 
-async function holdElection(town: Town): Promise<string> {
+async function holdElection(town: TownModel): Promise<string> {
   const { wards, clerks, events } = town
   await vote(town)
   const hasChecked = await count(town)
   const decision = decisionOf(town)
   assert.ok(decision, 'lost votes: a ward has no result')
   const { surplus, missing, sealed } = visibleCauses(wards)
-  const invisible = wards.map(invisibleMistake).find(Boolean)
+  const invisible = wards.map(invisibleError).find(Boolean)
   if (hasChecked) assert.ok(surplus + missing === 0 && !invisible, 'a mistake cannot be put right')
   const isWithheld = verdictOf(decision) === 'withheld'
   const wasRight = verdictOf(decision) === peoplesVerdict(town)
@@ -113,7 +113,7 @@ async function holdElection(town: Town): Promise<string> {
 }
 
 /** Declares the result, with a lot if it needs one. Returns whether the verdict is that of the people. */
-async function declare(town: Town, acceptsDifference: boolean): Promise<boolean> {
+async function declare(town: TownModel, acceptsDifference: boolean): Promise<boolean> {
   const { wards, clerks, network, dice } = town
   const tied = clerks.tiedAnswers(wards)
   const lot = dice.pick(CHOICES.ranking).filter((answer) => tied.includes(answer))

@@ -1,15 +1,15 @@
 import type { Dice } from '../simulator/types.ts'
-import type { Clerks } from './clerks.ts'
-import type { Choice } from './people.ts'
-import type { Place, Ward } from './ward.ts'
+import type { TownClerks } from './clerks.ts'
+import type { PersonChoice } from './people.ts'
+import type { DraftingContext, TownWard } from './ward.ts'
 
 /** All that the steps of one seed share. */
-export interface Town extends Place {
+export interface TownModel extends DraftingContext {
   readonly dice: Dice
-  readonly wards: Ward[]
-  readonly clerks: Clerks
+  readonly wards: TownWard[]
+  readonly clerks: TownClerks
   /** A person takes the favourite with the chance `lead`, and otherwise any choice. */
-  readonly mood: { readonly favourite: Choice; readonly lead: number }
+  readonly mood: { readonly favourite: PersonChoice; readonly lead: number }
   readonly events: Set<string>
   /** Decides whether an event happens, and notes it. */
   readonly happens: (event: string, chance: number) => boolean

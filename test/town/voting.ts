@@ -2,9 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { closingOf } from '../../core/ledger/index.ts'
 import { MINUTE_MS } from './network.ts'
-import { CHOICES, type Choice, type Person } from './people.ts'
-import type { Town } from './types.ts'
-import { ballotOf, draftCopy, type Ward } from './ward.ts'
+import { CHOICES, type PersonChoice, type Townsperson } from './people.ts'
+import type { TownModel } from './types.ts'
+import { ballotOf, draftCopy, type TownWard } from './ward.ts'
 
 /** The chances that a person votes online and on paper, in each half of the voting. */
 const HABITS = [
@@ -15,7 +15,7 @@ const HABITS = [
 ] as const
 
 /** Lets the people vote until all wards have closed. */
-export async function vote(town: Town): Promise<void> {
+export async function vote(town: TownModel): Promise<void> {
   const { dice, network, wards, clerks } = town
   const habits = wards.map(() => dice.pick(HABITS))
   awaitOpening(town)
@@ -40,16 +40,16 @@ export async function vote(town: Town): Promise<void> {
   for (const [i, ward] of wards.entries()) await clerks.strike(ward, lists[i]!)
 }
 
-function awaitOpening({ network, wards }: Town): void {
+function awaitOpening({ network, wards }: TownModel): void {
   network.runUntil(Math.max(...wards.map(({ uuid }) => network.record(uuid).draft.opensAt)))
 }
 
-function choose({ dice, setting, mood }: Town): Choice {
+function choose({ dice, setting, mood }: TownModel): PersonChoice {
   return dice.chance(mood.lead) ? mood.favourite : dice.pick(CHOICES[setting.contest])
 }
 
 /** Lets some people vote. Returns those who have now put a ballot into the box. */
-function goToPolls(town: Town, ward: Ward, habit: (typeof HABITS)[number]): readonly Person[] {
+function goToPolls(town: TownModel, ward: TownWard, habit: (typeof HABITS)[number]): readonly Townsperson[] {
   const { dice } = town
   voteOnline(
     town,
@@ -61,7 +61,7 @@ function goToPolls(town: Town, ward: Ward, habit: (typeof HABITS)[number]): read
   return came
 }
 
-function voteOnline(town: Town, ward: Ward, people: readonly Person[]): void {
+function voteOnline(town: TownModel, ward: TownWard, people: readonly Townsperson[]): void {
   const { network } = town
   const ballots = people.flatMap((person) => {
     const choice = choose(town)
@@ -76,7 +76,7 @@ function voteOnline(town: Town, ward: Ward, people: readonly Person[]): void {
 }
 
 /** Returns the list that a polling station hands in on time. */
-function listOf(town: Town, { people }: Ward, came: readonly Person[]): readonly Person[] {
+function listOf(town: TownModel, { people }: TownWard, came: readonly Townsperson[]): readonly Townsperson[] {
   if (came.length === 0 || town.happens('a late list', 0.1)) return []
   const other = town.dice.pick(people)
   if (town.happens('a forgotten tick', 0.05)) return came.slice(1)
@@ -85,12 +85,12 @@ function listOf(town: Town, { people }: Ward, came: readonly Person[]): readonly
   return town.happens('a tick in the wrong line', 0.05) ? came.with(0, other) : came
 }
 
-export function wronglyStruck({ struck }: Ward): readonly Person[] {
+export function wronglyStruck({ struck }: TownWard): readonly Townsperson[] {
   return [...struck].filter(({ paper }) => paper === undefined)
 }
 
 /** A thief votes with a person's letter. The person gets a spare letter, and votes with it. */
-async function stealLetter(town: Town, ward: Ward): Promise<void> {
+async function stealLetter(town: TownModel, ward: TownWard): Promise<void> {
   const person = town.dice.pick(ward.people)
   if (ward.struck.has(person)) return
   town.happens('a stolen letter', 1)
@@ -99,7 +99,7 @@ async function stealLetter(town: Town, ward: Ward): Promise<void> {
   voteOnline(town, ward, [person])
 }
 
-async function correct(town: Town, index: number): Promise<void> {
+async function correct(town: TownModel, index: number): Promise<void> {
   assert.ok(
     await town.clerks.cancel([town.wards[index]!], 'Correction: Vos → Voss'),
     'a faulty paper cannot be cancelled',
@@ -116,7 +116,7 @@ async function correct(town: Town, index: number): Promise<void> {
 }
 
 /** Puts a copy in the place of a ward's election that has ended. Online ballots must be cast again. */
-export async function repeat(town: Town, index: number, keepsPaper: boolean): Promise<void> {
+export async function repeat(town: TownModel, index: number, keepsPaper: boolean): Promise<void> {
   await town.clerks.expectCorrection()
   const copy = await draftCopy(town, town.wards[index]!)
   for (const person of copy.people) {

@@ -1,7 +1,7 @@
 /** Drafts the wards' elections, makes their codes, and casts ballots. Seeds share codes and ballots. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import type { Voter } from '../../apps/office/reading/voters/voter-list.ts'
+import type { ListedVoter } from '../../apps/office/reading/voters/voter-list.ts'
 import { entriesOf, writeCodeSet } from '../../apps/office/register/codes/credentials.ts'
 import { pointsFor } from '../../apps/office/register/codes/issue.ts'
 import { readRoll } from '../../apps/office/register/codes/roll.ts'
@@ -26,9 +26,9 @@ import {
 import { remembering } from '../simulator/elections/world/remembered.ts'
 import { aDraftWith, draftBy } from '../support/ledger/companions.ts'
 import * as ledger from '../support/ledger/ledger-builders.ts'
-import { MINUTE_MS, type Network, TRUSTEE } from './network.ts'
-import { type Choice, type Contest, MIN_ONLINE_BALLOTS, type Person, type Vote } from './people.ts'
-import type { Setting } from './setting.ts'
+import { MINUTE_MS, type TownNetwork, TRUSTEE } from './network.ts'
+import { type PersonChoice, type TownContest, MIN_ONLINE_BALLOTS, type Townsperson, type PersonVote } from './people.ts'
+import type { TownSetting } from './setting.ts'
 
 /** How long a count with a deadline waits for its release. */
 export const RELEASE_MS: number = 30 * MINUTE_MS
@@ -37,25 +37,25 @@ const CANDIDATES = ['Voss', 'Haddad', 'Okafor']
 const SPARES = 3
 
 /** A ward's present election, and the clerks' own notes on it. */
-export interface Ward {
+export interface TownWard {
   readonly uuid: string
-  readonly people: readonly Person[]
+  readonly people: readonly Townsperson[]
   readonly codes: Codes
   /** The ward's election that this one corrects. */
-  readonly original?: Ward
+  readonly original?: TownWard
   /** The number of the spare letter that a person got. */
-  readonly letters: Map<Person, number>
+  readonly letters: Map<Townsperson, number>
   /** The number of ballots that each code has cast. */
   readonly casts: Map<string, number>
   /** The people whose strikes the clerks have signed, and not taken back. */
-  readonly struck: Set<Person>
+  readonly struck: Set<Townsperson>
   /** The paper ballots in the totals that the clerks have signed. */
-  stated?: readonly Vote[]
+  stated?: readonly PersonVote[]
 }
 
 /** The codes of the people and then of the spares, and the paths of their files. */
 interface Codes {
-  readonly voters: readonly Voter[]
+  readonly voters: readonly ListedVoter[]
   readonly secrets: readonly string[]
   readonly entries: readonly RollEntry[]
   readonly spares: readonly number[]
@@ -65,13 +65,13 @@ interface Codes {
 }
 
 /** What drafts need. `folder` gets the registers. */
-export interface Place {
-  readonly network: Network
-  readonly setting: Setting
+export interface DraftingContext {
+  readonly network: TownNetwork
+  readonly setting: TownSetting
   readonly folder: string
 }
 
-const QUESTIONS: Readonly<Record<Contest, AnyQuestion>> = {
+const QUESTIONS: Readonly<Record<TownContest, AnyQuestion>> = {
   motion: ledger.QUESTIONS[0]!,
   mayor: { question: 'Who shall be mayor?', answers: CANDIDATES, blank: false, min: 1, max: 1 },
   ranking: {
@@ -82,14 +82,14 @@ const QUESTIONS: Readonly<Record<Contest, AnyQuestion>> = {
   },
 }
 
-function ruleOf({ contest }: Setting): QuestionRule {
+function ruleOf({ contest }: TownSetting): QuestionRule {
   if (contest === 'mayor') return { kind: 'seats', seats: 1 }
   if (contest === 'ranking') return { kind: 'ranked', mistakes: 'invalid' }
   const half = { comparison: 'more-than', numerator: 1, denominator: 2, base: 'valid' } as const
   return { kind: 'motion', yes: 0, no: 1, majorities: [half] }
 }
 
-function draftOf({ network, setting }: Place, original?: ElectionRecord): AccompaniedDraft {
+function draftOf({ network, setting }: DraftingContext, original?: ElectionRecord): AccompaniedDraft {
   const reconciles = setting.draftedBy === 'desk' && !setting.hasOldRules
   const provisions: Provisions = {
     spares: SPARES,
@@ -114,7 +114,7 @@ function draftOf({ network, setting }: Place, original?: ElectionRecord): Accomp
   )
 }
 
-function peopleOf(isWeighted: boolean): readonly Person[] {
+function peopleOf(isWeighted: boolean): readonly Townsperson[] {
   return PEOPLE.map((name, i) => ({ name, weight: isWeighted ? 1 + (i % 3) : 1 }))
 }
 
@@ -136,19 +136,19 @@ const keysFor = remembering(
   (networkId, { uuid }) => toHex(networkId) + uuid,
 )
 
-async function wardOf({ folder, setting }: Place, uuid: string, people: readonly Person[]): Promise<Ward> {
+async function wardOf({ folder, setting }: DraftingContext, uuid: string, people: readonly Townsperson[]): Promise<TownWard> {
   const codes = await codesFor(folder, uuid, setting.isWeighted)
   return { uuid, people, codes, letters: new Map(), casts: new Map(), struck: new Set() }
 }
 
-function publish({ network }: Place, drafts: readonly AccompaniedDraft[]): void {
+function publish({ network }: DraftingContext, drafts: readonly AccompaniedDraft[]): void {
   const { chain } = network
   assert.deepEqual(network.block(drafts.map((draft) => draftBy(chain, draft))), [])
   assert.deepEqual(network.block(drafts.flatMap((draft) => keysFor(chain.networkId, draft))), [])
 }
 
 /** Publishes the town's election with its keys and signed rolls. */
-export async function draftWards(place: Place): Promise<Ward[]> {
+export async function draftWards(place: DraftingContext): Promise<TownWard[]> {
   const { network, setting } = place
   const { networkId } = network.chain
   const electorates = Array.from({ length: setting.wards }, (_, i) => `Ward ${i + 1}`)
@@ -171,14 +171,14 @@ export async function draftWards(place: Place): Promise<Ward[]> {
 }
 
 /** Publishes the corrected copy of a ward's election. The clerks must still sign its roll. */
-export async function draftCopy(place: Place, original: Ward): Promise<Ward> {
+export async function draftCopy(place: DraftingContext, original: TownWard): Promise<TownWard> {
   const draft = draftOf(place, place.network.record(original.uuid))
   publish(place, [draft])
   return { ...(await wardOf(place, draft.uuid, original.people)), original }
 }
 
 /** Writes a choice as the numbers of a ballot: a mark or a rank for each answer. */
-export function marksOf(contest: Contest, choice: Choice): number[] {
+export function marksOf(contest: TownContest, choice: PersonChoice): number[] {
   return QUESTIONS[contest].answers.map((_, answer) => choice.indexOf(answer) + 1)
 }
 
@@ -190,10 +190,10 @@ const encrypted = remembering(
 
 /** Makes a ballot with the newest letter of a person. */
 export function ballotOf(
-  { network, setting }: Place,
-  ward: Ward,
-  person: Person,
-  choice: Choice,
+  { network, setting }: DraftingContext,
+  ward: TownWard,
+  person: Townsperson,
+  choice: PersonChoice,
 ): Transaction {
   const spare = ward.letters.get(person)
   const code = ward.codes.secrets[spare ? PEOPLE.length + spare - 1 : ward.people.indexOf(person)]!
@@ -206,6 +206,6 @@ export function ballotOf(
 }
 
 /** Returns a person's public credential as the register has it. */
-export function credentialOf({ people, codes }: Ward, person: Person): Uint8Array {
+export function credentialOf({ people, codes }: TownWard, person: Townsperson): Uint8Array {
   return codes.entries[people.indexOf(person)]!.credential
 }

@@ -4,7 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { Inputs } from './challenges/inputs.ts'
+import { ChallengeInputs } from './challenges/inputs.ts'
 import { PROOFS } from './challenges/proofs.ts'
 import { RETURN_CODES } from './challenges/return-codes.ts'
 import { SECRETS } from './challenges/secrets.ts'
@@ -32,13 +32,13 @@ describe('the table of challenges, commitments and derived secrets', () => {
 
   for (const [name, row] of Object.entries(ROWS))
     it(`says what ${name} covers: the output changes with each input`, async () => {
-      const usual = new Inputs()
+      const usual = new ChallengeInputs()
       const output = await row(usual)
       assert.notEqual(output, undefined)
-      assert.deepEqual(await row(new Inputs()), output)
+      assert.deepEqual(await row(new ChallengeInputs()), output)
       assert.deepEqual([...usual.used].sort(), table.get(name)?.toSorted())
       for (const input of usual.used) {
-        const changed = partsOf(await row(new Inputs(input)))
+        const changed = partsOf(await row(new ChallengeInputs(input)))
         for (const [i, part] of partsOf(output).entries()) assert.notDeepEqual(changed[i], part, input)
       }
     })

@@ -5,14 +5,14 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { toHex } from '../../core/base/index.ts'
-import type { Series } from '../../core/election/rules/index.ts'
+import type { ElectionSeries } from '../../core/election/rules/index.ts'
 import { encodeTransaction, memberUuid, type PlanChange, seriesId } from '../../core/ledger/index.ts'
 import { encodeRecord, recordRoot } from '../../core/ledger/record/record.ts'
 import {
   agreed,
   atSecond,
   credentialOf,
-  placesOf,
+  rollIndexesOf,
   published,
   RANGE,
   replacing,
@@ -30,7 +30,7 @@ import {
 
 const FILE = new URL('./ledger/changes.json', import.meta.url)
 
-const SERIES: Series = {
+const SERIES: ElectionSeries = {
   kind: 'papers',
   name: 'Town',
   nonce: aDraft().uuid,
@@ -59,7 +59,7 @@ function computed(): object {
   } as const
   const draft = aDraftWith({ provisions, series: SERIES }, { uuid })
   const signature = published(chain, draft)
-  const signatures = [1, 2].map((registrar) => signature(registrar, placesOf([3, 4, 5, 6])))
+  const signatures = [1, 2].map((registrar) => signature(registrar, rollIndexesOf([3, 4, 5, 6])))
   const made = CHANGES.map((change) => agreed(chain, uuid, change))
   const waiting = (['close', 'cancel'] as const).map((kind) => agreed(chain, uuid, { kind })[0]!)
   extend(chain, [...signatures, ...made.flat()])

@@ -8,10 +8,10 @@ import { join } from 'node:path'
 import { trustOf } from '../../apps/office/network.ts'
 import { verifyDeclaration } from '../../apps/office/output/report/declaration.ts'
 import { describeDifference } from '../../apps/office/output/report/declaration-difference.ts'
-import { wordsIn } from '../../apps/office/output/report/layout-1/words.ts'
+import { layoutLocale } from '../../apps/office/output/report/layout-1/words.ts'
 import { LABELS } from '../../apps/office/output/report/layout-2/labels.ts'
 import { MESSAGES } from '../../apps/office/output/report/layout-2/messages.ts'
-import type { Trust } from '../../client/index.ts'
+import type { TrustRoot } from '../../client/index.ts'
 import { toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -22,7 +22,7 @@ const SHAPES = 'simple poll papers meeting lot paper rankings budgets lists weig
 
 describe('the declarations of ea5e889f9', () => {
   const files = new Map<string, string>()
-  let trust: Trust
+  let trust: TrustRoot
   before(() =>
     inTemporaryDirectory(async (directory) => {
       const folder = join(releasedFiles(directory, 'ea5e889f9'), 'declarations')
@@ -70,7 +70,7 @@ describe('layout 1', () => {
       return typeof value === 'string' ? [value] : Object.values(value as object).flatMap(texts)
     }
     const all = LANGUAGES.map((language) => {
-      const { format, name: _, time: __, ...messages } = wordsIn(language, 'UTC')
+      const { format, name: _, time: __, ...messages } = layoutLocale(language, 'UTC')
       const numbers = counts.map((count) => [
         format.number(count, 2),
         format.votes(2 * count, 3),

@@ -18,7 +18,7 @@ import {
   encryptKey,
   type KeyPurpose,
   normalisePassphrase,
-  type Sealed,
+  type SealedSecret,
 } from '../../node/keys/keystore.ts'
 import { MIN_SCRYPT_N, SCRYPT_N } from '../../node/keys/limits.ts'
 import { decodeBackup, encodeBackup, openBackup } from '../../node/keys/trustee-backup.ts'
@@ -66,7 +66,7 @@ async function vectors(): Promise<Vectors> {
 }
 
 /** Opens a sealed secret with noble alone, after the text of the ADR. */
-async function openWithNoble({ kdf, cipher, secret }: Sealed, about: string): Promise<Uint8Array> {
+async function openWithNoble({ kdf, cipher, secret }: SealedSecret, about: string): Promise<Uint8Array> {
   const bytes = (text: string): Uint8Array => fromHex(text) ?? assert.fail(text)
   const { n: N, r, p, salt } = kdf
   const key = await scryptAsync(utf8(PASSPHRASE), bytes(salt), { N, r, p, dkLen: 32 })

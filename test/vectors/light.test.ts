@@ -16,8 +16,8 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { type LightHead, type SignedHeader, trustedFrom } from '../../client/light/block.ts'
-import { verifyStep } from '../../client/light/verify.ts'
+import { type TrustedHead, type SignedHeader, trustedFrom } from '../../client/light/block.ts'
+import { verifyHeader } from '../../client/light/verify.ts'
 import { MAX_DRIFT_MS } from '../../client/limits.ts'
 import { quorum, statementBytes } from '../../consensus/index.ts'
 import { fromHex, toHex } from '../../core/base/index.ts'
@@ -53,7 +53,7 @@ const SECOND_MS = MAX_DRIFT_MS + 1
 const nameOf = (validator: number): string => `validator ${validator}`
 const keysOf = (validators: readonly number[]) => validators.map((one) => keyOf(nameOf(one)))
 
-function signed(step: Step, trusted: LightHead): SignedHeader {
+function signed(step: Step, trusted: TrustedHead): SignedHeader {
   const { height, time, validators, nextValidators, signers } = step
   const isAdjacent = height === trusted.height + 1
   const header = {
@@ -124,7 +124,7 @@ describe('the cases of tendermint-rs for a step of a light client', () => {
  */
 function walk(one: Case, tell: (step: Step, code: string) => void, isMended = false): void {
   let set = one.initial.nextValidators
-  let trusted: LightHead = {
+  let trusted: TrustedHead = {
     networkId: NETWORK,
     height: one.initial.height,
     blockId: toHex(sha256('initial')),
@@ -135,7 +135,7 @@ function walk(one: Case, tell: (step: Step, code: string) => void, isMended = fa
     const isInvalid = isMended && step.verdict === 'INVALID'
     const next = signed(isInvalid ? { ...step, validators: set, signers: set } : step, trusted)
     const timing = { now: step.now * SECOND_MS, trustingPeriodMs: one.trustingPeriod * SECOND_MS }
-    const result = verifyStep(trusted, next, timing)
+    const result = verifyHeader(trusted, next, timing)
     tell(step, result.ok ? 'ok' : result.error.code)
     if (!result.ok) continue
     set = step.nextValidators

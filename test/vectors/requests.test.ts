@@ -17,7 +17,7 @@ import { encodeRecord, recordRoot } from '../../core/ledger/record/record.ts'
 import { strikeKey } from '../../core/ledger/state/image.ts'
 import { encodeNamedTicket } from '../../core/ledger/state/ticket-book.ts'
 import { aCopy } from '../support/client/certified-peers.ts'
-import { atSecond, credentialOf, frozenWith, placesOf } from '../support/ledger/changes.ts'
+import { atSecond, credentialOf, frozenWith, rollIndexesOf } from '../support/ledger/changes.ts'
 import { aDraftWith, DETAILED_TOTALS, draftBy } from '../support/ledger/companions.ts'
 import * as end from '../support/ledger/endings.ts'
 import { aChange, changeOffices } from '../support/ledger/governance-builders.ts'
@@ -42,7 +42,7 @@ const TOTALS: Act = { kind: 'totals', totals: { ballots: 1, counts: [[0n, 1n]] }
 const SUCCESSION = end.succeeding('registrar', 'registrar 3', 'registrar 4')
 const DECLARATION = end.declaring({ question: 0, order: [1, 0] })
 
-const ACTS: Readonly<Record<string, end.Asked>> = {
+const ACTS: Readonly<Record<string, end.RequestedAct>> = {
   move: { kind: 'move', from: atSecond(20), to: atSecond(200) },
   roll: { kind: 'roll', step: 1 },
   strike: { kind: 'strike', voters: [credentialOf(0)], step: 2 },
@@ -88,8 +88,8 @@ describe('the bytes of requests and endings', () => {
   it('are those pinned', () => {
     const { closed, declared } = all
     const signatures = {
-      ...each(ACTS, (act) => end.askedBy(declared, 'registrar 1', uuid, act)),
-      'retraction in two elections': end.askedBy(
+      ...each(ACTS, (act) => end.requestedBy(declared, 'registrar 1', uuid, act)),
+      'retraction in two elections': end.requestedBy(
         declared,
         'registrar 1',
         [uuid, `${uuid}2`],
@@ -102,10 +102,10 @@ describe('the bytes of requests and endings', () => {
     const vectors = {
       companion: DRAFT.companion,
       transactions: each(signatures, (one) => toHex(encodeTransaction(one))),
-      ids: each(ACTS, (act) => toHex(requestId(end.asking(declared, uuid, act)))),
+      ids: each(ACTS, (act) => toHex(requestId(end.requestOfAct(declared, uuid, act)))),
       records: each(all, (chain) => toHex(encodeRecord(recordOf(chain, uuid)))),
       roots: each(all, (chain) => toHex(recordRoot(recordOf(chain, uuid)))),
-      waitingStrike: toHex(closed.image.get(toHex(strikeKey(0, placesOf([0])[0]!)))![1]),
+      waitingStrike: toHex(closed.image.get(toHex(strikeKey(0, rollIndexesOf([0])[0]!)))![1]),
       waitingTicket: toHex(
         encodeNamedTicket({ ticket: credentialOf(0), exchange: 1, standing: 'named', by, waiting }),
       ),

@@ -9,7 +9,7 @@ import { digitsOf, proveShare, sealEnvelopes } from '../../core/election/return-
 import { anElection, seeded } from '../support/election/builders.ts'
 import {
   aDealtKey,
-  anAskedBallot,
+  anEnvelopeSubject,
   aPlainAnswer,
   hashOf,
   lineText,
@@ -45,7 +45,7 @@ function theVector() {
     [0, 1],
     [0, 1, 0, 1],
   ]
-  return { ...dealt, ...anAskedBallot(election, dealt.key, answers), uuid: election.uuid }
+  return { ...dealt, ...anEnvelopeSubject(election, dealt.key, answers), uuid: election.uuid }
 }
 
 describe('the vector of return codes', () => {

@@ -1,11 +1,11 @@
 /** Tells the history of every election in the recorded chains, in English and in other scripts. */
 import assert from 'node:assert/strict'
-import { loadWords } from '../../apps/office/output/report/words.ts'
+import { loadReportLocale } from '../../apps/office/output/report/words.ts'
 import { causeText, storedCause, storedCauseText } from '../../client/causes/index.ts'
-import { type Act, actSentence, type CertifiedElection } from '../../client/index.ts'
+import { type RecordedAct, actSentence, type CertifiedElection } from '../../client/index.ts'
 import { certifiedGenesis } from '../../client/questions/offices.ts'
 import { actOf } from '../../client/records/acts.ts'
-import { storyOf, turnsOf } from '../../client/records/story.ts'
+import { timelineOf, transitionsOf } from '../../client/records/story.ts'
 import type { ActTransaction } from '../../client/records/types.ts'
 import { unwrap, utf8 } from '../../core/base/index.ts'
 import * as ledger from '../../core/ledger/index.ts'
@@ -14,7 +14,7 @@ import { loadChains, type RecordedChain, replay } from './chains/recording.ts'
 
 interface Story {
   readonly record: ledger.ElectionRecord
-  readonly acts: readonly Act[]
+  readonly acts: readonly RecordedAct[]
 }
 
 function concerns(transaction: ledger.Transaction, uuid: string): transaction is ActTransaction {
@@ -55,13 +55,13 @@ function storiesIn(chain: RecordedChain): readonly Story[] {
           .filter((one) => concerns(one, draft.uuid))
           .map((one) => ({ ...actOf(one, '', header.height, registers), signedAt: header.time })),
       )
-      const turns = turnsOf(read).flatMap(([turn, at]) =>
+      const turns = transitionsOf(read).flatMap(([turn, at]) =>
         blocks
           .filter(({ header }) => header.time >= at)
           .slice(0, 1)
           .map(({ header }) => [turn, header.height]),
       )
-      return { record, acts: storyOf(read, signed, Object.fromEntries(turns)) }
+      return { record, acts: timelineOf(read, signed, Object.fromEntries(turns)) }
     })
   })
 }
@@ -75,7 +75,7 @@ describe('the stories of the recorded chains', () => {
 
   for (const language of ['ja', 'ru', 'ar'] as const)
     it(`keep every name and reason, and have no English word: ${language}`, async () => {
-      const { changes: words } = await loadWords(language, 'UTC')
+      const { changes: words } = await loadReportLocale(language, 'UTC')
       const quoted = /\u2068(.*?)\u2069/gs
       for (const act of stories.flatMap(({ acts }) => acts)) {
         const sentence = actSentence(act, words)
@@ -87,13 +87,13 @@ describe('the stories of the recorded chains', () => {
     })
 
   it('have causes that give the stored sentences again, also from the English catalogue', async () => {
-    const words = { ...(await loadWords('en')).changes, name: String }
+    const words = { ...(await loadReportLocale('en')).changes, name: String }
     for (const { record } of stories) {
       const { sentence, cause } = storedCause(record)
       if (sentence === undefined) continue
       assert.ok(cause, sentence)
-      assert.equal(causeText(cause, words), ledger.wordsOf(cause))
-      if (!sentence.endsWith('…')) assert.equal(ledger.wordsOf(cause), sentence)
+      assert.equal(causeText(cause, words), ledger.causeSentence(cause))
+      if (!sentence.endsWith('…')) assert.equal(ledger.causeSentence(cause), sentence)
     }
   })
 
@@ -103,8 +103,8 @@ describe('the stories of the recorded chains', () => {
     const draft = { ...stories[0]!.record.draft, trustees }
     const faults = [causeOf('false-complaint', { trustee, other }), causeOf('bad-share', { trustee, other })]
     const cause = causeOf('tooFewTrustees', { threshold: 2, trustees: 2, members: 0, faults })
-    assert.deepEqual(storedCause({ draft, reason: ledger.wordsOf(cause) }).cause, cause)
+    assert.deepEqual(storedCause({ draft, reason: ledger.causeSentence(cause) }).cause, cause)
     const unknown = storedCause({ draft, reason: 'something else' })
-    assert.match(storedCauseText(unknown, (await loadWords('ja')).changes), /something else/)
+    assert.match(storedCauseText(unknown, (await loadReportLocale('ja')).changes), /something else/)
   })
 })

@@ -4,10 +4,10 @@
  */
 import { type AuditOptions, auditFile } from '../../office/output/report/audit-file.ts'
 import { requireSound } from '../../office/reading/archives/sound.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 
 /** Audits a file; fails with `audit-failed` if a check fails. */
-export async function runAudit(file: string, options: AuditOptions, context: Context): Promise<void> {
+export async function runAudit(file: string, options: AuditOptions, context: CommandContext): Promise<void> {
   const audit = await auditFile(file, options, context)
   const { report, summary } = audit
   const { auditText } = await import('../../office/reading/archives/timed-audit.ts')

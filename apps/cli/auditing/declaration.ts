@@ -6,16 +6,16 @@ import { hasResult } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { readInput } from '../../office/files.ts'
 import { DECLARATION_BYTES_MAX } from '../../office/limits.ts'
-import { type NetworkOptions, trustOf } from '../../office/network.ts'
+import { type ConnectionOptions, trustOf } from '../../office/network.ts'
 import { verifyDeclaration } from '../../office/output/report/declaration.ts'
 import { declaredFigures } from '../../office/output/report/declaration-layout.ts'
 import { checkArchives } from '../../office/output/report/declared-archives.ts'
 import { soundDecision } from '../../office/output/text/records-text.ts'
 import { resultText } from '../../office/output/text/result-text.ts'
 import { oneLine } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 
-export interface DeclarationOptions extends NetworkOptions {
+export interface DeclarationOptions extends ConnectionOptions {
   /** An archive, or the directory with the archives of a poll or series. */
   readonly archive?: string
 }
@@ -24,7 +24,7 @@ export interface DeclarationOptions extends NetworkOptions {
 export async function runVerifyDeclaration(
   file: string,
   options: DeclarationOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const trust = await trustOf(options)
   const text = new TextDecoder().decode(await readInput(file, DECLARATION_BYTES_MAX))

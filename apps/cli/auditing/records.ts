@@ -10,12 +10,12 @@ import {
   hasPaperBallots,
   recordFigures,
 } from '../../../client/index.ts'
-import { optionWords, shell } from '../../../core/base/index.ts'
+import { optionArgs, shell } from '../../../core/base/index.ts'
 import { provisionsOf, statusOf } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { warn } from '../../office/message.ts'
-import type { Connection, NetworkOptions } from '../../office/network.ts'
+import type { NetworkConnection, ConnectionOptions } from '../../office/network.ts'
 import { reportElection, reportPoll, seriesReport } from '../../office/output/report/certified.ts'
 import { declarationPage } from '../../office/output/report/declaration.ts'
 import type { Language } from '../../office/output/report/languages.ts'
@@ -26,7 +26,7 @@ import {
   recordsText,
   soundDecision,
 } from '../../office/output/text/records-text.ts'
-import { type ExportOptions, exportArchives } from '../../office/reading/archives/export.ts'
+import { type ArchiveExportOptions, exportArchives } from '../../office/reading/archives/export.ts'
 import { writeHints } from '../../office/reading/archives/hints.ts'
 import { auditFailure } from '../../office/reading/archives/verify.ts'
 import { otherQuestionsMessage } from '../../office/reading/chain/other-questions.ts'
@@ -35,7 +35,7 @@ import { type WholeSeries, wholeSeries } from '../../office/reading/chain/series
 import { statusText } from '../../office/reading/chain/standing.ts'
 import { oneLine } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 
 const LACKS_CHANGES = 'An archive shows neither spare codes nor withdrawn candidates.'
 const LACKS_PAPER =
@@ -44,8 +44,8 @@ const LACKS_PAPER =
 /** Writes the archive of one election, or a directory with an archive for each election of a poll or series. */
 export async function runExport(
   id: string,
-  options: ExportOptions & { readonly hints?: boolean },
-  context: Context,
+  options: ArchiveExportOptions & { readonly hints?: boolean },
+  context: CommandContext,
 ): Promise<void> {
   const { of, archives } = await withNetwork(options, context, ({ client }) =>
     exportArchives(client, id, options.out, context),
@@ -77,7 +77,7 @@ export async function runExport(
         ...(spares || withdrawals || record.course?.eligible
           ? [LACKS_CHANGES + shell` To check them: psephos verify ${draft.uuid} ${network}`]
           : []),
-        shell`Recount it: psephos audit ${archive} ${optionWords('--hints', hints[i])}`,
+        shell`Recount it: psephos audit ${archive} ${optionArgs('--hints', hints[i])}`,
       )
       const events = (board?.height ?? -1) + 1
       const about = { election: draft.uuid, archive, bytes, phase, status: statusOf(record), events, ballots }
@@ -101,7 +101,7 @@ export async function runExport(
   context.end({ ok: true, ...fields[of] })
 }
 
-export interface RecordsOptions extends NetworkOptions {
+export interface RecordsOptions extends ConnectionOptions {
   /** The path of the HTML report. Without this option, the command prints the records as text. */
   readonly html?: string
   /** The path of the declaration. */
@@ -109,7 +109,7 @@ export interface RecordsOptions extends NetworkOptions {
   readonly language?: Language
 }
 
-export async function runRecords(id: string, options: RecordsOptions, context: Context): Promise<void> {
+export async function runRecords(id: string, options: RecordsOptions, context: CommandContext): Promise<void> {
   const { html, declaration, language } = options
   if (html !== undefined && declaration !== undefined)
     throw usageError('give --html or --declaration, not both')
@@ -145,8 +145,8 @@ export async function runRecords(id: string, options: RecordsOptions, context: C
 /** The HTML file to write, and what a declaration or a report needs for it. */
 interface PageJob {
   readonly file: string
-  readonly network: Connection
-  readonly context: Context
+  readonly network: NetworkConnection
+  readonly context: CommandContext
   readonly language: Language | undefined
 }
 

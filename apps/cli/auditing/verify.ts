@@ -1,6 +1,6 @@
 /** Implements `psephos verify UUID` and `psephos compare A.bel B.bel`. */
 
-import { hasPaperBallots, recordFigures, type Urn } from '../../../client/index.ts'
+import { hasPaperBallots, recordFigures, type UrnCounts } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
@@ -31,7 +31,7 @@ import {
 } from '../../office/reading/chain/series.ts'
 import { count, oneLine } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { type DeclarationOptions, runVerifyDeclaration } from './declaration.ts'
 
 /** The JSON of a verification, and the first problem that it found. */
@@ -43,7 +43,7 @@ interface Verified {
 export async function runVerify(
   id: string,
   options: VerifyOptions & DeclarationOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   // Ids have only letters and digits, unlike the path of a file.
   if (/[./\\]/.test(id)) return runVerifyDeclaration(id, options, context)
@@ -67,7 +67,7 @@ export async function runVerify(
 async function verifyAll(
   { id, kind, name, records, missing }: WholeSeries | WholePoll,
   options: VerifyOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<Verified> {
   const all: Verified[] = []
   const unopened = [...missing]
@@ -95,7 +95,7 @@ async function verifyAll(
   return { json: { ok: problems.length === 0, ...whole, name, members, unopened }, problem: problems[0] }
 }
 
-async function verifyOne(uuid: string, options: VerifyOptions, context: Context): Promise<Verified> {
+async function verifyOne(uuid: string, options: VerifyOptions, context: CommandContext): Promise<Verified> {
   const { certified, genesis, urn, audit, problem } = await verifyElection(
     (use) => withNetwork(options, context, use),
     uuid,
@@ -143,7 +143,7 @@ async function verifyOne(uuid: string, options: VerifyOptions, context: Context)
   return { json, problem }
 }
 
-function urnText({ ballots, leftOut, revoked = 0, sealed, struck }: Urn): string {
+function urnText({ ballots, leftOut, revoked = 0, sealed, struck }: UrnCounts): string {
   const onPaper =
     `${leftOut - revoked} of them are not in the record, ` +
     'because their voters voted on paper. The command has checked each of these ballots: enough ' +
@@ -194,7 +194,7 @@ export async function runCompare(
   earlier: string,
   later: string,
   _options: object,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const differences = orFail(
     withFile(earlier, (before) => withFile(later, (after) => compareArchives(before, after))),

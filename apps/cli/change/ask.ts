@@ -3,23 +3,23 @@
 import { usageError } from '../../office/error.ts'
 import { notesOf } from '../../office/output/text/request-preview.ts'
 import { type NamedChange, planNamedChange } from '../../office/plans/requests/by-name.ts'
-import { type OfficeOptions, withOffice } from '../connect.ts'
-import type { Context } from '../context.ts'
+import { type OfficeKeyOptions, withOffice } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
 import { release } from '../election/ending.ts'
 import { confirmAndSign, leftOutJson } from './signing.ts'
 
-interface AskOptions extends OfficeOptions {
+interface AskOptions extends OfficeKeyOptions {
   readonly reason?: string
 }
 
-export function runCancel(id: string, options: AskOptions, context: Context): Promise<void> {
+export function runCancel(id: string, options: AskOptions, context: CommandContext): Promise<void> {
   return ask(id, options, context, { kind: 'cancel' })
 }
 
 export function runClosing(
   id: string,
   options: AskOptions & { readonly to?: string; readonly now?: boolean },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const { to: typed, now = false } = options
   if (now === (typed !== undefined)) throw usageError('give either --to TIME or --now')
@@ -30,12 +30,12 @@ export function runWithdraw(
   id: string,
   name: string,
   options: AskOptions & { readonly question?: number },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   return ask(id, options, context, { kind: 'withdraw', name, question: options.question })
 }
 
-function ask(id: string, options: AskOptions, context: Context, change: NamedChange): Promise<void> {
+function ask(id: string, options: AskOptions, context: CommandContext, change: NamedChange): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
     const plan = await planNamedChange(session, id, change, options.reason)
     if ('records' in plan) return release(session, id, plan, context)

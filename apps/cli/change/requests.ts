@@ -5,8 +5,8 @@ import type { CertifiedGenesis } from '../../../client/index.ts'
 import { isoTime, shell } from '../../../core/base/index.ts'
 import { applies, type ElectionRecord, madeChanges } from '../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../office/english.ts'
-import type { NetworkOptions } from '../../office/network.ts'
-import type { Session } from '../../office/offices.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
+import type { SigningSession } from '../../office/offices.ts'
 import { outcomeJson, outcomeLines, requestLines } from '../../office/output/text/changes.ts'
 import { notesOf, retractionLines } from '../../office/output/text/request-preview.ts'
 import { requestJson, requestText } from '../../office/output/text/requests.ts'
@@ -18,11 +18,11 @@ import { planNamedRetraction, planNamedSignature } from '../../office/plans/requ
 import { requestsOf, type SignatureRequest } from '../../office/reading/chain/requests.ts'
 import { dormantRequests, outcomeOf, waitingActs } from '../../office/reading/chain/standing.ts'
 import { indent, oneLine } from '../../office/text.ts'
-import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
-import type { Context } from '../context.ts'
+import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
 import { confirmAndSign, report, requireAgreement } from './signing.ts'
 
-export function runList(id: string, options: NetworkOptions, context: Context): Promise<void> {
+export function runList(id: string, options: ConnectionOptions, context: CommandContext): Promise<void> {
   return withNetwork(options, context, async ({ client }) => {
     const records = await electionsOf(client, id)
     const genesis = await client.genesis()
@@ -51,7 +51,7 @@ function halfSigned(record: ElectionRecord): readonly SignatureRequest[] {
   )
 }
 
-function listText(record: ElectionRecord, genesis: CertifiedGenesis, { given }: Context): string {
+function listText(record: ElectionRecord, genesis: CertifiedGenesis, { given }: CommandContext): string {
   const made = madeChanges(record).flatMap((one) => [
     oneLine(madeText(one, record.draft, ENGLISH_CHANGES)),
     ...outcomeLines(outcomeOf({ record, request: one.request }), genesis).map(indent),
@@ -81,7 +81,7 @@ function listText(record: ElectionRecord, genesis: CertifiedGenesis, { given }: 
   return `Election ${electionName(record)}\n${indent(lines.join('\n'))}`
 }
 
-export function runSign(id: string, named: string, options: OfficeOptions, context: Context): Promise<void> {
+export function runSign(id: string, named: string, options: OfficeKeyOptions, context: CommandContext): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
     const plan = await planNamedSignature(session, id, named)
     context.end(await confirmAndSign(session, plan, notesOf(plan, id), context))
@@ -94,8 +94,8 @@ const ROLL = 'roll'
 export function runRetract(
   id: string,
   named: string,
-  options: OfficeOptions,
-  context: Context,
+  options: OfficeKeyOptions,
+  context: CommandContext,
 ): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
     if (named === ROLL) return retractFromRoll(session, id, context)
@@ -110,7 +110,7 @@ export function runRetract(
   })
 }
 
-async function retractFromRoll(session: Session, id: string, context: Context): Promise<void> {
+async function retractFromRoll(session: SigningSession, id: string, context: CommandContext): Promise<void> {
   const plan = planRollRetraction(await electionsOf(session.client, id), session.key)
   const names = plan.records.map((record) => `Election ${electionName(record)}`)
   const lines = [...names, 'You are about to take back your signature under the roll.']

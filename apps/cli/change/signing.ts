@@ -2,10 +2,10 @@
 
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import type { Session } from '../../office/offices.ts'
+import type { SigningSession } from '../../office/offices.ts'
 import { outcomeJson, outcomeLines } from '../../office/output/text/changes.ts'
 import { byElection, leftOutLines, previewLines } from '../../office/output/text/request-preview.ts'
-import type { Approved, Plan } from '../../office/plan.ts'
+import type { ApprovedPlan, ActPlan } from '../../office/plan.ts'
 import {
   type AnyPlan,
   isMade,
@@ -15,10 +15,10 @@ import {
 } from '../../office/plans/changes/plan.ts'
 import type { AnyStatus } from '../../office/reading/chain/standing.ts'
 import { confirmPlan, warnOfProblems } from '../confirm.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 
 /** The result of a command, as `--json` prints it. */
-export interface Reported {
+export interface RequestReport {
   readonly ok: true
   /** Whether the change is made in all elections. */
   readonly made: boolean
@@ -27,11 +27,11 @@ export interface Reported {
 
 /** Shows a plan and `notes`, signs it if the registrar agrees, and prints how its requests then stand. */
 export async function confirmAndSign(
-  session: Session,
+  session: SigningSession,
   plan: AnyPlan,
   notes: readonly string[],
-  context: Context,
-): Promise<Reported> {
+  context: CommandContext,
+): Promise<RequestReport> {
   const settled = settledOutcomes(plan)
   if (settled !== undefined) {
     warnOfProblems(context, plan)
@@ -50,11 +50,11 @@ export function leftOutJson({ leftOut }: AnyPlan): readonly object[] {
   return leftOut.map(({ record, why }) => ({ election: record.draft.uuid, why }))
 }
 
-export async function requireAgreement<P extends Plan>(
+export async function requireAgreement<P extends ActPlan>(
   plan: P,
   lines: readonly string[],
-  context: Context,
-): Promise<Approved<P>> {
+  context: CommandContext,
+): Promise<ApprovedPlan<P>> {
   if (context.isJson) context.progress(lines.join('\n'))
   const approved = await confirmPlan(context, plan, lines, 'agrees')
   if (approved !== undefined) return approved
@@ -65,8 +65,8 @@ export async function requireAgreement<P extends Plan>(
 export function report(
   outcomes: readonly AnyStatus[],
   genesis: CertifiedGenesis,
-  context: Context,
-): Reported {
+  context: CommandContext,
+): RequestReport {
   context.say(
     '',
     byElection(outcomes, (one) => outcomeLines(one, genesis)),

@@ -12,18 +12,18 @@ import {
   vacanciesOf,
 } from '../../office/plans/ending/succession.ts'
 import { oneLine } from '../../office/text.ts'
-import { type OfficeOptions, withOffice } from '../connect.ts'
-import type { Context } from '../context.ts'
+import { type OfficeKeyOptions, withOffice } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
 import { confirmAndSign } from './signing.ts'
 
-interface Options extends OfficeOptions {
+interface Options extends OfficeKeyOptions {
   readonly leaving?: string
   readonly joining?: string
   readonly asAdministrator?: boolean
   readonly reason?: string
 }
 
-export function runSuccessor(id: string, options: Options, context: Context): Promise<void> {
+export function runSuccessor(id: string, options: Options, context: CommandContext): Promise<void> {
   return withOffice(
     options.asAdministrator ? 'administrator' : 'registrar',
     options,

@@ -1,20 +1,20 @@
 /** Implements `psephos change replace`, `proxy`, `add`, `remove` and `voters`. */
 import type { Client } from '../../../client/index.ts'
-import { optionWords, shell } from '../../../core/base/index.ts'
+import { optionArgs, shell } from '../../../core/base/index.ts'
 import { isRoster, isSeriesId, seriesIdIn } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { textOf, warn } from '../../office/message.ts'
-import type { NetworkOptions } from '../../office/network.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
 import { entryText, mayHidePaperBallot } from '../../office/output/text/code-change.ts'
 import {
-  type Decision,
+  type VoterDecision,
   missedPapers,
   planVoterChange,
   unseenProblems,
 } from '../../office/plans/voters/code-change.ts'
 import { checkRegisters } from '../../office/plans/voters/strike.ts'
-import { Directory, type Person, personKey } from '../../office/reading/voters/directory.ts'
-import { cleanName, faultOfName, nameKey } from '../../office/reading/voters/names.ts'
+import { PersonDirectory, type ListedPerson, personKey } from '../../office/reading/voters/directory.ts'
+import { cleanName, voterNameError, nameKey } from '../../office/reading/voters/names.ts'
 import { weightIn } from '../../office/reading/voters/weights.ts'
 import { notePerson } from '../../office/register/codes/changes/added.ts'
 import { labelOf } from '../../office/register/codes/compare.ts'
@@ -25,11 +25,11 @@ import {
 } from '../../office/register/codes/voter-register.ts'
 import { type PapersRegisters, withPapersRegisters } from '../../office/register/rolls/series/people.ts'
 import { oneLine } from '../../office/text.ts'
-import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
-import type { Context } from '../context.ts'
+import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
 import { confirmAndSign } from './signing.ts'
 
-interface Options extends OfficeOptions {
+interface Options extends OfficeKeyOptions {
   readonly register: readonly string[]
   readonly reason?: string
   readonly number?: string
@@ -37,7 +37,7 @@ interface Options extends OfficeOptions {
   readonly paper?: readonly string[]
 }
 
-type Run = (id: string, voter: string, options: Options, context: Context) => Promise<void>
+type Run = (id: string, voter: string, options: Options, context: CommandContext) => Promise<void>
 
 function weightOf({ weightScale }: VoterRegister, { weight: typed = '1' }: Options): bigint {
   const weight = weightIn(typed, weightScale)
@@ -46,7 +46,7 @@ function weightOf({ weightScale }: VoterRegister, { weight: typed = '1' }: Optio
 }
 
 const changing =
-  (kind: Decision['kind']): Run =>
+  (kind: VoterDecision['kind']): Run =>
   (id, voter, options, context) =>
     withOffice('registrar', options, context, async (session) => {
       const { client, key } = session
@@ -93,8 +93,8 @@ export const runRemove: Run = changing('remove')
 
 export function runVoters(
   id: string,
-  options: NetworkOptions & Pick<Options, 'register'>,
-  context: Context,
+  options: ConnectionOptions & Pick<Options, 'register'>,
+  context: CommandContext,
 ): Promise<void> {
   return withNetwork(options, context, async ({ client }) => {
     const voters = await withRegistersOf(client, id, options, loadVoterRegister)
@@ -126,15 +126,15 @@ async function withRegistersOf<T>(
   return use({ all: files[0]!, papers: [{ read, register: files[0]! }] })
 }
 
-function newVoter(typed: string, { number = '' }: Options): Person {
+function newVoter(typed: string, { number = '' }: Options): ListedPerson {
   const [name, id] = [cleanName(typed), cleanName(number)]
-  const fault = faultOfName(name) ?? (id === '' ? undefined : faultOfName(id))
+  const fault = voterNameError(name) ?? (id === '' ? undefined : voterNameError(id))
   if (fault !== undefined) throw usageError(`correct the name or number of the new voter: ${fault}`)
   return { name, id }
 }
 
-function voterIn({ people }: VoterRegister, name: string): Person {
-  const found = new Directory(people).find({ name })
+function voterIn({ people }: VoterRegister, name: string): ListedPerson {
+  const found = new PersonDirectory(people).find({ name })
   if (typeof found === 'object') return found
   const who = found === undefined ? 'no voter in the register is' : 'several voters are'
   throw new OfficeError(
@@ -144,7 +144,7 @@ function voterIn({ people }: VoterRegister, name: string): Person {
 }
 
 /** Fails if a public reason has all parts of a voter's name. */
-export function requireNameless(reason: string | undefined, { name }: Person): void {
+export function requireNameless(reason: string | undefined, { name }: ListedPerson): void {
   const words = (text = ''): readonly string[] =>
     text
       .split(/[^\p{L}\p{M}\p{N}]+/u)
@@ -160,10 +160,10 @@ function papersOf({ elections }: VoterRegister, { paper = [] }: Options): readon
   const chosen = drafts.filter(({ name }) => paper.includes(name))
   if (chosen.length > 0 && chosen.length === paper.length) return chosen.map(({ uuid }) => uuid)
   const names = drafts.map(({ name }) => name)
-  const option = shell`"${optionWords('--paper', names)}"`
+  const option = shell`"${optionArgs('--paper', names)}"`
   throw usageError(`name the voter's ballot papers; for all of them, add ${option}`)
 }
 
-function say(entries: readonly VoterChangeRow[], context: Context): void {
+function say(entries: readonly VoterChangeRow[], context: CommandContext): void {
   context.say(...entries.map((entry) => oneLine(textOf(entryText(entry), 'en'))))
 }

@@ -22,7 +22,7 @@ import { countedPabulib } from '../../office/reading/budgets/write.ts'
 import { loadMapping, saveMapping } from '../../office/reading/tables/mapping-file.ts'
 import { mappingTable } from '../../office/reading/tables/mapping-table.ts'
 import { count, oneLine } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import type { Prompter } from '../prompter.ts'
 
 interface Options extends Omit<CountOptions, 'mapping'>, BudgetOptions {
@@ -36,7 +36,7 @@ interface Options extends Omit<CountOptions, 'mapping'>, BudgetOptions {
 const BUDGET_OPTIONS: readonly string[] = ['funding', 'minimumVotes']
 const SHARED_OPTIONS: readonly string[] = ['tieOrder', 'withdraw', 'encoding', 'out', 'yes', 'json']
 
-export async function runCount(files: readonly string[], options: Options, context: Context): Promise<void> {
+export async function runCount(files: readonly string[], options: Options, context: CommandContext): Promise<void> {
   const { out, mapping: mappingFile, saveMapping: savedFile, ...rest } = options
   const isBudget = files.some(isBudgetFile)
   await checkOptions(files, isBudget, options)

@@ -2,9 +2,9 @@
 import { BALLOTS_IN_FILE_MAX } from '../../office/limits.ts'
 import { type PrintOptions, printBallots } from '../../office/output/report/print-ballots.ts'
 import { count, oneLine } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 
-export async function runPrint(file: string, options: PrintOptions, context: Context): Promise<void> {
+export async function runPrint(file: string, options: PrintOptions, context: CommandContext): Promise<void> {
   const { files, ballots, question, uuid } = await printBallots(file, options, context)
   const where =
     files.length === 1

@@ -10,17 +10,17 @@ import { credentialSecret, parseCredential, publicCredential } from '../../../co
 import { eligibleOf, isVoid } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { localTime } from '../../office/local-time.ts'
-import type { NetworkOptions } from '../../office/network.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
 import { withNetwork } from '../connect.ts'
-import type { Answers, Context } from '../context.ts'
+import type { PromptOptions, CommandContext } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
 import { type EnrolmentFile, enrolmentPath, readEnrolmentFile } from './enrolment-file.ts'
 
 export async function runCheck(
   uuid: string,
-  options: NetworkOptions & Answers & { readonly credential: string },
-  context: Context,
+  options: ConnectionOptions & PromptOptions & { readonly credential: string },
+  context: CommandContext,
 ): Promise<void> {
   const { credential: file } = options
   requireOneStdin(file, options.passphraseFile)

@@ -1,19 +1,19 @@
 /** Implements `psephos credentials copy`. */
 
-import type { NetworkOptions } from '../../office/network.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
 import { copyCodes } from '../../office/register/codes/changes/copy.ts'
 import type { CredentialsOptions } from '../../office/register/codes/credentials.ts'
 import { registerIn } from '../../office/register/codes/credentials-file.ts'
 import { publishCommand } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { confirmVoters } from '../voters.ts'
 import { encryptingKey, type KeyOption, secretText } from './printers-key.ts'
 
 export async function runCopy(
   oldCodes: string,
-  options: CredentialsOptions & NetworkOptions & KeyOption,
-  context: Context,
+  options: CredentialsOptions & ConnectionOptions & KeyOption,
+  context: CommandContext,
 ): Promise<void> {
   const encryptsWith = await encryptingKey(options, context)
   return withNetwork(options, context, async ({ client }) => {

@@ -5,7 +5,7 @@
 import { readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
-import { jsonOf, ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { jsonOf, ok, type CodedError, type Result, refuse } from '../../../core/base/index.ts'
 import { isFailure, ofFile } from '../../office/error.ts'
 import { readText, replaceFile } from '../../office/files.ts'
 
@@ -80,7 +80,7 @@ export async function readEnrolmentFile(credential: string): Promise<EnrolmentFi
   return text === undefined ? undefined : ofFile(path, parseEnrolmentFile(text))
 }
 
-export function parseEnrolmentFile(text: string): Result<EnrolmentFile, Refusal<'enrolment-malformed'>> {
+export function parseEnrolmentFile(text: string): Result<EnrolmentFile, CodedError<'enrolment-malformed'>> {
   const wrong = refuse('enrolment-malformed', 'it is damaged, or is not a file of psephos')
   const read = SHAPE.safeParse(jsonOf(text))
   return read.success ? ok(read.data) : wrong

@@ -7,17 +7,17 @@ import { shell } from '../../../core/base/index.ts'
 import { isFailure, OfficeError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
-import type { NetworkOptions } from '../../office/network.ts'
-import { tellCustody } from '../../office/plans/drafts/custody.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
+import { printCustody } from '../../office/plans/drafts/custody.ts'
 import { oneLine } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
-import type { Answers, Context } from '../context.ts'
+import type { PromptOptions, CommandContext } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
 import { ballotFiles } from '../voting/ballot-files.ts'
 import { optionToReplace, type ReplacesOption, replacesIn } from '../voting/replaces.ts'
 
-export interface ExchangeOptions extends NetworkOptions, Answers, ReplacesOption {
+export interface ExchangeCommandOptions extends ConnectionOptions, PromptOptions, ReplacesOption {
   /** A file with the letter's code, or `-` for standard input. */
   readonly letter: string
   readonly out: string
@@ -25,7 +25,7 @@ export interface ExchangeOptions extends NetworkOptions, Answers, ReplacesOption
   readonly keep?: string
 }
 
-export async function runExchange(uuid: string, options: ExchangeOptions, context: Context): Promise<void> {
+export async function runExchange(uuid: string, options: ExchangeCommandOptions, context: CommandContext): Promise<void> {
   const { letter, out, timeout, keep } = options
   requireOneStdin(letter, options.passphraseFile)
   const replaces = replacesIn(options)
@@ -40,7 +40,7 @@ export async function runExchange(uuid: string, options: ExchangeOptions, contex
       const prepared = await client.prepareExchange(uuid, code)
       const { election, credential, closesAt, wasExchanged } = prepared
       const { draft } = (await client.election(election)).record
-      await tellCustody(client, election, context)
+      await printCustody(client, election, context)
       if (wasExchanged)
         context.warn(
           'this letter has been exchanged before. The last exchange counts, ' +

@@ -7,13 +7,13 @@ import { type HandedIn, registrarsIn } from '../../../client/index.ts'
 import { moveDurably } from '../../../node/file-system.ts'
 import { OfficeError } from '../../office/error.ts'
 import { count, oneLine } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { type EnrolmentFile, enrolmentPath, readEnrolmentFile, writeEnrolmentFile } from './enrolment-file.ts'
-import { reasonOfRefusal } from './refusals.ts'
+import { explainRejection } from './refusals.ts'
 
 const NEXT = 'Repeat the command with all servers after --log-in: it logs in at the next one'
 
-export const IN_DOUBT =
+export const UNCONFIRMED_ADVICE =
   'Enrol again with another --out, and another server first after --log-in, or your entry may not count'
 
 /**
@@ -22,7 +22,7 @@ export const IN_DOUBT =
  */
 export function unconfirmed({ receipts, refusals, needed }: HandedIn, help: string): OfficeError {
   const [{ code, message } = { code: 'receipt-invalid', message: '' }] = refusals
-  const reason = reasonOfRefusal(code, message)
+  const reason = explainRejection(code, message)
   const servers = count(registrarsIn(receipts), 'server')
   const stored = `${servers} of the ${needed} that are needed stored your entry`
   const what = receipts.length === 0 ? reason : `only ${stored}, so it may not count: ${reason}`
@@ -33,7 +33,7 @@ export function unconfirmed({ receipts, refusals, needed }: HandedIn, help: stri
  * Tells the voter under which name the enrolment servers have stored the entry, and what to do if the name is
  * wrong.
  */
-export function sayEnrolledAs({ enrolledAs }: HandedIn, { say, warn }: Context): void {
+export function printEnrolledAs({ enrolledAs }: HandedIn, { say, warn }: CommandContext): void {
   const again =
     'enrol again with another --out and another server first after --log-in, and tell the registrars'
   if (enrolledAs === 'unconfirmed')
@@ -74,9 +74,9 @@ export async function markAsSent(out: string, file: EnrolmentFile, server: strin
  * Tells the voter that an earlier run has already enrolled the credential. The message cannot show the name
  * under which it was enrolled, because the enrolment file does not record that name.
  */
-export function sayHandedIn(out: string, file: EnrolmentFile, context: Context): void {
+export function printHandedIn(out: string, file: EnrolmentFile, context: CommandContext): void {
   const { election, hidesWhoVotes, closesAt, receipts } = file
-  if (file.isInDoubt) context.warn(`a server has refused your entry, so you may not be enrolled. ${IN_DOUBT}`)
+  if (file.isInDoubt) context.warn(`a server has refused your entry, so you may not be enrolled. ${UNCONFIRMED_ADVICE}`)
   context.say(
     `The credential in ${out} was handed in before, ` +
       `and ${count(registrarsIn(receipts), 'server')} stored it. ` +
@@ -107,7 +107,7 @@ export function sayHandedIn(out: string, file: EnrolmentFile, context: Context):
  *   voter does, and then replace it.
  * - A server that has seen the nonce could already hold a token for that nonce, older than the voter's token.
  */
-export async function setAside(out: string, { nonce }: EnrolmentFile, { warn }: Context): Promise<void> {
+export async function setAside(out: string, { nonce }: EnrolmentFile, { warn }: CommandContext): Promise<void> {
   const aside = `${out}.unconfirmed-${nonce.slice(0, 8)}`
   await moveDurably(out, aside)
   await moveDurably(enrolmentPath(out), enrolmentPath(aside))

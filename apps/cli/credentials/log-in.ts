@@ -15,24 +15,24 @@ import { setTimeout as wait } from 'node:timers/promises'
 import {
   type Client,
   type DeskNotice,
-  doubtsIn,
+  warningsIn,
   type HandedIn,
   logInAddress,
   readDesk,
   registrarsIn,
-  takeToken,
+  fetchToken,
 } from '../../../client/index.ts'
 import { reasonOf, shell, toHex } from '../../../core/base/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
-import type { Connection, NetworkOptions } from '../../office/network.ts'
-import { tellCustody } from '../../office/plans/drafts/custody.ts'
+import type { NetworkConnection, ConnectionOptions } from '../../office/network.ts'
+import { printCustody } from '../../office/plans/drafts/custody.ts'
 import { requireUuid } from '../../office/register/codes/credentials.ts'
 import { count, oneLine } from '../../office/text.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
 import { withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import {
   type EnrolmentFile,
   earlierEntry,
@@ -41,11 +41,11 @@ import {
   writeEnrolmentFile,
 } from './enrolment-file.ts'
 import {
-  IN_DOUBT,
+  UNCONFIRMED_ADVICE,
   markAsSent,
   otherLogIn,
-  sayEnrolledAs,
-  sayHandedIn,
+  printEnrolledAs,
+  printHandedIn,
   serversAfter,
   setAside,
   unconfirmed,
@@ -57,9 +57,9 @@ import {
   openRedirectServer,
   type RedirectServer,
 } from './redirect-server.ts'
-import { AGAIN, OR_NEXT, reasonOfRefusal } from './refusals.ts'
+import { AGAIN, OR_NEXT, explainRejection } from './refusals.ts'
 
-export interface LogInOptions extends NetworkOptions {
+export interface LogInCommandOptions extends ConnectionOptions {
   readonly election: string
   /** Addresses of enrolment servers. The voter logs in at the first one that answers. */
   readonly logIn: readonly string[]
@@ -86,7 +86,7 @@ const TOKEN_SECOND_MS = 1100
  */
 const NAMED_SERVERS_MAX = 64
 
-export async function enrolWithLogIn(options: LogInOptions, context: Context): Promise<void> {
+export async function enrolWithLogIn(options: LogInCommandOptions, context: CommandContext): Promise<void> {
   const { election: uuid, out } = options
   requireUuid(uuid)
   const before = await readEnrolmentFile(out)
@@ -94,7 +94,7 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
   else if (before.election !== uuid)
     throw usageError(`${out} is your credential for election ${before.election}; give another --out`)
   if (before !== undefined && before.receipts.length > 0 && before.failedAt === undefined)
-    return sayHandedIn(out, before, context)
+    return printHandedIn(out, before, context)
   await withNetwork(options, context, async (connection) => {
     const { client } = connection
     const logIn = serversAfter(options.logIn, before?.failedAt ?? before?.begunAt)
@@ -104,17 +104,17 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
     const file = kept ?? (await prepare(client, options, server, context))
     if (kept !== undefined)
       context.progress(`${out} has your credential already, so this log-in goes on with it`)
-    await tellCustody(client, uuid, context)
+    await printCustody(client, uuid, context)
     const handed = await logInAndHandIn(connection, file, server, options, context)
     const { receipts, refusals, hasMajority } = handed
-    const isSure = hasMajority && doubtsIn(handed, server.address, options.logIn).length === 0
+    const isSure = hasMajority && warningsIn(handed, server.address, options.logIn).length === 0
     const outcome = hasMajority ? !isSure && { isInDoubt: true } : { failedAt: server.address }
     await writeEnrolmentFile(out, { ...file, receipts, ...outcome })
     if (!hasMajority) throw unconfirmed(handed, contactText(server.notice))
-    const advice = isSure ? 'Most servers have, which is enough' : IN_DOUBT
+    const advice = isSure ? 'Most servers have, which is enough' : UNCONFIRMED_ADVICE
     for (const { desk: address, message } of refusals)
       context.warn(`server ${address} has not stored your entry: ${message}. ${advice}`)
-    sayEnrolledAs(handed, context)
+    printEnrolledAs(handed, context)
     await sayWhatNow(client, { ...file, receipts }, isSure, options, context)
     context.end({
       ok: true,
@@ -132,9 +132,9 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
 
 /** Finds the first enrolment server that answers and is open for this election. */
 async function chooseServer(
-  { logIn, election }: LogInOptions,
+  { logIn, election }: LogInCommandOptions,
   network: string,
-  { warn }: Context,
+  { warn }: CommandContext,
 ): Promise<ChosenServer> {
   let failure: unknown
   for (const address of logIn) {
@@ -168,9 +168,9 @@ function requireOpen({ opensAt, closesAt, contact, time: now = Date.now() }: Des
 /** Makes the credential and writes it to its file. Then writes the enrolment file with the entry to send. */
 async function prepare(
   client: Client,
-  { election, out }: LogInOptions,
+  { election, out }: LogInCommandOptions,
   { address, notice: { registrar, contact, closesAt } }: ChosenServer,
-  { progress }: Context,
+  { progress }: CommandContext,
 ): Promise<EnrolmentFile> {
   progress('reading the election, and making your credential on this machine')
   const made = await client.prepareLogIn(election, await earlierEntry(out, election))
@@ -193,11 +193,11 @@ async function prepare(
 
 /** Lets the voter try to log in until a token arrives, and then sends the entry exactly once. */
 async function logInAndHandIn(
-  { client }: Connection,
+  { client }: NetworkConnection,
   file: EnrolmentFile,
   { address, notice }: ChosenServer,
-  options: LogInOptions,
-  context: Context,
+  options: LogInCommandOptions,
+  context: CommandContext,
 ): Promise<HandedIn> {
   const redirects = await openRedirectServer(file.nonce, options.port)
   try {
@@ -208,7 +208,7 @@ async function logInAndHandIn(
       if ('refused' in result) {
         if (result.refused === OTHER_NONCE) throw otherLogIn(address)
         const otherServer = options.logIn.length > 1 ? OR_NEXT : ''
-        context.warn(`${reasonOfRefusal(result.refused)}. ${AGAIN}${otherServer}`)
+        context.warn(`${explainRejection(result.refused)}. ${AGAIN}${otherServer}`)
         continue
       }
       context.progress(`logged in; handing your entry in at ${count(notice.desks.length, 'server')}`)
@@ -232,7 +232,7 @@ async function withToken(
   server: string,
 ): Promise<Exclude<LogInResult, { reference: string }>> {
   if (!('reference' in result)) return result
-  return takeToken({ desk: server, ...result }).then(
+  return fetchToken({ desk: server, ...result }).then(
     (token) => ({ token }),
     () => ({ refused: 'not-logged-in' }),
   )
@@ -243,8 +243,8 @@ const contactText = ({ contact }: DeskNotice): string => (contact === undefined 
 async function showLogInUrl(
   logInUrl: string,
   { provider, closesAt }: DeskNotice,
-  { open = false }: LogInOptions,
-  { progress }: Context,
+  { open = false }: LogInCommandOptions,
+  { progress }: CommandContext,
 ): Promise<void> {
   const isShown = open && (await openBrowser(logInUrl))
   progress(
@@ -262,8 +262,8 @@ async function showLogInUrl(
  */
 async function nextLogIn(
   redirects: RedirectServer,
-  { out }: LogInOptions,
-  { signal, terminal }: Context,
+  { out }: LogInCommandOptions,
+  { signal, terminal }: CommandContext,
 ): Promise<LogInResult> {
   const stop = signal()
   const done = new AbortController()
@@ -306,8 +306,8 @@ async function sayWhatNow(
   client: Client,
   { hidesWhoVotes, closesAt, receipts }: EnrolmentFile,
   isSure: boolean,
-  { election: uuid, out }: LogInOptions,
-  context: Context,
+  { election: uuid, out }: LogInCommandOptions,
+  context: CommandContext,
 ): Promise<void> {
   const { draft } = (await client.election(uuid)).record
   const servers = registrarsIn(receipts)

@@ -73,8 +73,8 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
     if (request.method !== 'POST') return answerWithPage(response)
     let body = ''
     try {
-      for await (const piece of request.setEncoding('utf8')) {
-        body += piece
+      for await (const chunk of request.setEncoding('utf8')) {
+        body += chunk
         if (body.length > BODY_LENGTH_MAX) break
       }
     } catch {

@@ -32,7 +32,7 @@ export const OR_NEXT = '. Or stop the command and repeat it: it then takes the n
  * Says what a refusal means, and what to do. An enrolment server may send codes that this release does not
  * know.
  */
-export function reasonOfRefusal(code: string, message: string = code.slice(0, 40)): string {
+export function explainRejection(code: string, message: string = code.slice(0, 40)): string {
   return Object.hasOwn(REASONS, code)
     ? REASONS[code as DeskFailure['code']]
     : `the enrolment server refuses it: ${message}`

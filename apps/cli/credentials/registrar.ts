@@ -8,8 +8,8 @@ import { votesText } from '../../../client/format/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { isSeriesId } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
-import { ENROLMENT_FAULTS_MAX, LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
-import type { NetworkOptions } from '../../office/network.ts'
+import { ENROLMENT_ERRORS_MAX, LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
 import { loadElection } from '../../office/output/letters/election-file.ts'
 import { readLanguage } from '../../office/output/letters/language.ts'
 import { type LettersOptions, templateIn, writeLetters } from '../../office/output/letters/letters.ts'
@@ -35,7 +35,7 @@ import { generateTickets, type TicketsOptions } from '../../office/register/roll
 import { count, indent, pairs, table } from '../../office/text.ts'
 import { publishCommand } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
 import { confirmVoters, listInUse, votersForLetters } from '../voters.ts'
 import { encryptingKey, type KeyOption, printersKey, secretText } from './printers-key.ts'
@@ -43,7 +43,7 @@ import { encryptingKey, type KeyOption, printersKey, secretText } from './printe
 type GenerateOptions = CredentialsOptions & KeyOption & { readonly draft?: string }
 
 /** Makes a private credential for each voter, and the public roll. */
-export async function runGenerate(typed: GenerateOptions, context: Context): Promise<void> {
+export async function runGenerate(typed: GenerateOptions, context: CommandContext): Promise<void> {
   await requireNoCodes(typed.out)
   const given = { ...typed, encryptsWith: await encryptingKey(typed, context) }
   const { election, reserve } = given
@@ -81,7 +81,7 @@ async function withReturnCodes(options: GenerateOptions): Promise<CredentialsOpt
 }
 
 /** Makes a ticket for each voter's letter, and a roll for each exchange. */
-export async function runTickets(file: string, options: TicketsOptions, context: Context): Promise<void> {
+export async function runTickets(file: string, options: TicketsOptions, context: CommandContext): Promise<void> {
   const { out } = options
   const list = await confirmVoters(options.voters, options, context)
   const { election, exchanges: made } = await generateTickets(file, list, options, context)
@@ -104,13 +104,13 @@ export async function runTickets(file: string, options: TicketsOptions, context:
 export async function runCollect(
   entries: readonly string[],
   options: CollectOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const { election } = options
   const collected = await collectRoll(entries, (await listInUse(options, context))!, options, context)
   if ('faults' in collected) {
     const { length } = collected.faults
-    const faults = collected.faults.slice(0, ENROLMENT_FAULTS_MAX)
+    const faults = collected.faults.slice(0, ENROLMENT_ERRORS_MAX)
     context.say(...faults, ...(faults.length < length ? [`... and ${length - faults.length} more`] : []))
     context.end({ ok: false, faults, count: length })
     const found = length === 1 ? 'one fault' : `${length} faults`
@@ -136,7 +136,7 @@ export async function runCollect(
 function filesText(
   election: string,
   roll: string,
-  { given }: Context,
+  { given }: CommandContext,
   files?: IssuedFiles,
 ): readonly string[] {
   const { credentials, letters, register, reserveRegister } = files ?? {}
@@ -160,7 +160,7 @@ function filesText(
  * Warns that the election's file was not checked against the network. The command works offline, and cannot
  * tell who wrote the file.
  */
-function warnOfUnchecked(file: string, context: Context): void {
+function warnOfUnchecked(file: string, context: CommandContext): void {
   context.warn(
     `the name and the times in ${file} are not checked against the network. They must come from your own ` +
       '"psephos election show UUID --json", not from a file that the administrator gave you',
@@ -170,8 +170,8 @@ function warnOfUnchecked(file: string, context: Context): void {
 /** Writes the letters for the credentials that `generate` has made. */
 export async function runLetters(
   directory: string,
-  options: LettersOptions & NetworkOptions & KeyOption,
-  context: Context,
+  options: LettersOptions & ConnectionOptions & KeyOption,
+  context: CommandContext,
 ): Promise<void> {
   const { out } = options
   const key = await printersKey(options, context)
@@ -212,8 +212,8 @@ export async function runLetters(
 /** If the options name a network, compares the texts beside the check numbers, and tests the trustees. */
 async function compareSheets(
   directory: string,
-  options: LettersOptions & NetworkOptions,
-  context: Context,
+  options: LettersOptions & ConnectionOptions,
+  context: CommandContext,
 ): Promise<void> {
   const { sheets } = await loadElection(options.draft)
   if (sheets === undefined) return
@@ -250,7 +250,7 @@ interface TemplateOptions extends LetterRules {
 /** Prints the default template of the voters' letter. */
 export function runTemplate(
   { language: tag, page = false, exchange = false, ...rules }: TemplateOptions,
-  context: Context,
+  context: CommandContext,
 ): void {
   const language = readLanguage(tag, rules)
   const template = templateIn(language, exchange ? 'exchange' : page ? 'page' : 'plain')
@@ -261,8 +261,8 @@ export function runTemplate(
 /** Deletes the private files in a directory. */
 export async function runForget(
   directory: string,
-  options: NetworkOptions & { readonly keepRegister?: boolean },
-  context: Context,
+  options: ConnectionOptions & { readonly keepRegister?: boolean },
+  context: CommandContext,
 ): Promise<void> {
   if ((await returnSecretsIn(directory)).length > 0) {
     if ((options.home ?? options.genesis) === undefined)

@@ -6,13 +6,13 @@ import { createCredential, createEnrolment, enrolmentTexts } from '../../../core
 import { systemRandom } from '../../../node/random.ts'
 import { usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
-import { faultOfName } from '../../office/reading/voters/names.ts'
+import { voterNameError } from '../../office/reading/voters/names.ts'
 import { requireUuid } from '../../office/register/codes/credentials.ts'
 import { enrolmentLine } from '../../office/register/codes/enrolments-file.ts'
-import type { Context } from '../context.ts'
-import type { LogInOptions } from './log-in.ts'
+import type { CommandContext } from '../context.ts'
+import type { LogInCommandOptions } from './log-in.ts'
 
-export interface EnrolOptions extends Omit<LogInOptions, 'logIn'> {
+export interface EnrolOptions extends Omit<LogInCommandOptions, 'logIn'> {
   /** The voter's name in the registrar's list. Required without a log-in. */
   readonly name?: string
   readonly logIn?: readonly string[]
@@ -25,7 +25,7 @@ export interface EnrolOptions extends Omit<LogInOptions, 'logIn'> {
  * public part. The voter gives the registrar only the public part, so no registrar can vote in the voter's
  * place.
  */
-export async function runEnrol(options: EnrolOptions, context: Context): Promise<void> {
+export async function runEnrol(options: EnrolOptions, context: CommandContext): Promise<void> {
   const { election: uuid, out, entry, logIn } = options
   if (logIn !== undefined) {
     if (options.name !== undefined || entry !== undefined)
@@ -39,7 +39,7 @@ export async function runEnrol(options: EnrolOptions, context: Context): Promise
         'or --name NAME if you hand in your credential yourself',
     )
   const name = options.name.trim()
-  const fault = faultOfName(name)
+  const fault = voterNameError(name)
   if (fault !== undefined) throw usageError(`--name: ${fault}`)
   if (entry !== undefined) await requireFree(entry)
   const credential = createCredential(systemRandom)

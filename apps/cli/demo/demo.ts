@@ -28,7 +28,7 @@ import { writeCompanion } from '../../office/reading/archives/companion.ts'
 import { writeProofs } from '../../office/reading/archives/proofs.ts'
 import { checksTable, timedAudit } from '../../office/reading/archives/timed-audit.ts'
 import { readStructured } from '../../office/reading/tables/structured.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { startDaemons } from '../daemons.ts'
 import { createTestnet } from '../founding/testnet.ts'
 import { holdOpenElection } from './open.ts'
@@ -39,7 +39,7 @@ import {
   type DemoElection,
   readDemoElection,
 } from './questions.ts'
-import { awaitNetwork, type Stage, withRetries } from './stage.ts'
+import { awaitNetwork, type DemoStage, withRetries } from './stage.ts'
 import { awaitResult, castBallots, decryptersOf } from './story.ts'
 import { countInTheClear, createVoters, isSameResult, resultJson } from './voters.ts'
 
@@ -61,7 +61,7 @@ const ARCHIVE_NAME = 'election.bel'
 const RECEIPT_NAME = 'receipt.json'
 
 interface DemoOutcome {
-  readonly stage: Stage
+  readonly stage: DemoStage
   readonly uuid: string
   readonly ballots: number
   readonly record: ElectionRecord
@@ -73,7 +73,7 @@ interface DemoOutcome {
   readonly faults: readonly string[]
 }
 
-export async function runDemo(options: DemoOptions, context: Context): Promise<void> {
+export async function runDemo(options: DemoOptions, context: CommandContext): Promise<void> {
   const election = await electionOfFile(options.election)
   await withDirectory(options, (directory) => runNetwork(options, { context, directory, election }))
 }
@@ -84,7 +84,7 @@ export async function runDemo(options: DemoOptions, context: Context): Promise<v
  */
 async function runNetwork(
   { validators, voters, open = false, minutes, election: file }: DemoOptions,
-  surroundings: Pick<Stage, 'context' | 'directory' | 'election'>,
+  surroundings: Pick<DemoStage, 'context' | 'directory' | 'election'>,
 ): Promise<void> {
   const { context, directory, election } = surroundings
   const founding = { validators, registrars: 1, pages: open, name: 'psephos demo' }
@@ -119,7 +119,7 @@ async function runNetwork(
   context.end(summary)
 }
 
-async function runElection(stage: Stage): Promise<DemoOutcome> {
+async function runElection(stage: DemoStage): Promise<DemoOutcome> {
   const { connection, directory, voters, election } = stage
   const slowness = await awaitNetwork(stage)
   const { draft, voting } = await holdInTime(stage, { slowness }, async (draft) => {
@@ -155,7 +155,7 @@ async function runElection(stage: Stage): Promise<DemoOutcome> {
  * Audits the archive, prints the result, and returns the output for `--json`. Fails with `demo-failed` if a
  * check fails.
  */
-async function conclude(outcome: DemoOutcome, context: Context): Promise<object> {
+async function conclude(outcome: DemoOutcome, context: CommandContext): Promise<object> {
   const { stage, uuid, record, result, expected } = outcome
   const { election, voters, directory, testnet } = stage
   context.progress('auditing the archive')
@@ -196,7 +196,7 @@ async function conclude(outcome: DemoOutcome, context: Context): Promise<object>
   throw new OfficeError('demo-failed', `${faults.join('; ')}; the logs and the archive are in ${directory}`)
 }
 
-function suggest({ uuid, stage }: DemoOutcome, context: Context): void {
+function suggest({ uuid, stage }: DemoOutcome, context: CommandContext): void {
   const { directory, testnet } = stage
   const home = here(testnet.nodes[0]?.home ?? '')
   context.say(

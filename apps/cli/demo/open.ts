@@ -17,7 +17,7 @@ import { count } from '../../office/text.ts'
 import { send } from '../../office/transact.ts'
 import { openBrowser } from '../browser.ts'
 import { holdInTime, prepareElection } from './prepare.ts'
-import { awaitNetwork, pause, STEP_TIMEOUT_S, type Stage, withRetries } from './stage.ts'
+import { awaitNetwork, pause, STEP_TIMEOUT_S, type DemoStage, withRetries } from './stage.ts'
 import { awaitResult } from './story.ts'
 import { createVoters } from './voters.ts'
 
@@ -32,7 +32,7 @@ const NEIGHBOURS = 20
 const NEIGHBOURS_UNTIL = 0.6
 
 /** The `--json` output for the election of `--open`. */
-export interface OpenElection {
+export interface OpenElectionReport {
   readonly election: string
   readonly closesAt: string
   /** Addresses that open the voters' page, each with a different voting code. */
@@ -46,9 +46,9 @@ export interface OpenElection {
  * user stops the demo. Calls `onOpen` as soon as people can vote.
  */
 export async function holdOpenElection(
-  surroundings: Omit<Stage, 'voters'>,
+  surroundings: Omit<DemoStage, 'voters'>,
   minutes: number,
-  onOpen: (open: OpenElection) => void,
+  onOpen: (open: OpenElectionReport) => void,
 ): Promise<void> {
   const { context, connection, testnet, election } = surroundings
   const voters = createVoters(VISITORS + NEIGHBOURS, election.questions, election.weights, systemRandom)
@@ -84,12 +84,12 @@ export async function holdOpenElection(
   }
 }
 
-interface Invitation extends Pick<OpenElection, 'voting' | 'results'> {
+interface Invitation extends Pick<OpenElectionReport, 'voting' | 'results'> {
   readonly closesAt: number
   readonly minutes: number
 }
 
-async function invite({ voting, results, closesAt, minutes }: Invitation, { context }: Stage): Promise<void> {
+async function invite({ voting, results, closesAt, minutes }: Invitation, { context }: DemoStage): Promise<void> {
   const [own = '', ...others] = voting
   const time = clockTime(closesAt).slice(11, 16)
   const hasOpened = !context.isJson && (await openBrowser(own))
@@ -111,7 +111,7 @@ async function invite({ voting, results, closesAt, minutes }: Invitation, { cont
  * with the next.
  */
 async function neighboursVote(
-  { context, connection, voters }: Stage,
+  { context, connection, voters }: DemoStage,
   { uuid, closesAt }: ElectionDraft,
   election: AnyElection,
   issued: readonly IssuedCredential[],

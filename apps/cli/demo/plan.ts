@@ -14,7 +14,7 @@ import {
   verifyAnyBallots,
 } from '../../../core/election/index.ts'
 import { createAnyBallot, createAnyElection } from '../../../core/election/internal.ts'
-import type { Choice } from '../../office/random-choice.ts'
+import type { RandomChoice } from '../../office/random-choice.ts'
 
 /**
  * The processor time, in milliseconds, to create one ballot, to verify one ballot, and to multiply one curve
@@ -42,7 +42,7 @@ const SAMPLE_BALLOTS = 4
 const SAMPLE_MULTIPLICATIONS = 8
 
 /** Measures the cost of a ballot, in a throw-away election with the same questions. */
-export function measureBallot(questions: readonly AnyQuestion[], choice: Choice, random: Random): BallotCost {
+export function measureBallot(questions: readonly AnyQuestion[], choice: RandomChoice, random: Random): BallotCost {
   const uuid = createUuid(random)
   const { publicKey } = createTrusteeKey(randomScalar(random), random)
   const scalar = randomScalar(random)

@@ -24,12 +24,12 @@ import { OfficeError, orFail } from '../../office/error.ts'
 import { writeNewFile } from '../../office/files.ts'
 import { loadPartyKey } from '../../office/offices.ts'
 import { publishRoll, signRoll } from '../../office/plans/rolls/roll-transactions.ts'
-import { accompanied } from '../../office/reading/drafts/translations.ts'
+import { attachCompanion } from '../../office/reading/drafts/translations.ts'
 import { type IssuedCredential, issueCredentials } from '../../office/register/codes/credentials.ts'
 import { readRoll } from '../../office/register/codes/roll.ts'
 import { sendAndWait } from '../../office/transact.ts'
 import { measureBallot, planTimes } from './plan.ts'
-import { isTransient, STEP_TIMEOUT_S, type Stage, seconds, withRetries } from './stage.ts'
+import { isTransient, STEP_TIMEOUT_S, type DemoStage, seconds, withRetries } from './stage.ts'
 
 /**
  * Maximum factor by which the demo stretches an election's planned times. If that is still too short, the
@@ -38,7 +38,7 @@ import { isTransient, STEP_TIMEOUT_S, type Stage, seconds, withRetries } from '.
 const PATIENCE_MAX = 64
 
 /** The extra time that an election gets. The planned time is multiplied by `slowness` and by `patience`. */
-export interface Allowance {
+export interface TimeAllowance {
   /** Greater than 1 if the idle network takes longer than its heartbeat interval to make a block. */
   readonly slowness: number
   /** Greater than 1 if an earlier election of this demo ran out of time. */
@@ -55,8 +55,8 @@ export interface Allowance {
  * drafts another election with twice the time.
  */
 export async function holdInTime<T>(
-  stage: Stage,
-  allowance: Omit<Allowance, 'patience'>,
+  stage: DemoStage,
+  allowance: Omit<TimeAllowance, 'patience'>,
   hold: (draft: ElectionDraft) => Promise<T>,
 ): Promise<T> {
   const { client } = stage.connection
@@ -78,7 +78,7 @@ export async function holdInTime<T>(
  * Drafts the election. Its times are planned from the cost of a ballot on this machine, and multiplied by the
  * factors in `allowance`.
  */
-async function draftElection(stage: Stage, allowance: Allowance): Promise<ElectionDraft> {
+async function draftElection(stage: DemoStage, allowance: TimeAllowance): Promise<ElectionDraft> {
   const { slowness, patience } = allowance
   const { context, connection, testnet, election, voters } = stage
   const cost = measureBallot(election.questions, voters[0]?.choices[0] ?? [], systemRandom)
@@ -105,7 +105,7 @@ async function draftElection(stage: Stage, allowance: Allowance): Promise<Electi
     opensAt,
     closesAt: opensAt + openForMs,
   }
-  const draft = orFail(accompanied(plain, { rules: election.rules }, NEWEST_VERSION))
+  const draft = orFail(attachCompanion(plain, { rules: election.rules }, NEWEST_VERSION))
   const body = draftBody(draft, party.publicKey)
   const transaction = signTransaction(connection.trust.networkId, body, privateKey)
   await withRetries(context, () =>
@@ -123,7 +123,7 @@ async function draftElection(stage: Stage, allowance: Allowance): Promise<Electi
  * happens once both the roll and the key are ready.
  */
 export async function prepareElection(
-  stage: Stage,
+  stage: DemoStage,
   uuid: string,
 ): Promise<{ readonly election: AnyElection; readonly issued: readonly IssuedCredential[] }> {
   const [issued] = await Promise.all([publishVoters(stage, uuid), awaitKey(stage, uuid)])
@@ -135,7 +135,7 @@ export async function prepareElection(
   return { election, issued }
 }
 
-async function publishVoters(stage: Stage, uuid: string): Promise<readonly IssuedCredential[]> {
+async function publishVoters(stage: DemoStage, uuid: string): Promise<readonly IssuedCredential[]> {
   const { context, connection, testnet, voters, directory } = stage
   const voterList = voters.map(({ weight }, i) => ({ name: `voter-${i + 1}`, weight }))
   const issued = issueCredentials(uuid, voterList)
@@ -152,7 +152,7 @@ async function publishVoters(stage: Stage, uuid: string): Promise<readonly Issue
   return issued
 }
 
-async function awaitKey({ context, connection }: Stage, uuid: string): Promise<void> {
+async function awaitKey({ context, connection }: DemoStage, uuid: string): Promise<void> {
   let tell: ((ceremony: Ceremony) => void) | undefined
   const isDone = ({ draft }: ElectionRecord, ceremony: Ceremony): boolean => {
     tell ??= ceremonyWatcher(

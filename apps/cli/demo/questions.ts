@@ -1,15 +1,15 @@
 /** Provides the questions of a demo: either the defaults, or those in the `--election` file. */
 import * as z from 'zod'
-import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../../core/base/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../core/election/index.ts'
-import type { Rules } from '../../../core/election/rules/index.ts'
+import type { ElectionRules } from '../../../core/election/rules/index.ts'
 import { readRuled } from '../../office/reading/drafts/rules.ts'
 
 export interface DemoElection {
   readonly name: string
   readonly description: string
   readonly questions: readonly AnyQuestion[]
-  readonly rules?: Rules
+  readonly rules?: ElectionRules
   /**
    * The weights of the voters. The list repeats if there are more voters than weights. Undefined for a roll
    * without weights.
@@ -74,12 +74,12 @@ const FILE = z.strictObject({
 })
 
 /** Parses the content of the `--election` file: a list of questions, or an object with such a list. */
-export function readDemoElection(json: unknown): Result<DemoElection, Refusal<'election-invalid'>> {
+export function readDemoElection(json: unknown): Result<DemoElection, CodedError<'election-invalid'>> {
   const parsed = FILE.safeParse(Array.isArray(json) ? { questions: json } : json)
   if (!parsed.success) {
     const issue = parsed.error.issues[0]
-    const place = issue?.path.join('.') ?? ''
-    const prefix = place === '' ? '' : `"${place}": `
+    const fieldPath = issue?.path.join('.') ?? ''
+    const prefix = fieldPath === '' ? '' : `"${fieldPath}": `
     return refuse('election-invalid', `${prefix}${issue?.message ?? 'malformed'}`)
   }
   const { name, description, weights } = parsed.data

@@ -5,15 +5,15 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { decodeStatus } from '../../../network/index.ts'
 import { interrupted, isFailure, OfficeError } from '../../office/error.ts'
-import type { Connection } from '../../office/network.ts'
-import type { Context } from '../context.ts'
+import type { NetworkConnection } from '../../office/network.ts'
+import type { CommandContext } from '../context.ts'
 import type { Testnet } from '../founding/testnet.ts'
 import type { DemoElection } from './questions.ts'
 import type { DemoVoter } from './voters.ts'
 
-export interface Stage {
-  readonly context: Context
-  readonly connection: Connection
+export interface DemoStage {
+  readonly context: CommandContext
+  readonly connection: NetworkConnection
   readonly testnet: Testnet
   readonly directory: string
   readonly election: DemoElection
@@ -33,7 +33,7 @@ export function isTransient(error: unknown): boolean {
 }
 
 /** Repeats `act` while it fails with a transient error, for at most {@link STEP_TIMEOUT_S}. */
-export async function withRetries<T>(context: Context, act: () => Promise<T>): Promise<T> {
+export async function withRetries<T>(context: CommandContext, act: () => Promise<T>): Promise<T> {
   const deadline = performance.now() + STEP_TIMEOUT_S * 1000
   for (;;) {
     try {
@@ -45,7 +45,7 @@ export async function withRetries<T>(context: Context, act: () => Promise<T>): P
   }
 }
 
-export async function pause(context: Context, ms: number): Promise<void> {
+export async function pause(context: CommandContext, ms: number): Promise<void> {
   await wait(ms, undefined, { signal: context.signal() }).catch(interrupted)
 }
 
@@ -66,7 +66,7 @@ const HEIGHT_INTERVAL_MS = 100
  * heartbeat interval, but at least 1.
  */
 export async function awaitNetwork(
-  stage: Pick<Stage, 'context' | 'connection' | 'testnet'>,
+  stage: Pick<DemoStage, 'context' | 'connection' | 'testnet'>,
 ): Promise<number> {
   const { context, testnet } = stage
   const [first, ...others] = testnet.nodes
@@ -87,7 +87,7 @@ export async function awaitNetwork(
 }
 
 async function reachHeight(
-  { context, connection }: Pick<Stage, 'context' | 'connection'>,
+  { context, connection }: Pick<DemoStage, 'context' | 'connection'>,
   { name, address }: Testnet['nodes'][number],
   height: number,
 ): Promise<number> {
@@ -101,7 +101,7 @@ async function reachHeight(
   }
 }
 
-async function heightOf({ transport }: Connection, address: string): Promise<number> {
+async function heightOf({ transport }: NetworkConnection, address: string): Promise<number> {
   try {
     const peer = await transport.dial(address)
     for await (const chunk of transport.request(peer, 'status', new Uint8Array(0))) {

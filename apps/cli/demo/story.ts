@@ -31,9 +31,9 @@ import { OfficeError } from '../../office/error.ts'
 import { loadPartyKey } from '../../office/offices.ts'
 import type { IssuedCredential } from '../../office/register/codes/credentials.ts'
 import { send } from '../../office/transact.ts'
-import { pause, STEP_TIMEOUT_S, type Stage, seconds, withRetries } from './stage.ts'
+import { pause, STEP_TIMEOUT_S, type DemoStage, seconds, withRetries } from './stage.ts'
 
-export interface Voting {
+export interface DemoVoting {
   readonly cast: number
   readonly receipt: string
   /** The election's archive after every voter had voted once, before the second ballots. */
@@ -49,11 +49,11 @@ const LOOK_INTERVAL_MS = 500
  * election closes before all ballots are final.
  */
 export async function castBallots(
-  stage: Stage,
+  stage: DemoStage,
   draft: ElectionDraft,
   election: AnyElection,
   issued: readonly IssuedCredential[],
-): Promise<Voting> {
+): Promise<DemoVoting> {
   const { context, connection, voters } = stage
   const { client } = connection
   const { uuid } = draft
@@ -97,7 +97,7 @@ export async function castBallots(
   return { cast: total, halfWay: archive, receipt }
 }
 
-export async function awaitResult(stage: Stage, draft: ElectionDraft): Promise<CertifiedElection> {
+export async function awaitResult(stage: DemoStage, draft: ElectionDraft): Promise<CertifiedElection> {
   const { context, connection } = stage
   const leftMs = Math.max(0, draft.closesAt - Date.now())
   context.progress(`closing in ${seconds(leftMs)} s`)
@@ -115,7 +115,7 @@ export async function awaitResult(stage: Stage, draft: ElectionDraft): Promise<C
 }
 
 /** Releases a count that waits because the network stood still, as it does while a laptop sleeps. */
-async function release({ context, connection, testnet }: Stage, read: CertifiedElection): Promise<void> {
+async function release({ context, connection, testnet }: DemoStage, read: CertifiedElection): Promise<void> {
   context.progress('tally: the network stood still over the closing, so the registrar releases the count')
   const [keyPath = ''] = testnet.registrarKeys
   const { party, privateKey } = await loadPartyKey(keyPath, testnet.genesis.registrars, 'registrar')
@@ -148,7 +148,7 @@ interface Prepared {
  * second ballot (1).
  */
 async function prepareBallots(
-  { context, voters }: Stage,
+  { context, voters }: DemoStage,
   election: AnyElection,
   issued: readonly IssuedCredential[],
   round: 0 | 1,
@@ -167,7 +167,7 @@ async function prepareBallots(
 }
 
 async function handIn(
-  { context, connection }: Stage,
+  { context, connection }: DemoStage,
   draft: ElectionDraft,
   ballots: readonly TransactionOf<'ballot'>[],
   { before, total }: { readonly before: number; readonly total: number },

@@ -6,13 +6,13 @@ import { compareBytes } from '../../../core/base/index.ts'
 import type { Random } from '../../../core/crypto/index.ts'
 import { type AnyQuestion, choiceCount, isNumbers } from '../../../core/election/index.ts'
 import type { AnyResult } from '../../../core/election/internal.ts'
-import { type Choice, randomChoice } from '../../office/random-choice.ts'
+import { type RandomChoice, randomChoice } from '../../office/random-choice.ts'
 import { toInteger, toJson } from '../../office/text.ts'
 
 export interface DemoVoter {
   readonly weight: bigint
   /** The content of the voter's one or two ballots. A second ballot replaces the first. */
-  readonly choices: readonly [Choice] | readonly [Choice, Choice]
+  readonly choices: readonly [RandomChoice] | readonly [RandomChoice, RandomChoice]
 }
 
 /** Every nth voter votes twice; this is n. */

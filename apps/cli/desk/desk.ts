@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline'
 import { lockFileOf, startDesk } from '../../desk/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { openBrowser } from '../browser.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 
 interface DeskCommand {
   readonly port?: number
@@ -26,7 +26,7 @@ interface OpenDesk {
 export async function runDesk(
   folder: string | undefined,
   { port, open = false, background = false }: DeskCommand,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const signal = context.signal()
   if (background) return tell(await openInBackground(folder, port, context), { open, background }, context)
@@ -40,7 +40,7 @@ export async function runDesk(
 async function tell(
   { url, folder, isOther }: OpenDesk,
   { open, background }: Required<Omit<DeskCommand, 'port'>>,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const isShown = open && (await openBrowser(lockFileOf(folder)))
   const state = isOther ? 'is open already' : 'is open'
@@ -61,7 +61,7 @@ async function tell(
 async function openInBackground(
   folder: string | undefined,
   port: number | undefined,
-  { self }: Context,
+  { self }: CommandContext,
 ): Promise<OpenDesk> {
   const [program = process.execPath, ...first] = self
   const options = [...(port === undefined ? [] : ['--port', String(port)]), '--json']

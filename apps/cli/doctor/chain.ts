@@ -1,11 +1,11 @@
 /** Checks the newest block and the protocol version, by a node's certified answers. */
-import type { Trust } from '../../../client/index.ts'
+import type { TrustRoot } from '../../../client/index.ts'
 import { durationText, reasonOf } from '../../../core/base/index.ts'
 import { amendedAt, type Genesis, longestRestMs, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { withClient } from '../../office/network.ts'
 import { risksOf, versionIn } from '../../office/risks.ts'
-import type { Context } from '../context.ts'
-import { about, type Basis, type Finding } from './findings.ts'
+import type { CommandContext } from '../context.ts'
+import { resultMakers, type CheckBasis, type DoctorResult } from './findings.ts'
 import { BLOCK_DELAY_MS } from './limits.ts'
 
 /**
@@ -13,11 +13,11 @@ import { BLOCK_DELAY_MS } from './limits.ts'
  * Returns the validators in office, or those of the genesis file if the node does not answer.
  */
 export async function checkChain(
-  trust: Trust,
+  trust: TrustRoot,
   addresses: readonly string[],
-  basis: Basis,
-  { signal }: Context,
-): Promise<{ readonly findings: readonly Finding[]; readonly validators: Genesis['validators'] }> {
+  basis: CheckBasis,
+  { signal }: CommandContext,
+): Promise<{ readonly findings: readonly DoctorResult[]; readonly validators: Genesis['validators'] }> {
   try {
     // The client would warn that it asks a single node, which is the purpose here.
     const quiet = { signal, warn: () => undefined }
@@ -27,7 +27,7 @@ export async function checkChain(
     const block = blockFinding(answer.height, Date.now() - answer.time, pace, basis)
     return { findings: [block, versionFinding(versionIn(answer), basis)], validators }
   } catch (error) {
-    const failure = about('blocks').fail(
+    const failure = resultMakers('blocks').fail(
       `the node gives no certified answer: ${reasonOf(error)}`,
       'run psephos status on its machine; a new network needs more than two thirds of its validators',
     )
@@ -39,9 +39,9 @@ function blockFinding(
   height: number,
   ageMs: number,
   { heartbeatMs, restMs }: { readonly heartbeatMs: number; readonly restMs: number },
-  basis: Basis,
-): Finding {
-  const blocks = about('blocks', basis)
+  basis: CheckBasis,
+): DoctorResult {
+  const blocks = resultMakers('blocks', basis)
   if (ageMs < -BLOCK_DELAY_MS)
     return blocks.warn(
       `block ${height} is dated ${durationText(-ageMs)} ahead of this machine's clock`,
@@ -54,8 +54,8 @@ function blockFinding(
   return blocks.fail(text, 'check the clock of this machine; psephos status says what the node waits for')
 }
 
-function versionFinding(version: number, basis: Basis): Finding {
-  const protocol = about('protocol', basis)
+function versionFinding(version: number, basis: CheckBasis): DoctorResult {
+  const protocol = resultMakers('protocol', basis)
   const text = `the network has protocol version ${version}`
   if (version > NEWEST_VERSION) return protocol.warn(text, 'install a newer psephos on this machine')
   if (risksOf(version).length === 0) return protocol.ok(text)

@@ -3,20 +3,20 @@ import { fromHex, toHex } from '../../../core/base/index.ts'
 import { peerAt, usableAddresses } from '../../../network/multiaddrs.ts'
 import { type PublicHome, readHome } from '../../../node/home/home.ts'
 import { loadNote } from '../../../node/home/notes.ts'
-import { runtimeProblems } from '../../../node/runtime.ts'
+import { runtimeWarnings } from '../../../node/runtime.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { serverAddress } from '../../office/output/pages/check.ts'
 import { networkOf } from '../connect.ts'
-import type { Context } from '../context.ts'
-import type { Report } from '../operating/report.ts'
+import type { CommandContext } from '../context.ts'
+import type { StatusReport } from '../operating/report.ts'
 import { loadTasks } from '../operating/status.ts'
 import { checkChain } from './chain.ts'
 import { checkBackup, checkHomeFiles } from './files.ts'
-import { about, completed, type Finding, findingsView } from './findings.ts'
+import { resultMakers, completeResults, type DoctorResult, resultsView } from './findings.ts'
 import { checkPeer, publishedAddresses } from './peer.ts'
-import { checkReach, isThisMachine, type Reach } from './reach.ts'
+import { checkReach, isThisMachine, type Reachability } from './reach.ts'
 import { checkSite } from './site.ts'
-import { taskFindings } from './tasks.ts'
+import { taskResults } from './tasks.ts'
 
 interface DoctorOptions {
   readonly network?: string
@@ -37,8 +37,8 @@ interface Target {
   readonly peers: readonly string[]
 }
 
-const NO_PAGES: Reach = {
-  findings: [about('name').notChecked('the node serves no pages', 'docs/guides/pages.md says how it can')],
+const NO_PAGES: Reachability = {
+  findings: [resultMakers('name').notChecked('the node serves no pages', 'docs/guides/pages.md says how it can')],
   hosts: [],
   isOpen: false,
 }
@@ -46,24 +46,24 @@ const NO_PAGES: Reach = {
 export async function runDoctor(
   url: string | undefined,
   options: DoctorOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const target = await targetOf(url, options, context)
   context.progress(`checking ${target.address ?? options.home}`)
   // These are no findings, because the node may run on another Node.js than this command.
-  for (const { message, advice } of runtimeProblems(Date.now())) context.warn(`${message}; ${advice}`)
-  const findings = completed(await examine(target, options, context))
+  for (const { message, advice } of runtimeWarnings(Date.now())) context.warn(`${message}; ${advice}`)
+  const findings = completeResults(await examine(target, options, context))
   if (context.signal().aborted) throw new OfficeError('interrupted', 'stopped on request before it was done')
   const bad = findings.filter(({ state }) => state === 'fail' || (options.strict && state === 'warn'))
   const isSeen = findings.some(({ check, state }) => check === 'ports' && state === 'ok')
-  context.say(...findingsView(findings, context.columns('stdout') !== undefined))
+  context.say(...resultsView(findings, context.columns('stdout') !== undefined))
   context.end({ ok: bad.length === 0 && isSeen, address: target.address, findings })
   const checks = [...new Set(bad.map(({ check }) => check))].join(', ')
   if (bad.length > 0) throw new OfficeError('checks-failed', `follow the advice for: ${checks}`)
   if (!isSeen) throw new OfficeError('no-peer', 'this machine cannot reach the node: try from another one')
 }
 
-async function targetOf(url: string | undefined, options: DoctorOptions, context: Context): Promise<Target> {
+async function targetOf(url: string | undefined, options: DoctorOptions, context: CommandContext): Promise<Target> {
   if (url === undefined && options.home === undefined)
     throw usageError("give the address of the node's pages, like vote.athens.example, or --home DIR")
   const typedId = options.network?.replace(/\s/g, '').toLowerCase()
@@ -88,8 +88,8 @@ async function targetOf(url: string | undefined, options: DoctorOptions, context
 async function examine(
   target: Target,
   options: DoctorOptions,
-  context: Context,
-): Promise<readonly Finding[]> {
+  context: CommandContext,
+): Promise<readonly DoctorResult[]> {
   const { address, home, network } = target
   const reach = address === undefined ? NO_PAGES : await checkReach(address)
   const site = reach.isOpen ? await checkSite(address!, network, context) : undefined
@@ -97,7 +97,7 @@ async function examine(
   const isHere = home !== undefined || reach.hosts.some(isThisMachine)
   const trust = home ?? site?.trust
   let { peers } = target
-  let report: Report | undefined
+  let report: StatusReport | undefined
   if (trust !== undefined) {
     const asked = site?.trust === undefined ? peers : [address!]
     const chain = await checkChain(trust, asked, network === undefined ? 'claimed' : 'certified', context)
@@ -107,13 +107,13 @@ async function examine(
     findings.push(...chain.findings, ...peer.findings)
     report = peer.report
   } else
-    findings.push(about('ports').notChecked('its port for other nodes is unknown', 'mend the pages first'))
+    findings.push(resultMakers('ports').notChecked('its port for other nodes is unknown', 'mend the pages first'))
   const isProtocolTold = findings.some(({ check, state }) => check === 'protocol' && state === 'warn')
   const tasks = await loadTasks(report, options)
-  findings.push(...taskFindings(tasks.filter(({ code }) => code !== 'protocol' || !isProtocolTold)))
+  findings.push(...taskResults(tasks.filter(({ code }) => code !== 'protocol' || !isProtocolTold)))
   if (isHere)
     findings.push(
-      about('ports').notChecked(
+      resultMakers('ports').notChecked(
         "the node's machine cannot see its firewall",
         'repeat this on another machine',
       ),

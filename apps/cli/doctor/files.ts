@@ -11,20 +11,20 @@ import { checkFiles } from '../../../node/repair/check-files.ts'
 import { AcmeStore } from '../../../node/web/acme/store.ts'
 import { hostOf } from '../../../node/web/index.ts'
 import { slowProgress } from '../../office/reporter.ts'
-import type { Context } from '../context.ts'
-import { about, type Finding } from './findings.ts'
+import type { CommandContext } from '../context.ts'
+import { resultMakers, type DoctorResult } from './findings.ts'
 import { BACKUP_AGE_MS } from './limits.ts'
 
-const BACKUP = about('backup')
+const BACKUP = resultMakers('backup')
 const MAKE_BACKUP = 'make a new one with psephos backup, and keep it on another machine'
 
 /** Reports the home's damaged files, and a failed renewal of its certificate. */
-export async function checkHomeFiles(home: PublicHome): Promise<readonly Finding[]> {
+export async function checkHomeFiles(home: PublicHome): Promise<readonly DoctorResult[]> {
   return [...(await fileFindings(home)), ...(await renewalFindings(home))]
 }
 
-async function fileFindings({ directory }: PublicHome): Promise<readonly Finding[]> {
-  const health = about('health')
+async function fileFindings({ directory }: PublicHome): Promise<readonly DoctorResult[]> {
+  const health = resultMakers('health')
   try {
     const advice = shell`stop the node, and run psephos repair --home ${directory}`
     const { faults } = await checkFiles(directory)
@@ -35,13 +35,13 @@ async function fileFindings({ directory }: PublicHome): Promise<readonly Finding
 }
 
 /** Reports the last failed attempt to get a certificate by ACME, unless a later attempt has succeeded. */
-async function renewalFindings({ directory, settings: { pages } }: PublicHome): Promise<readonly Finding[]> {
+async function renewalFindings({ directory, settings: { pages } }: PublicHome): Promise<readonly DoctorResult[]> {
   if (pages?.acme === undefined) return []
   const failures = await new AcmeStore(directory, hostOf(pages.address!), pages.acme).loadFailures()
   const last = failures.findLast(({ reason }) => reason !== undefined)
   if (last === undefined) return []
   const text = `getting a certificate failed ${durationText(Date.now() - last.at)} ago: ${last.reason}`
-  return [about('certificate', 'claimed').fail(text, last.advice ?? "see the node's log")]
+  return [resultMakers('certificate', 'claimed').fail(text, last.advice ?? "see the node's log")]
 }
 
 /** The node whose backup is expected, as far as the command knows it. */
@@ -56,8 +56,8 @@ interface Owner {
 export async function checkBackup(
   directory: string | undefined,
   owner: Owner,
-  context: Context,
-): Promise<Finding> {
+  context: CommandContext,
+): Promise<DoctorResult> {
   if (directory === undefined && owner.noted !== undefined)
     return BACKUP.notChecked('the last good one was not read again', shell`add --backup ${owner.noted}`)
   if (directory === undefined)
@@ -78,7 +78,7 @@ function backupFinding(
   { name, network, height, madeAt }: BackupManifest,
   peerId: string | undefined,
   owner: Owner,
-): Finding {
+): DoctorResult {
   const isOwnerKnown = peerId !== undefined && owner.peerId !== undefined
   if (isOwnerKnown && peerId !== owner.peerId)
     return BACKUP.fail(`it is of another node, ${name}`, MAKE_BACKUP)
@@ -92,7 +92,7 @@ function backupFinding(
 }
 
 /** Restores a backup into a temporary directory, and discards it. */
-async function requireSound(backup: string, manifest: BackupManifest, context: Context): Promise<void> {
+async function requireSound(backup: string, manifest: BackupManifest, context: CommandContext): Promise<void> {
   const progress = slowProgress(context)
   const tell = (unit: string) => (done: number, total: number) => {
     context.signal().throwIfAborted()

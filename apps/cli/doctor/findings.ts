@@ -1,6 +1,6 @@
 /** Defines the findings of `psephos doctor`, and writes them for people. */
 import { count, oneLine } from '../../office/text.ts'
-import type { Passage } from '../layout/layout.ts'
+import type { OutputPassage } from '../layout/layout.ts'
 import { withoutPeerIds } from '../peer-names.ts'
 import { TEXT_LENGTH_MAX } from './limits.ts'
 
@@ -21,27 +21,27 @@ const CHECKS = [
 type Check = (typeof CHECKS)[number]
 
 /** How the command knows: it has `seen` it, a quorum has `certified` it, or the node has only `claimed` it. */
-export type Basis = 'seen' | 'certified' | 'claimed'
+export type CheckBasis = 'seen' | 'certified' | 'claimed'
 
-export interface Finding {
+export interface DoctorResult {
   readonly check: Check
   readonly state: 'ok' | 'warn' | 'fail' | 'not-checked'
   /** Absent if it was not checked. */
-  readonly basis?: Basis
+  readonly basis?: CheckBasis
   readonly text: string
   /** What to do. Absent if the state is `ok`. */
   readonly advice?: string
 }
 
 interface Verdicts {
-  ok(text: string): Finding
-  warn(text: string, advice: string): Finding
-  fail(text: string, advice: string): Finding
-  notChecked(text: string, advice: string): Finding
+  ok(text: string): DoctorResult
+  warn(text: string, advice: string): DoctorResult
+  fail(text: string, advice: string): DoctorResult
+  notChecked(text: string, advice: string): DoctorResult
 }
 
 /** Returns the makers of a check's findings. A text may quote a server, but advice must not. */
-export function about(check: Check, basis: Basis = 'seen'): Verdicts {
+export function resultMakers(check: Check, basis: CheckBasis = 'seen'): Verdicts {
   return {
     ok: (text) => ({ check, state: 'ok', basis, text: shortLine(text) }),
     warn: (text, advice) => ({ check, state: 'warn', basis, text: shortLine(text), advice }),
@@ -57,17 +57,17 @@ function shortLine(text: string): string {
 const SEE_ABOVE = 'follow the advice for the earlier checks'
 
 /** Sorts the findings, and adds one for each check that the command did not reach. */
-export function completed(findings: readonly Finding[]): readonly Finding[] {
+export function completeResults(findings: readonly DoctorResult[]): readonly DoctorResult[] {
   return CHECKS.flatMap((check) => {
     const own = findings.filter((finding) => finding.check === check)
-    return own.length > 0 ? own : [about(check).notChecked('an earlier check did not pass', SEE_ABOVE)]
+    return own.length > 0 ? own : [resultMakers(check).notChecked('an earlier check did not pass', SEE_ABOVE)]
   })
 }
 
 const STATES = { ok: 'ok', warn: 'WARNING', fail: 'FAILED', 'not-checked': 'not checked' } as const
 
 /** Writes a row for each finding. If `isNarrow`, advice starts further left, and addresses are short. */
-export function findingsView(findings: readonly Finding[], isNarrow = false): readonly Passage[] {
+export function resultsView(findings: readonly DoctorResult[], isNarrow = false): readonly OutputPassage[] {
   const width = Math.max(...Object.values(STATES).map(({ length }) => length))
   const lines = findings.flatMap(({ check, state, basis, text, advice }) => {
     const head = `${STATES[state].padEnd(width)}  ${check.padEnd(width)}  `
@@ -83,7 +83,7 @@ export function findingsView(findings: readonly Finding[], isNarrow = false): re
       ...advised,
     ]
   })
-  const all = (state: Finding['state']): number => findings.filter((one) => one.state === state).length
+  const all = (state: DoctorResult['state']): number => findings.filter((one) => one.state === state).length
   const problems = `${count(all('warn'), 'warning')}, ${all('fail')} failed`
   return [...lines, '', `${all('ok')} ok, ${problems}, ${all('not-checked')} not checked`]
 }

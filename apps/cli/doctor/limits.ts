@@ -7,7 +7,7 @@ export const CONNECT_MS = 10_000
 /** Maximum number of addresses that are tried for a name or for a validator. */
 export const ADDRESSES_MAX = 8
 /** Maximum number of differences or health problems that are listed. */
-export const PROBLEMS_MAX = 12
+export const LISTED_ERRORS_MAX = 12
 /** Maximum length of a finding's text, which may quote a server. */
 export const TEXT_LENGTH_MAX = 700
 /** How long the newest block may be overdue: enough for several rounds with absent proposers. */

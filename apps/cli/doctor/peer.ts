@@ -1,5 +1,5 @@
 /** Connects to a node as other nodes do, and judges its report, which comes without proofs. */
-import { type Trust, validatorPages } from '../../../client/index.ts'
+import { type TrustRoot, validatorPages } from '../../../client/index.ts'
 import { reasonOf } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
 import { peerAt, usableAddresses, withoutWebSockets } from '../../../network/multiaddrs.ts'
@@ -7,18 +7,18 @@ import { MAX_CLOCK_LEAD_MS } from '../../../node/agreement/limits.ts'
 import { timeText } from '../../../node/health/checks.ts'
 import { HIGH_CLOCK_OFFSET_MS } from '../../../node/health/limits.ts'
 import { withClient } from '../../office/network.ts'
-import type { Context } from '../context.ts'
-import { askReport, type Report } from '../operating/report.ts'
-import { about, type Finding } from './findings.ts'
-import { ADDRESSES_MAX, PROBLEMS_MAX } from './limits.ts'
+import type { CommandContext } from '../context.ts'
+import { fetchReport, type StatusReport } from '../operating/report.ts'
+import { resultMakers, type DoctorResult } from './findings.ts'
+import { ADDRESSES_MAX, LISTED_ERRORS_MAX } from './limits.ts'
 
-const PORTS = about('ports')
-const CLOCK = about('clock', 'claimed')
-const HEALTH = about('health', 'claimed')
+const PORTS = resultMakers('ports')
+const CLOCK = resultMakers('clock', 'claimed')
+const HEALTH = resultMakers('health', 'claimed')
 
 /** A report, and this machine's times before the question and after the answer. */
 interface TimedReport {
-  readonly report: Report
+  readonly report: StatusReport
   readonly askedAt: number
   readonly answeredAt: number
 }
@@ -47,18 +47,18 @@ export function publishedAddresses(
 
 /** Tries each address. `isHere` says that the node runs on this machine, and so has the same clock. */
 export async function checkPeer(
-  trust: Trust,
+  trust: TrustRoot,
   addresses: readonly string[],
   isHere: boolean,
-  context: Context,
-): Promise<{ readonly findings: readonly Finding[]; readonly report?: Report }> {
+  context: CommandContext,
+): Promise<{ readonly findings: readonly DoctorResult[]; readonly report?: StatusReport }> {
   if (addresses.length === 0)
     return {
       findings: [
         PORTS.notChecked('its address for other nodes is unknown', 'give its multiaddr with --peer'),
       ],
     }
-  const ports: Finding[] = []
+  const ports: DoctorResult[] = []
   let timed: TimedReport | undefined
   for (const address of addresses)
     try {
@@ -75,20 +75,20 @@ export async function checkPeer(
   const { report, askedAt, answeredAt } = timed
   const clock = isHere
     ? CLOCK.notChecked('the node shares the clock of this machine', 'repeat this on another machine')
-    : clockFinding(report.now, askedAt, answeredAt)
+    : checkClock(report.now, askedAt, answeredAt)
   return { findings: [...ports, clock, ...upgradeFindings(report), ...healthFindings(report)], report }
 }
 
-function askTimed(trust: Trust, address: string, context: Context): Promise<TimedReport> {
+function askTimed(trust: TrustRoot, address: string, context: CommandContext): Promise<TimedReport> {
   return withClient(trust, [address], context, async ({ transport }) => {
     const peer = await transport.dial(address)
     const askedAt = Date.now()
-    return { askedAt, report: await askReport(transport, peer), answeredAt: Date.now() }
+    return { askedAt, report: await fetchReport(transport, peer), answeredAt: Date.now() }
   })
 }
 
 /** Judges the time that a node read from its clock at some moment between `askedAt` and `answeredAt`. */
-export function clockFinding(nodeTime: number, askedAt: number, answeredAt: number): Finding {
+export function checkClock(nodeTime: number, askedAt: number, answeredAt: number): DoctorResult {
   const leastMs = Math.max(nodeTime - answeredAt, askedAt - nodeTime)
   const mostMs = Math.max(nodeTime - askedAt, answeredAt - nodeTime)
   const text = `its clock differs from this machine's by at least ${timeText(leastMs)}`
@@ -99,17 +99,17 @@ export function clockFinding(nodeTime: number, askedAt: number, answeredAt: numb
   return CLOCK.ok(`its clock is within ${timeText(mostMs)} of this machine's`)
 }
 
-function upgradeFindings({ protocol: { upgrade } }: Report): readonly Finding[] {
+function upgradeFindings({ protocol: { upgrade } }: StatusReport): readonly DoctorResult[] {
   if (upgrade === undefined || upgrade.isKnown) return []
   const text = `it stops before block ${upgrade.from}, because it lacks protocol version ${upgrade.version}`
-  return [about('protocol', 'claimed').fail(text, 'install a newer release on the node before then')]
+  return [resultMakers('protocol', 'claimed').fail(text, 'install a newer release on the node before then')]
 }
 
-function healthFindings({ checks }: Report): readonly Finding[] {
+function healthFindings({ checks }: StatusReport): readonly DoctorResult[] {
   const problems = checks.flatMap(({ name, state, advice = '' }) =>
     state === 'ok' ? [] : [HEALTH[state](`${name}: ${advice}`, 'psephos status on its machine says more')],
   )
   return problems.length > 0
-    ? problems.slice(0, PROBLEMS_MAX)
+    ? problems.slice(0, LISTED_ERRORS_MAX)
     : [HEALTH.ok('the running process reports no fault')]
 }

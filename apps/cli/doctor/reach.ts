@@ -7,23 +7,23 @@ import { connect as connectTls } from 'node:tls'
 import { durationText } from '../../../core/base/index.ts'
 import { certificateUrgency } from '../../../node/health/tasks.ts'
 import { hostOf } from '../../../node/web/index.ts'
-import { about, type Finding } from './findings.ts'
+import { resultMakers, type DoctorResult } from './findings.ts'
 import { ADDRESSES_MAX, CONNECT_MS } from './limits.ts'
 
-export interface Reach {
-  readonly findings: readonly Finding[]
+export interface Reachability {
+  readonly findings: readonly DoctorResult[]
   /** The name and the IP addresses of the server. */
   readonly hosts: readonly string[]
   /** Whether the pages can be fetched from one of the addresses. */
   readonly isOpen: boolean
 }
 
-const NAME = about('name')
-const PORTS = about('ports')
-const CERTIFICATE = about('certificate')
+const NAME = resultMakers('name')
+const PORTS = resultMakers('ports')
+const CERTIFICATE = resultMakers('certificate')
 
 /** Tries each IP address of a web address, because a browser or an authority may choose any of them. */
-export async function checkReach(address: string): Promise<Reach> {
+export async function checkReach(address: string): Promise<Reachability> {
   const name = hostOf(address)
   const found = await lookup(name, { all: true }).catch(() => [])
   const all = [...new Set(found.map((one) => one.address))]
@@ -39,7 +39,7 @@ export function isThisMachine(host: string): boolean {
   return (isIP(host) === 4 && host.startsWith('127.')) || own.some(({ address }) => address === host)
 }
 
-function nameFinding(name: string, ips: readonly string[]): Finding {
+function nameFinding(name: string, ips: readonly string[]): DoctorResult {
   if (isIP(name) !== 0) return NAME.notChecked(`${name} is no name`, 'give the address that voters use')
   if (ips.length === 0)
     return NAME.fail(
@@ -51,7 +51,7 @@ function nameFinding(name: string, ips: readonly string[]): Finding {
   return NAME.ok(`${name} leads to ${ips.join(', ')}`)
 }
 
-async function checkIp(url: URL, ip: string): Promise<Omit<Reach, 'hosts'>> {
+async function checkIp(url: URL, ip: string): Promise<Omit<Reachability, 'hosts'>> {
   const hasTls = url.protocol === 'https:'
   const port = Number(url.port || (hasTls ? 443 : 80))
   const fault = await portFault(ip, port)
@@ -64,7 +64,7 @@ async function checkIp(url: URL, ip: string): Promise<Omit<Reach, 'hosts'>> {
   return { findings, isOpen: certificate.state !== 'fail' }
 }
 
-function closedPort(ip: string, port: number, fault: string): Finding {
+function closedPort(ip: string, port: number, fault: string): DoctorResult {
   if (isIP(ip) === 6 && /ENETUNREACH|EADDRNOTAVAIL/.test(fault))
     return PORTS.notChecked(`this machine has no route to ${ip}`, 'repeat this on a machine with IPv6')
   return PORTS.fail(
@@ -73,7 +73,7 @@ function closedPort(ip: string, port: number, fault: string): Finding {
   )
 }
 
-async function checkPlainPort(ip: string): Promise<Finding> {
+async function checkPlainPort(ip: string): Promise<DoctorResult> {
   const fault = await portFault(ip, 80)
   if (fault === undefined) return PORTS.ok(`port 80 of ${ip} is open`)
   return PORTS.warn(`port 80 of ${ip} is closed (${fault})`, 'open it if the certificate comes by pages.acme')
@@ -107,7 +107,7 @@ const TLS_FAULTS: readonly (readonly [code: RegExp, text: string, advice: string
   [/^/, 'shows no usable certificate', `set pages.acme or pages.certificate; ${SEE_LOG}`],
 ]
 
-async function checkCertificate(name: string, ip: string, port: number): Promise<Finding> {
+async function checkCertificate(name: string, ip: string, port: number): Promise<DoctorResult> {
   const servername = isIP(name) === 0 ? name : ''
   const socket = connectTls({ host: ip, port, servername, rejectUnauthorized: true })
   try {

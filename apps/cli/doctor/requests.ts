@@ -7,10 +7,10 @@ import {
   NetworkError,
   type Protocol,
 } from '../../../network/index.ts'
-import { about, type Finding } from './findings.ts'
+import { resultMakers, type DoctorResult } from './findings.ts'
 import { LARGE_BALLOT_BYTES, SMALL_BALLOT_BYTES } from './limits.ts'
 
-const PAGES = about('pages')
+const PAGES = resultMakers('pages')
 const NO_ELECTION = '11111111111111'
 
 type Probe = readonly [name: string, protocol: Protocol, request: Uint8Array]
@@ -23,7 +23,7 @@ export async function checkRequests(
   address: string,
   networkId: Uint8Array,
   signal: AbortSignal,
-): Promise<Finding> {
+): Promise<DoctorResult> {
   const voter = encodeVoterRequest({ uuid: NO_ELECTION, credential: filler(32), wantsOffices: false })
   const large: Probe = ['a large ballot', 'cast', filler(LARGE_BALLOT_BYTES)]
   const probes: readonly Probe[] = [

@@ -1,5 +1,5 @@
 /** Checks the pages that a server sends, and the network that they belong to. */
-import type { Trust } from '../../../client/index.ts'
+import type { TrustRoot } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { GENESIS_FILE } from '../../../node/web/index.ts'
@@ -8,20 +8,20 @@ import { checkServer, type ServerReport } from '../../office/output/pages/check.
 import { fetchPageFile } from '../../office/output/pages/fetch.ts'
 import { ownRelease } from '../../office/output/pages/release.ts'
 import { slowProgress } from '../../office/reporter.ts'
-import type { Context } from '../context.ts'
-import { about, type Finding } from './findings.ts'
-import { PROBLEMS_MAX } from './limits.ts'
+import type { CommandContext } from '../context.ts'
+import { resultMakers, type DoctorResult } from './findings.ts'
+import { LISTED_ERRORS_MAX } from './limits.ts'
 import { checkRequests } from './requests.ts'
 
-const PAGES = about('pages')
-const NETWORK = about('network')
+const PAGES = resultMakers('pages')
+const NETWORK = resultMakers('network')
 
 /** Compares a site with this release. `trust` is the site's network, unless it is not the expected one. */
 export async function checkSite(
   address: string,
   expectedId: string | undefined,
-  context: Context,
-): Promise<{ readonly findings: readonly Finding[]; readonly trust?: Trust }> {
+  context: CommandContext,
+): Promise<{ readonly findings: readonly DoctorResult[]; readonly trust?: TrustRoot }> {
   const signal = context.signal()
   const progress = slowProgress(context)
   const server = await checkServer(address, signal, (done, all) => progress(() => `${done} of ${all} files`))
@@ -46,7 +46,7 @@ export async function checkSite(
   return { findings: [...pages, requests, network], trust }
 }
 
-async function fetchTrust(address: string, signal: AbortSignal): Promise<Trust | undefined> {
+async function fetchTrust(address: string, signal: AbortSignal): Promise<TrustRoot | undefined> {
   const url = new URL(GENESIS_FILE, address)
   const file = (await fetchPageFile(url, GENESIS_BYTES_MAX, signal).catch(() => undefined))?.content
   if (file === undefined) return undefined
@@ -54,14 +54,14 @@ async function fetchTrust(address: string, signal: AbortSignal): Promise<Trust |
   return genesis.ok ? { genesis: genesis.value, networkId: networkIdOf(file) } : undefined
 }
 
-function pagesFindings({ unreachable, differences }: ServerReport, release: string): readonly Finding[] {
+function pagesFindings({ unreachable, differences }: ServerReport, release: string): readonly DoctorResult[] {
   if (unreachable !== undefined) return [PAGES.fail(unreachable, 'see the logs of the node and of its proxy')]
   if (differences.length === 0)
     return [PAGES.ok(`the server sent this command the files and headers of release ${release}`)]
   // Another release is a failure, too: a server with changed pages could simply claim to have one.
   const other = differences.find(({ what }) => what === 'release')
   if (other !== undefined)
-    return [about('pages', 'claimed').fail(other.text, 'use the same release here and on the node')]
+    return [resultMakers('pages', 'claimed').fail(other.text, 'use the same release here and on the node')]
   const advice = "psephos pages check has the details; correct the proxy, or install the node's release again"
-  return differences.slice(0, PROBLEMS_MAX).map(({ text }) => PAGES.fail(text, advice))
+  return differences.slice(0, LISTED_ERRORS_MAX).map(({ text }) => PAGES.fail(text, advice))
 }

@@ -1,10 +1,10 @@
 /** Shows the operator's tasks as findings. */
-import type { Task, TaskCode } from '../../../node/health/tasks.ts'
+import type { OperatorTask, OperatorTaskCode } from '../../../node/health/tasks.ts'
 import { oneLine } from '../../office/text.ts'
-import { about, type Basis, type Finding } from './findings.ts'
+import { resultMakers, type CheckBasis, type DoctorResult } from './findings.ts'
 
 /** How the command knows of each task. The check `protocol` has its own findings for `release`. */
-const BASES: Readonly<Record<TaskCode, Basis | undefined>> = {
+const BASES: Readonly<Record<OperatorTaskCode, CheckBasis | undefined>> = {
   decryption: 'seen',
   damage: 'seen',
   certificate: 'seen',
@@ -21,7 +21,7 @@ const BASES: Readonly<Record<TaskCode, Basis | undefined>> = {
   protocol: 'claimed',
 }
 
-export function taskFindings(tasks: readonly Task[]): readonly Finding[] {
+export function taskResults(tasks: readonly OperatorTask[]): readonly DoctorResult[] {
   return tasks.flatMap(({ code, urgency, text, command }) => {
     const basis = BASES[code]
     if (basis === undefined) return []
@@ -30,6 +30,6 @@ export function taskFindings(tasks: readonly Task[]): readonly Finding[] {
         ? "the node's log has each attempt to get one"
         : 'psephos status shows if it lasts'
     const advice = command.startsWith('psephos doctor') ? instead : oneLine(command)
-    return [about('health', basis)[urgency === 'now' ? 'fail' : 'warn'](text, advice)]
+    return [resultMakers('health', basis)[urgency === 'now' ? 'fail' : 'warn'](text, advice)]
   })
 }

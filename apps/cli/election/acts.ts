@@ -6,12 +6,12 @@ import { localTime } from '../../office/local-time.ts'
 import { codesFolder } from '../../office/register/codes/codes-folder.ts'
 import { draftedTable, listedExchanges } from '../../office/register/rolls/exchange/view.ts'
 import { oneLine, table } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { printerAdvice } from '../roll/return-key.ts'
 import { reportDraftedPapers } from '../series/election.ts'
 import { type DraftOptions, publishFile } from './publish.ts'
 
-export async function runDraft(file: string, options: DraftOptions, context: Context): Promise<void> {
+export async function runDraft(file: string, options: DraftOptions, context: CommandContext): Promise<void> {
   const drafted = await publishFile(file, options, context)
   if (drafted === undefined) {
     context.say('Nothing was drafted, because of --dry-run.')

@@ -17,7 +17,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
-import type { NetworkOptions } from '../../office/network.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
 import { planDraftWithdrawal, signChange } from '../../office/plans/changes/plan.ts'
 import { checkedReason, electionName } from '../../office/plans/changes/requests.ts'
 import { electionsOf, electoratesWith, readOrigin } from '../../office/plans/changes/scope.ts'
@@ -26,13 +26,13 @@ import { copyWithFiles } from '../../office/reading/drafts/appearance/copy.ts'
 import { copyOf, originalOf, pollCopyOf, whyUncorrectable } from '../../office/reading/drafts/copy.ts'
 import { oneLine } from '../../office/text.ts'
 import { requireAgreement } from '../change/signing.ts'
-import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
-import type { Context } from '../context.ts'
+import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
 
 export function runWithdraw(
   id: string,
-  options: OfficeOptions & { readonly reason: string },
-  context: Context,
+  options: OfficeKeyOptions & { readonly reason: string },
+  context: CommandContext,
 ): Promise<void> {
   const reason = checkedReason(options.reason)
   return withOffice('administrator', options, context, async (session) => {
@@ -57,7 +57,7 @@ async function afterWithdrawal(
   client: Client,
   id: string,
   first: ElectionRecord,
-  { given }: Context,
+  { given }: CommandContext,
 ): Promise<readonly string[]> {
   const { uuid } = first.draft
   const copy = shell`psephos election copy ${uuid} --out FILE ${given.network}`
@@ -100,8 +100,8 @@ async function afterWithdrawal(
 
 export async function runCopy(
   id: string,
-  options: NetworkOptions & { readonly out: string },
-  context: Context,
+  options: ConnectionOptions & { readonly out: string },
+  context: CommandContext,
 ): Promise<void> {
   const { out } = options
   if (isSeriesId(id))

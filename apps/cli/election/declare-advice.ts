@@ -1,13 +1,13 @@
 /** Says what the registrars must do to make provisional results final. */
-import { type Decision, openTies } from '../../../client/verdict/index.ts'
+import { type DecidedElection, openTies } from '../../../client/verdict/index.ts'
 import { shell } from '../../../core/base/index.ts'
-import type { Given } from '../advice.ts'
+import type { GivenArgs } from '../advice.ts'
 
 /** Returns the next step for these decisions; no line if none of them can be declared with a verdict. */
 export function declareAdvice(
   id: string,
-  decisions: readonly Decision[],
-  { network }: Given,
+  decisions: readonly DecidedElection[],
+  { network }: GivenArgs,
 ): readonly string[] {
   const provisional = decisions.filter(({ finality }) => finality?.status === 'provisional')
   const gaps = provisional

@@ -4,7 +4,7 @@ import { reconciliationOf } from '../../../client/index.ts'
 import { isoTime, present, shell } from '../../../core/base/index.ts'
 import { type ElectionRecord, isRoster, isSeriesId } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
-import type { Session } from '../../office/offices.ts'
+import type { SigningSession } from '../../office/offices.ts'
 import { notesOf } from '../../office/output/text/request-preview.ts'
 import { resultFields } from '../../office/output/text/result-text.ts'
 import { changePlan } from '../../office/plans/changes/plan.ts'
@@ -21,15 +21,15 @@ import { loadVoterRegister } from '../../office/register/codes/voter-register.ts
 import { withPapersRegisters } from '../../office/register/rolls/series/people.ts'
 import { oneLine } from '../../office/text.ts'
 import { confirmAndSign, leftOutJson } from '../change/signing.ts'
-import { type OfficeOptions, withOffice } from '../connect.ts'
-import type { Context } from '../context.ts'
+import { type OfficeKeyOptions, withOffice } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
 
-type EndingOptions = OfficeOptions & NamedDeclaration
+type EndingOptions = OfficeKeyOptions & NamedDeclaration
 
 export function runRelease(
   id: string,
   options: EndingOptions & { readonly register?: readonly string[] },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const { register, reason } = options
   return withOffice('registrar', options, context, async (session) => {
@@ -45,7 +45,7 @@ export function runRelease(
 }
 
 /** Revokes the codes that a corrected paper has missed. Returns the report of a request that still waits, if any. */
-async function revokeMissed(session: Session, id: string, files: readonly string[], context: Context) {
+async function revokeMissed(session: SigningSession, id: string, files: readonly string[], context: CommandContext) {
   if (!isSeriesId(id))
     throw usageError('--register is only for several ballot papers; give the id of their series')
   const { client, key } = session
@@ -69,10 +69,10 @@ async function revokeMissed(session: Session, id: string, files: readonly string
 
 /** Shows the reconciliation of each election, and signs the release of their counts. */
 export async function release(
-  session: Session,
+  session: SigningSession,
   id: string,
   plan: NamedRelease,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const reported = await confirmAndSign(session, plan, notesOf(plan, id), context)
   if (reported.made)
@@ -90,7 +90,7 @@ function reconciliationJson(record: ElectionRecord): object {
   return { election: record.draft.uuid, ...figures, ...present(times) }
 }
 
-export function runDeclare(id: string, options: EndingOptions, context: Context): Promise<void> {
+export function runDeclare(id: string, options: EndingOptions, context: CommandContext): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
     const plan = await planNamedDeclaration(session, id, options)
     const reported = await confirmAndSign(session, plan, notesOf(plan, id), context)

@@ -1,17 +1,17 @@
 /** `psephos election files`: saves an election's logo, pictures and documents, and shows its statements. */
 
 import { requireFree } from '../../office/files.ts'
-import type { NetworkOptions } from '../../office/network.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
 import { fetchPublished, savePublished } from '../../office/reading/drafts/appearance/published.ts'
 import { profileLines } from '../../office/reading/drafts/appearance/text.ts'
 import { oneLine } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 
 export async function runFiles(
   uuid: string,
-  options: NetworkOptions & { readonly out: string },
-  context: Context,
+  options: ConnectionOptions & { readonly out: string },
+  context: CommandContext,
 ): Promise<void> {
   const { out } = options
   await requireFree(out)

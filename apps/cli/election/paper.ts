@@ -10,7 +10,7 @@ import {
 import { readBytesAs } from '../../office/files.ts'
 import { PAPER_COUNT_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../../office/limits.ts'
 import { nameOf } from '../../office/names.ts'
-import type { Session } from '../../office/offices.ts'
+import type { SigningSession } from '../../office/offices.ts'
 import { countLines, figureText, valueText } from '../../office/output/text/paper-lines.ts'
 import { fateText, paperText, paperView } from '../../office/output/text/paper-text.ts'
 import { readFamily } from '../../office/plans/changes/scope.ts'
@@ -19,17 +19,17 @@ import { reopeningProblems } from '../../office/plans/ending/release.ts'
 import { planTotals, signTotals, type TotalsPlan } from '../../office/plans/paper/paper-count.ts'
 import { type CountingSheet, differencesOf, sheetOf } from '../../office/reading/ballots/paper-figures.ts'
 import { readPaperCount, totalsFrom } from '../../office/reading/ballots/paper-files.ts'
-import { fateOf } from '../../office/reading/chain/paper-standing.ts'
+import { totalsOutcome } from '../../office/reading/chain/paper-standing.ts'
 import { oneLine } from '../../office/text.ts'
 import { requireApproval, warnOfProblems } from '../confirm.ts'
-import { type OfficeOptions, withOffice } from '../connect.ts'
-import type { Context } from '../context.ts'
+import { type OfficeKeyOptions, withOffice } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
 
 export async function runPaper(
   uuid: string,
   file: string,
-  options: OfficeOptions,
-  context: Context,
+  options: OfficeKeyOptions,
+  context: CommandContext,
 ): Promise<void> {
   await withOffice('registrar', options, context, async (session) => {
     const { client, genesis, key } = session
@@ -48,7 +48,7 @@ export async function runPaper(
       record = await signTotals(await requireApproval(context, plan, lines, declined), session)
     }
     const by = nameOf(genesis, 'registrar', key.publicKey)
-    const fate = fateOf(record, { registrar: seatOf(record, key.publicKey), totals })
+    const fate = totalsOutcome(record, { registrar: seatOf(record, key.publicKey), totals })
     context.say(
       `${by} says of the election "${oneLine(record.draft.name)}": ${totals.ballots} paper ballots.`,
       paperText(record) ?? '',
@@ -65,7 +65,7 @@ export async function runPaper(
   })
 }
 
-function planLines({ genesis }: Session, record: ElectionRecord, plan: TotalsPlan): readonly string[] {
+function planLines({ genesis }: SigningSession, record: ElectionRecord, plan: TotalsPlan): readonly string[] {
   const { totals } = plan.content
   const sheet = sheetOf(record)
   const other = (start: string, count: PaperTotals | undefined): readonly string[] =>

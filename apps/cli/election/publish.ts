@@ -9,7 +9,7 @@ import { machineTimeZone } from '../../office/local-time.ts'
 import { planLines, planWarnings } from '../../office/output/text/publication.ts'
 import { type PublicationPlan, planPublication } from '../../office/plans/drafts/plan.ts'
 import {
-  keepTranslations,
+  storeTranslations,
   planContextOf,
   requireUnusedUuid,
   signPublication,
@@ -22,11 +22,11 @@ import { warnOfWeights } from '../../office/register/codes/roll.ts'
 import type { WeightReport } from '../../office/register/codes/weight-report.ts'
 import { oneLine } from '../../office/text.ts'
 import { requireApproval, warnOfProblems } from '../confirm.ts'
-import { type OfficeOptions, withOffice } from '../connect.ts'
-import type { Context } from '../context.ts'
+import { type OfficeKeyOptions, withOffice } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
 import { confirmAllotment, confirmVoters } from '../voters.ts'
 
-export interface DraftOptions extends OfficeOptions, VoterFileOptions {
+export interface DraftOptions extends OfficeKeyOptions, VoterFileOptions {
   /** The path to the list of voters, whose weights are checked while there is still time to change them. */
   readonly voters?: string
   /** Whether to only show the draft, without sending it. */
@@ -37,7 +37,7 @@ export interface DraftOptions extends OfficeOptions, VoterFileOptions {
 export async function publishFile(
   file: string,
   options: DraftOptions,
-  context: Context,
+  context: CommandContext,
   planFile: typeof planPublication = planPublication,
 ): Promise<
   | { plan: PublicationPlan; final: readonly CertifiedElection[]; weights: WeightReport | undefined }
@@ -73,7 +73,7 @@ export async function publishFile(
     const shown = [...lines, '', 'A draft cannot be changed afterwards.']
     const declined = `nothing was drafted; correct ${file}, then repeat the command`
     const final = await signPublication(await requireApproval(context, plan, shown, declined), session)
-    for (const path of await keepTranslations(plan, options.home ?? '.'))
+    for (const path of await storeTranslations(plan, options.home ?? '.'))
       context.progress(
         `translations: ${path}. Copy this file to translations/ in the home ` +
           'of each node that serves pages, and beside pages on other servers',

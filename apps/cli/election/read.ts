@@ -25,7 +25,7 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { isFailure, OfficeError, orFail } from '../../office/error.ts'
-import type { NetworkOptions } from '../../office/network.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
 import { organiserField } from '../../office/output/letters/organiser.ts'
 import { sheetsField } from '../../office/output/letters/sheets.ts'
 import { resultFileOf, type SaveOptions, saveResult } from '../../office/output/results/result-file.ts'
@@ -51,7 +51,7 @@ import { pollOf, pollsAmong } from '../../office/reading/chain/polls.ts'
 import { statusText } from '../../office/reading/chain/standing.ts'
 import { oneLine, table, toIntegers } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { runPapersResult, runShowPapers } from '../series/election.ts'
 import { declareAdvice } from './declare-advice.ts'
 
@@ -59,8 +59,8 @@ import { declareAdvice } from './declare-advice.ts'
 const LISTED_NEWEST = 50
 
 export async function runList(
-  options: NetworkOptions & { readonly all?: boolean },
-  context: Context,
+  options: ConnectionOptions & { readonly all?: boolean },
+  context: CommandContext,
 ): Promise<void> {
   const newest = options.all ? Number.POSITIVE_INFINITY : LISTED_NEWEST
   const { elections, administrators, height, omitted, exchanges } = await withNetwork(
@@ -109,7 +109,7 @@ export async function runList(
   context.end({ ok: true, height, elections: views, polls, ...(omitted > 0 && { omitted }) })
 }
 
-export async function runShow(id: string, options: NetworkOptions, context: Context): Promise<void> {
+export async function runShow(id: string, options: ConnectionOptions, context: CommandContext): Promise<void> {
   if (isSeriesId(id)) return runShowPapers(id, options, context)
   await withNetwork(options, context, async ({ client, trust }) => {
     const poll = await pollOf(client, id)
@@ -140,9 +140,9 @@ function pollCustody({ electorates }: CertifiedPoll, genesis: CertifiedGenesis):
   })
 }
 
-export type ResultOptions = NetworkOptions & SaveOptions & { readonly wait?: boolean }
+export type ResultOptions = ConnectionOptions & SaveOptions & { readonly wait?: boolean }
 
-export async function runResult(id: string, options: ResultOptions, context: Context): Promise<void> {
+export async function runResult(id: string, options: ResultOptions, context: CommandContext): Promise<void> {
   const file = await resultFileOf(options)
   if (options.wait) await withNetwork(options, context, ({ client }) => waitForEnd(client, id, context))
   if (isSeriesId(id)) return runPapersResult(id, options, context)
@@ -200,7 +200,7 @@ export async function runResult(id: string, options: ResultOptions, context: Con
 }
 
 /** Waits until each election has a result or will never have one, and says each new cause of the wait. */
-async function waitForEnd(client: Client, id: string, context: Context): Promise<void> {
+async function waitForEnd(client: Client, id: string, context: CommandContext): Promise<void> {
   for (const { draft } of (await electionsOf(client, id)).filter((record) => !isRoster(record))) {
     let said = ''
     for (let read = await client.election(draft.uuid); !hasEnded(read.record); ) {

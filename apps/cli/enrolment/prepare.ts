@@ -4,19 +4,19 @@ import { Readable } from 'node:stream'
 import { createEnrolmentKey } from '../../enrolment/key.ts'
 import { readServerFiles } from '../../enrolment/open.ts'
 import { readSettings } from '../../enrolment/settings.ts'
-import { type Finding, trySettings } from '../../enrolment/trial.ts'
+import { type SettingsCheck, trySettings } from '../../enrolment/trial.ts'
 import { type TrialLogIn, tryLogIn } from '../../enrolment/trial-log-in.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
 import { readTime } from '../../office/reading/tables/times.ts'
-import { type OfficeOptions, withOffice } from '../connect.ts'
-import type { Context } from '../context.ts'
+import { type OfficeKeyOptions, withOffice } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
 
 export async function runKey(
   uuid: string,
-  options: OfficeOptions & { readonly out: string; readonly until?: string },
-  context: Context,
+  options: OfficeKeyOptions & { readonly out: string; readonly until?: string },
+  context: CommandContext,
 ): Promise<void> {
   const { out } = options
   await requireFree(out)
@@ -35,11 +35,11 @@ export async function runKey(
 
 const MARKS = { ok: 'ok      ', warning: 'warning ', problem: 'PROBLEM ' }
 /** The checks that must pass before a log-in can be tried. */
-const NEEDED: readonly Finding['about'][] = ['files', 'provider']
+const NEEDED: readonly SettingsCheck['about'][] = ['files', 'provider']
 
 export async function runCheck(
   { config, logIn = false }: { readonly config: string; readonly logIn?: boolean },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const settings = await readSettings(config)
   const findings = [...(await trySettings(settings, context))]
@@ -68,7 +68,7 @@ export async function runCheck(
   }
 }
 
-function findingText({ about, result, text }: Finding): string {
+function findingText({ about, result, text }: SettingsCheck): string {
   return `${MARKS[result]}${about}: ${text}`
 }
 
@@ -81,7 +81,7 @@ function claimLines(heading: string, claims: TrialLogIn['claims']): readonly str
 }
 
 /** Asks the registrar to log in, and reads the browser's last address from the terminal or standard input. */
-async function visit(address: string, redirect: string, context: Context): Promise<string> {
+async function visit(address: string, redirect: string, context: CommandContext): Promise<string> {
   const question = `
 Open this address in a browser on any device, and log in as a person on the list:
 

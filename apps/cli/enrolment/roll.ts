@@ -1,16 +1,16 @@
 /** Implements `psephos enrolment export`, `roll` and `forget`. */
 import { listText, shell } from '../../../core/base/index.ts'
 import { exportEvidence, forgetEntries } from '../../enrolment/entries/records.ts'
-import type { MergeFault } from '../../enrolment/evidence/merge.ts'
+import type { MergeWarning } from '../../enrolment/evidence/merge.ts'
 import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../enrolment/rolls/roll.ts'
 import { readSettings } from '../../enrolment/settings.ts'
 import { publishCommand } from '../advice.ts'
-import type { Context } from '../context.ts'
-import { type ListOption, listInUse } from '../voters.ts'
+import type { CommandContext } from '../context.ts'
+import { type VoterListOption, listInUse } from '../voters.ts'
 
 export async function runExport(
   { config, out }: { readonly config: string; readonly out: string },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const entries = await exportEvidence(await readSettings(config), out)
   context.say(
@@ -22,8 +22,8 @@ export async function runExport(
 
 export async function runRoll(
   files: readonly string[],
-  options: Omit<MakeRollOptions, 'list'> & ListOption,
-  context: Context,
+  options: Omit<MakeRollOptions, 'list'> & VoterListOption,
+  context: CommandContext,
 ): Promise<void> {
   // Read the list as the enrolment servers have read it.
   const list = await listInUse({ ...options, isByWords: options.mapping === undefined }, context)
@@ -51,13 +51,13 @@ function missingText(missing: string, { election, isExchange }: MadeRolls): read
   ]
 }
 
-function faultText({ desk: registrar, detail, people }: MergeFault): string {
+function faultText({ desk: registrar, detail, people }: MergeWarning): string {
   const who = people.length === 0 ? '' : `: ${people.join(', ')}`
   const prefix = registrar === undefined ? '' : `${registrar}'s server: `
   return `${prefix}${detail}${who}`
 }
 
-function rollsText({ rolls, empty, isExchange }: MadeRolls, { given }: Context): readonly string[] {
+function rollsText({ rolls, empty, isExchange }: MadeRolls, { given }: CommandContext): readonly string[] {
   return [
     ...(isExchange ? [] : ['There is no exchange, so whoever has the register can see who voted.']),
     ...rolls.flatMap(({ election, voters, roll, register, isReserve }) => {
@@ -72,7 +72,7 @@ function rollsText({ rolls, empty, isExchange }: MadeRolls, { given }: Context):
   ]
 }
 
-export async function runForget({ config }: { readonly config: string }, context: Context): Promise<void> {
+export async function runForget({ config }: { readonly config: string }, context: CommandContext): Promise<void> {
   const settings = await readSettings(config)
   const done = await forgetEntries(settings, context)
   context.say(

@@ -4,7 +4,7 @@ import { createLogger, type LogLevel } from '../../../node/log.ts'
 import { readStatus, type StatusOptions } from '../../enrolment/entries/records.ts'
 import { openEnrolmentServer } from '../../enrolment/open.ts'
 import { readSettings } from '../../enrolment/settings.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { daemonLog } from '../daemon-log.ts'
 
 interface Configured {
@@ -17,7 +17,7 @@ interface Configured {
  */
 export async function runEnrolmentServer(
   { config, logLevel = 'info' }: Configured & { readonly logLevel?: LogLevel },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const settings = await readSettings(config)
   const logger = createLogger(logLevel, await daemonLog(settings.logFormat, context))
@@ -33,7 +33,7 @@ export async function runEnrolmentServer(
 
 export async function runStatus(
   { config, ...options }: Configured & StatusOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const status = await readStatus(await readSettings(config), options)
   const { enrolled, eligible, cancelled, untold, waiting, exchanges } = status

@@ -17,11 +17,11 @@ import { createFounderHome, joinNetwork } from '../../office/plans/founding/foun
 import { foundNetwork } from '../../office/plans/founding/founding.ts'
 import { risksText } from '../../office/risks.ts'
 import { idText, indent } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { chosenProtection, type ProtectionOptions } from '../passphrase.ts'
 import { genesisJson, genesisText } from './genesis-text.ts'
 
-export interface InitOptions extends ProtectionOptions {
+export interface NodeInitOptions extends ProtectionOptions {
   readonly home: string
   readonly name: string
   readonly listen: readonly string[]
@@ -29,7 +29,7 @@ export interface InitOptions extends ProtectionOptions {
   readonly httpListen?: string
 }
 
-export async function runInit(options: InitOptions, context: Context): Promise<void> {
+export async function runInit(options: NodeInitOptions, context: CommandContext): Promise<void> {
   const { home, name, listen, address: addresses = listen, httpListen } = options
   requireReachable(addresses, context)
   const protection = await chosenProtection(options, context, home)
@@ -63,7 +63,7 @@ export async function runInit(options: InitOptions, context: Context): Promise<v
  */
 export function requireReachable(
   addresses: readonly string[],
-  context: Context,
+  context: CommandContext,
   option = '--address ',
 ): void {
   const open = addresses.find((address) => /^\/ip4\/0\.0\.0\.0\/|^\/ip6\/::\/|\/tcp\/0(?:\/|$)/.test(address))
@@ -86,7 +86,7 @@ export interface GenesisCreateOptions {
   readonly protocol: number
 }
 
-export async function runGenesisCreate(options: GenesisCreateOptions, context: Context): Promise<void> {
+export async function runGenesisCreate(options: GenesisCreateOptions, context: CommandContext): Promise<void> {
   const cards = [
     ...(await readCards(options.card, 'validator')),
     ...(await readCards(options.administrator, 'administrator')),
@@ -130,7 +130,7 @@ async function readCards(paths: readonly string[], office: Card['office']): Prom
   return cards
 }
 
-export async function runGenesisShow(path: string, _options: object, context: Context): Promise<void> {
+export async function runGenesisShow(path: string, _options: object, context: CommandContext): Promise<void> {
   const trust = await readTrust(path)
   const { genesis, networkId } = trust
   const present = presentIdLines(trust)
@@ -150,7 +150,7 @@ export async function runGenesisJoin(
     newcomer = false,
     checkpoint,
   }: { readonly home: string; readonly newcomer?: boolean; readonly checkpoint?: string },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const file = await readInput(path, GENESIS_BYTES_MAX)
   const trust = await readTrust(path, checkpoint)

@@ -5,14 +5,14 @@
 
 import type { OfficeCard } from '../../../node/home/card.ts'
 import { readAnyHome } from '../../../node/home/home.ts'
-import type { Protection } from '../../../node/keys/keystore.ts'
+import type { KeyProtection } from '../../../node/keys/keystore.ts'
 import { type ProtectedKeys, protectHome, protectKey } from '../../../node/keys/protect.ts'
 import { usageError } from '../../office/error.ts'
 import { requireFree } from '../../office/files.ts'
 import { cardFileOf, createOfficeKey } from '../../office/keys.ts'
 import { fingerprintOfCards } from '../../office/plans/founding/reply.ts'
 import { indent } from '../../office/text.ts'
-import type { Answers, Context } from '../context.ts'
+import type { PromptOptions, CommandContext } from '../context.ts'
 import { chosenProtection, newPassphrase, type ProtectionOptions, requireOneStdin } from '../passphrase.ts'
 import { homePassphrase, updatePassphrase } from '../setup/stored-passphrase.ts'
 
@@ -22,7 +22,7 @@ export interface KeysCreateOptions extends ProtectionOptions {
   readonly out: string
 }
 
-export async function runKeysCreate(options: KeysCreateOptions, context: Context): Promise<void> {
+export async function runKeysCreate(options: KeysCreateOptions, context: CommandContext): Promise<void> {
   const { office, name, out } = options
   const cardFile = cardFileOf(out)
   for (const path of [out, cardFile]) await requireFree(path)
@@ -41,7 +41,7 @@ export async function runKeysCreate(options: KeysCreateOptions, context: Context
   context.end({ ok: true, key: out, card, cardFile, check, encrypted: protection !== undefined })
 }
 
-export interface KeysOptions extends Answers {
+export interface KeysOptions extends PromptOptions {
   readonly home?: string
   readonly key?: string
   readonly office?: 'administrator' | 'registrar'
@@ -49,7 +49,7 @@ export interface KeysOptions extends Answers {
 
 export async function runKeysProtect(
   options: KeysOptions & { readonly newPassphraseFile?: string },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const name = nameOf(options)
   const { home, newPassphraseFile } = options
@@ -68,7 +68,7 @@ export async function runKeysProtect(
   context.end({ ok: true, encrypted: true, changed, unchanged })
 }
 
-export async function runKeysUnprotect(options: KeysOptions, context: Context): Promise<void> {
+export async function runKeysUnprotect(options: KeysOptions, context: CommandContext): Promise<void> {
   const name = nameOf(options)
   const { changed, unchanged } = await change(options, undefined, context)
   context.warn(`anybody who can read the files can now use ${name}; psephos keys protect encrypts them`)
@@ -82,8 +82,8 @@ export async function runKeysUnprotect(options: KeysOptions, context: Context): 
 
 function change(
   options: KeysOptions,
-  protection: Protection | undefined,
-  context: Context,
+  protection: KeyProtection | undefined,
+  context: CommandContext,
 ): Promise<ProtectedKeys> {
   const { home, key, office } = options
   if (home !== undefined) return protectHome(home, protection, homePassphrase({ ...options, home }, context))

@@ -7,7 +7,7 @@ import { loadKey } from '../../../node/keys/keys.ts'
 import { isFailure, OfficeError, usageError } from '../../office/error.ts'
 import { withClient } from '../../office/network.ts'
 import { count, table } from '../../office/text.ts'
-import type { Answers, Context } from '../context.ts'
+import type { PromptOptions, CommandContext } from '../context.ts'
 import { logOf, startDaemons } from '../daemons.ts'
 import { TESTNET_DEFAULTS } from '../limits.ts'
 import { newPassphrase } from '../passphrase.ts'
@@ -16,7 +16,7 @@ import { createTestnet, loadTestnet, portsFor, type Testnet, type TestnetOptions
 import { SAMPLE_ID, sampleAdvice, writeSample } from './testnet-sample.ts'
 
 /** Has only the options that the user gave, because an existing network must match those. */
-interface CommandOptions extends Partial<TestnetOptions>, Pick<Answers, 'passphraseFile'> {
+interface CommandOptions extends Partial<TestnetOptions>, Pick<PromptOptions, 'passphraseFile'> {
   readonly start?: boolean
 }
 
@@ -29,7 +29,7 @@ interface Opened extends Testnet {
 export async function runTestnet(
   directory: string,
   options: CommandOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const { start = false, passphraseFile = '-' } = options
   const isThere = await exists(genesisPath(directory))
@@ -39,7 +39,7 @@ export async function runTestnet(
   await (start ? runNodes : describe)(testnet, unlock, context)
 }
 
-async function create(directory: string, options: CommandOptions, context: Context): Promise<Opened> {
+async function create(directory: string, options: CommandOptions, context: CommandContext): Promise<Opened> {
   const { passphraseFile, basePort, start = false, pages = start || basePort === undefined } = options
   const wanted = { ...TESTNET_DEFAULTS, ...options, pages }
   if (await exists(settingsPath(directory)))
@@ -59,7 +59,7 @@ async function create(directory: string, options: CommandOptions, context: Conte
   return { ...testnet, passphrase: protection?.passphrase, isNew: true }
 }
 
-async function reopen(directory: string, options: CommandOptions, context: Context): Promise<Opened> {
+async function reopen(directory: string, options: CommandOptions, context: CommandContext): Promise<Opened> {
   const testnet = await loadTestnet(directory)
   const { genesis, nodes } = testnet
   const first = nodes[0]!
@@ -89,7 +89,7 @@ async function reopen(directory: string, options: CommandOptions, context: Conte
 }
 
 /** Runs all nodes until the user stops them, or until the last one has ended. */
-async function runNodes(testnet: Opened, unlock: readonly string[], context: Context): Promise<void> {
+async function runNodes(testnet: Opened, unlock: readonly string[], context: CommandContext): Promise<void> {
   const { directory, nodes, passphrase, isNew } = testnet
   const signal = context.signal()
   context.progress(`starting the ${isNew ? 'new' : 'existing'} network in ${directory}`)
@@ -134,7 +134,7 @@ async function runNodes(testnet: Opened, unlock: readonly string[], context: Con
 /** Reads the sample election. Returns undefined if it is not drafted, or if the nodes do not answer. */
 async function sampleRecord(
   { genesis, networkId, nodes }: Testnet,
-  { signal }: Context,
+  { signal }: CommandContext,
 ): Promise<ElectionRecord | undefined> {
   const peers = nodes.map(({ address }) => address)
   // Hide the warning of an old head, which is normal after a pause.
@@ -149,7 +149,7 @@ async function sampleRecord(
   }
 }
 
-async function describe(testnet: Opened, unlock: readonly string[], context: Context): Promise<void> {
+async function describe(testnet: Opened, unlock: readonly string[], context: CommandContext): Promise<void> {
   const { directory, nodes, networkId, passphrase } = testnet
   const page = nodes[0]?.pages
   context.say(

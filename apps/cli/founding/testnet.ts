@@ -14,7 +14,7 @@ import {
 import type { Card, OfficeCard } from '../../../node/home/card.ts'
 import { exists, readHome } from '../../../node/home/home.ts'
 import type { NodeSettings } from '../../../node/home/settings.ts'
-import type { Protection } from '../../../node/keys/keystore.ts'
+import type { KeyProtection } from '../../../node/keys/keystore.ts'
 import type { LogLevel } from '../../../node/log.ts'
 import type { PagesSettings } from '../../../node/web/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
@@ -104,7 +104,7 @@ export async function createTestnet(
   path: string,
   options: TestnetOptions,
   logLevel: LogLevel = 'info',
-  protection?: Protection,
+  protection?: KeyProtection,
 ): Promise<Testnet> {
   const directory = resolve(path)
   await makePrivateDirectory(directory)
@@ -114,7 +114,7 @@ export async function createTestnet(
     options.pages === true ? ports.splice(-options.validators).map((port) => siteAt(`127.0.0.1:${port}`)) : []
   const made: { readonly node: TestnetNode; readonly card: Card }[] = []
   for (let i = 0; i < options.validators; i++) {
-    const own = ports.filter((_, place) => place % options.validators === i)
+    const own = ports.filter((_, index) => index % options.validators === i)
     const settings = { logLevel, ...(sites.length > 0 && { pages: pagesSettings(sites, i) }) }
     made.push(await createNode(join(directory, `node-${i + 1}`), own, settings, protection))
   }
@@ -155,7 +155,7 @@ async function createNode(
   home: string,
   ports: readonly number[],
   more: Pick<NodeSettings, 'logLevel' | 'pages'>,
-  protection: Protection | undefined,
+  protection: KeyProtection | undefined,
 ): Promise<{ readonly node: TestnetNode; readonly card: Card }> {
   const name = basename(home)
   const [port, webPort] = ports.slice(0, -1)
@@ -189,12 +189,12 @@ function siteAt(listen: string): string {
 }
 
 /**
- * Returns the web page settings for the node at index `place`. The settings tell the pages to query the other
+ * Returns the web page settings for the node at index `index`. The settings tell the pages to query the other
  * nodes, too.
  */
-function pagesSettings(sites: readonly string[], place: number): PagesSettings {
-  const hosts = sites.filter((_, other) => other !== place)
-  return { listen: new URL(sites[place] ?? '').host, hosts }
+function pagesSettings(sites: readonly string[], index: number): PagesSettings {
+  const hosts = sites.filter((_, other) => other !== index)
+  return { listen: new URL(sites[index] ?? '').host, hosts }
 }
 
 /**

@@ -35,7 +35,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { localTime } from '../../office/local-time.ts'
 import { nameOf } from '../../office/names.ts'
-import type { Connection } from '../../office/network.ts'
+import type { NetworkConnection } from '../../office/network.ts'
 import { versionIn } from '../../office/risks.ts'
 import { indent } from '../../office/text.ts'
 import { addressLines } from './addresses.ts'
@@ -48,7 +48,7 @@ export interface GovernanceState {
   readonly network: Amended
 }
 
-export async function readGovernanceState({ client, trust }: Connection): Promise<GovernanceState> {
+export async function readGovernanceState({ client, trust }: NetworkConnection): Promise<GovernanceState> {
   const { convictions } = await client.validators()
   const read = await client.governance()
   const network = { genesis: trust.genesis, inside: { amendments: read.amendments } }
@@ -99,7 +99,7 @@ function motionView({ id, measure, approvals }: OpenMotion, state: GovernanceSta
   const { keys, amendments, height } = read
   const isConvicted = (key: Uint8Array): boolean =>
     convictions.some(({ validator }) => equalBytes(validator, key))
-  const named = (isIn: (place: number) => boolean): readonly string[] =>
+  const named = (isIn: (index: number) => boolean): readonly string[] =>
     keys.flatMap((key, i) => (isIn(i) && !isConvicted(key) ? [nameOf(genesis, 'validator', key)] : []))
   // A change of the validator set ends all open motions.
   const next = amendments.find((one) => changesValidators(one.measure) && one.measure.from > height + 1)
@@ -108,8 +108,8 @@ function motionView({ id, measure, approvals }: OpenMotion, state: GovernanceSta
     id: toHex(id),
     ...measureView(measure, state),
     until: Math.min(lastChance(genesis.next, measure), endOfSet),
-    approved: named((place) => approvals.includes(place)),
-    missing: named((place) => !approvals.includes(place)),
+    approved: named((index) => approvals.includes(index)),
+    missing: named((index) => !approvals.includes(index)),
   }
 }
 

@@ -11,10 +11,10 @@ import {
   vacantSeatsAt,
 } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
-import type { Connection } from '../../office/network.ts'
+import type { NetworkConnection } from '../../office/network.ts'
 import { electionName } from '../../office/plans/changes/requests.ts'
 import { versionIn } from '../../office/risks.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { type GovernanceState, overtakenLines } from './decisions.ts'
 
 type Offices = Extract<Measure, { kind: 'offices' }>
@@ -24,10 +24,10 @@ type Offices = Extract<Measure, { kind: 'offices' }>
  * a terminal asks whether to go on. If it `isPlanned` and admits no successor, it may block no election.
  */
 export async function confirmEffects(
-  connection: Connection,
+  connection: NetworkConnection,
   measure: Measure,
   state: GovernanceState,
-  context: Context,
+  context: CommandContext,
   isPlanned = false,
 ): Promise<void> {
   if (measure.kind !== 'offices') return
@@ -55,7 +55,7 @@ export async function confirmEffects(
  * Returns the unfinished elections that could no longer seat a successor. Only protocol version 5 has any.
  */
 async function blockedBy(
-  { client }: Connection,
+  { client }: NetworkConnection,
   measure: Offices,
   { read, network }: GovernanceState,
 ): Promise<readonly ElectionRecord[]> {

@@ -15,13 +15,13 @@ import {
 } from '../../../core/ledger/index.ts'
 import { type Home, openHome } from '../../../node/home/home.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
-import { LOOK_INTERVAL_MS } from '../../office/limits.ts'
-import type { Connection, NetworkOptions } from '../../office/network.ts'
+import { POLL_INTERVAL_MS } from '../../office/limits.ts'
+import type { NetworkConnection, ConnectionOptions } from '../../office/network.ts'
 import type { SigningKey } from '../../office/offices.ts'
 import { versionIn } from '../../office/risks.ts'
-import { lookUntil, send } from '../../office/transact.ts'
+import { pollUntil, send } from '../../office/transact.ts'
 import { withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { genesisJson, membersText } from '../founding/genesis-text.ts'
 import { MOTION_DIGITS_MIN, SAFE_ID_DIGITS } from '../limits.ts'
 import { withHomePassphrase } from '../setup/stored-passphrase.ts'
@@ -40,13 +40,13 @@ import { defaultHeight } from './intent.ts'
 import { confirmUpgrade } from './releases.ts'
 import { requireMeant } from './short-id.ts'
 
-export interface DecideOptions extends NetworkOptions {
+export interface DecideOptions extends ConnectionOptions {
   readonly timeout: number
   /** The command with which the other validators approve, if it is not `governance approve`. */
   readonly approval?: string
 }
 
-export async function runGovernanceList(options: NetworkOptions, context: Context): Promise<void> {
+export async function runGovernanceList(options: ConnectionOptions, context: CommandContext): Promise<void> {
   await withNetwork(options, context, async (connection) => {
     const state = await readGovernanceState(connection)
     context.say(governanceText(state, options.home))
@@ -54,7 +54,7 @@ export async function runGovernanceList(options: NetworkOptions, context: Contex
   })
 }
 
-export async function runGovernanceShow(options: NetworkOptions, context: Context): Promise<void> {
+export async function runGovernanceShow(options: ConnectionOptions, context: CommandContext): Promise<void> {
   await withNetwork(options, context, async ({ client, trust }) => {
     const { next, height } = await client.genesis()
     context.say(`${membersText(next)}\n\nCertified at height ${height}.`)
@@ -65,7 +65,7 @@ export async function runGovernanceShow(options: NetworkOptions, context: Contex
 export async function runGovernanceApprove(
   id: string,
   options: DecideOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   if (!/^[0-9a-f]+$/.test(id) || id.length < MOTION_DIGITS_MIN || id.length > 64)
     throw usageError(
@@ -74,7 +74,7 @@ export async function runGovernanceApprove(
     )
   await withValidator(options, context, async (connection, validator, state) => {
     const isNamed = (motion: OpenMotion): boolean => toHex(motion.id).startsWith(id)
-    const { decisions, motions } = await lookUntil(
+    const { decisions, motions } = await pollUntil(
       async () => (await connection.client.governance()).governance,
       (read) => read.motions.some(isNamed),
     )
@@ -98,11 +98,11 @@ export async function runGovernanceApprove(
 
 /** Approves a motion, and reports the outcome. */
 export async function sendApproval(
-  connection: Connection,
+  connection: NetworkConnection,
   validator: SigningKey,
   motion: MotionAtStake,
   options: DecideOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const unsigned = { kind: 'approval', validator: validator.publicKey, motion: motion.id } as const
   const approval = signTransaction(connection.trust.networkId, unsigned, validator.privateKey)
@@ -117,7 +117,7 @@ export async function sendApproval(
 async function confirmDelay(
   measure: Measure,
   { read, genesis }: GovernanceState,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const { from } = measure
   if (measure.kind === 'upgrade' || from <= defaultHeight(genesis.height, genesis.next)) return
@@ -136,9 +136,9 @@ async function confirmDelay(
  * certified validator of the network.
  */
 export async function withValidator(
-  options: NetworkOptions,
-  context: Context,
-  use: (connection: Connection, validator: SigningKey, state: GovernanceState, home: Home) => Promise<void>,
+  options: ConnectionOptions,
+  context: CommandContext,
+  use: (connection: NetworkConnection, validator: SigningKey, state: GovernanceState, home: Home) => Promise<void>,
 ): Promise<void> {
   const { home } = options
   if (home === undefined) throw usageError('validators decide with the key in their home: give --home DIR')
@@ -160,11 +160,11 @@ type MotionAtStake = SentMotion & { readonly decisions: number }
 
 /** Sends a motion or an approval, waits until it is final, and reports the state of the motion. */
 export async function decide(
-  connection: Connection,
+  connection: NetworkConnection,
   transaction: ReturnType<typeof signTransaction>,
   sent: MotionAtStake,
   { timeout, approval, ...network }: DecideOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const { id, measure, decisions: before } = sent
   await confirmUpgrade(measure, network, context)
@@ -194,7 +194,7 @@ export async function decide(
         'not-final-in-time',
         `not final within ${timeout} s, but it may still become final; see psephos governance list`,
       )
-    await wait(LOOK_INTERVAL_MS)
+    await wait(POLL_INTERVAL_MS)
   }
 }
 
@@ -210,5 +210,5 @@ export function hasApproved(
   { approvals }: OpenMotion,
   key: Uint8Array,
 ): boolean {
-  return approvals.some((place) => keys[place] !== undefined && equalBytes(keys[place], key))
+  return approvals.some((index) => keys[index] !== undefined && equalBytes(keys[index], key))
 }

@@ -12,7 +12,7 @@ import {
   fromHex,
   listText,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   shell,
@@ -43,13 +43,13 @@ import { isVacancy } from '../../office/reading/drafts/vacancy.ts'
 import { LONE_MOTION_BLOCKS, TESTNET_NOTICE_BLOCKS, UPGRADE_APPROVAL_MS } from '../limits.ts'
 
 /** A measure without the height at which it takes effect. */
-export type Intent =
+export type MeasureIntent =
   | { readonly kind: 'upgrade'; readonly version: number }
   | { readonly kind: 'offices'; readonly changes: readonly OfficeChange[]; readonly isLatest?: true }
   | { readonly kind: 'parameters'; readonly values: Partial<Parameters> }
 
-export type IntentRefusal = Refusal<'measure-invalid' | 'unknown-party' | 'office-missing'>
-type Intended = Result<Intent, IntentRefusal>
+export type IntentRejection = CodedError<'measure-invalid' | 'unknown-party' | 'office-missing'>
+type Intended = Result<MeasureIntent, IntentRejection>
 
 /** The two offices (roles) that an institution holds by default: validator and trustee. */
 const INSTITUTION: readonly Office[] = ['validator', 'trustee']
@@ -188,7 +188,7 @@ export function upgradeHeight(height: number, next: Genesis): number {
 }
 
 /** Returns the last height at which a key that the intent removes takes office; 0 if none was admitted. */
-function admissionHeight(intent: Intent, amendments: readonly Amendment[]): number {
+function admissionHeight(intent: MeasureIntent, amendments: readonly Amendment[]): number {
   const isUndone = ({ office, joining }: OfficeChange): boolean =>
     intent.kind === 'offices' &&
     intent.changes.some(
@@ -201,8 +201,8 @@ function admissionHeight(intent: Intent, amendments: readonly Amendment[]): numb
 }
 
 /** Whether two measures differ at most in when they take effect. */
-export function isSameChange(one: Intent | Measure, other: Intent | Measure): boolean {
-  const undated = (measure: Intent | Measure): Measure =>
+export function isSameChange(one: MeasureIntent | Measure, other: MeasureIntent | Measure): boolean {
+  const undated = (measure: MeasureIntent | Measure): Measure =>
     measure.kind === 'offices'
       ? { kind: 'offices', changes: measure.changes, from: 0 }
       : { ...measure, from: 0 }
@@ -220,7 +220,7 @@ export function heightText(measure: Measure): string {
  * With `overtakes`, it need not wait for one of a later height.
  */
 export function scheduled(
-  intent: Intent,
+  intent: MeasureIntent,
   at: number | undefined,
   {
     height,
@@ -229,7 +229,7 @@ export function scheduled(
   }: Pick<CertifiedGovernance, 'height' | 'amendments'> & { readonly overtakes?: boolean },
   next: Genesis,
   again = 'propose this again then',
-): Result<Measure, IntentRefusal> {
+): Result<Measure, IntentRejection> {
   const notice = noticeBlocks(next)
   const first = height + 1 + notice
   const wanted = at ?? (intent.kind === 'upgrade' ? upgradeHeight : defaultHeight)(height, next)

@@ -10,10 +10,10 @@ import {
 } from '../../../core/ledger/index.ts'
 import type { Home } from '../../../node/home/home.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
-import type { Connection } from '../../office/network.ts'
+import type { NetworkConnection } from '../../office/network.ts'
 import { withPeerId } from '../../office/plans/founding/founder-home.ts'
 import { versionIn } from '../../office/risks.ts'
-import type { Answers, Context } from '../context.ts'
+import type { PromptOptions, CommandContext } from '../context.ts'
 import { requireReachable } from '../founding/genesis.ts'
 import { requireAgreement } from '../setup/questions.ts'
 import { publicAddresses } from '../setup/settings.ts'
@@ -23,8 +23,8 @@ import { sendMotion } from './propose.ts'
 
 export async function runProposeAddress(
   given: readonly string[],
-  options: DecideOptions & Answers,
-  context: Context,
+  options: DecideOptions & PromptOptions,
+  context: CommandContext,
 ): Promise<void> {
   await withValidator(options, context, async (connection, validator, { read, genesis }, home) => {
     const own = genesis.next.validators.find(({ publicKey }) => equalBytes(publicKey, validator.publicKey))!
@@ -78,7 +78,7 @@ function labelled(label: string, addresses: readonly string[]): readonly string[
 async function pageLines(
   own: GenesisValidator,
   addresses: readonly string[],
-  { client }: Connection,
+  { client }: NetworkConnection,
 ): Promise<readonly string[]> {
   const [before] = validatorPages([own])
   if (before === undefined || before === validatorPages([{ addresses }])[0]) return []

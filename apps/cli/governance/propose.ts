@@ -18,11 +18,11 @@ import {
   transactionId,
 } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
-import type { Connection } from '../../office/network.ts'
+import type { NetworkConnection } from '../../office/network.ts'
 import type { SigningKey } from '../../office/offices.ts'
 import { checkAge } from '../../office/plans/founding/founding.ts'
 import { versionIn } from '../../office/risks.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
 import { requireUsableAddresses } from './addresses.ts'
 import type { GovernanceState } from './decisions.ts'
@@ -31,8 +31,8 @@ import { type DecideOptions, decide, withValidator } from './governance.ts'
 import {
   defaultHeight,
   heightText,
-  type Intent,
-  type IntentRefusal,
+  type MeasureIntent,
+  type IntentRejection,
   isSameChange,
   joiningOf,
   leavingOf,
@@ -40,7 +40,7 @@ import {
   scheduled,
 } from './intent.ts'
 
-type IntentOf = (decided: Genesis) => Result<Intent, IntentRefusal>
+type IntentOf = (decided: Genesis) => Result<MeasureIntent, IntentRejection>
 
 export interface ProposeOptions extends DecideOptions {
   /**
@@ -51,10 +51,10 @@ export interface ProposeOptions extends DecideOptions {
 
 export async function runProposeUpgrade(
   { protocol: version, ...options }: ProposeOptions & { readonly protocol: number },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const known = newestOf(RELEASE)
-  const intentOf = (): Result<Intent, IntentRefusal> => {
+  const intentOf = (): Result<MeasureIntent, IntentRejection> => {
     if (version > known)
       context.warn(
         `this release knows the protocol up to version ${known}: ` +
@@ -68,7 +68,7 @@ export async function runProposeUpgrade(
 export async function runProposeJoin(
   file: string,
   options: ProposeOptions & { readonly inPlaceOf?: string },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const card = await readCard(file)
   orFail(checkAge(card, Date.now()))
@@ -78,7 +78,7 @@ export async function runProposeJoin(
 export async function runProposeLeave(
   name: string,
   options: ProposeOptions & { readonly office?: readonly Office[] },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   await propose((decided) => leavingOf(name, options.office, decided), options, context)
 }
@@ -87,7 +87,7 @@ export async function runProposeParameter(
   text: string,
   value: number,
   options: ProposeOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const name = PARAMETER_NAMES.find((one) => one === text)
   if (name === undefined)
@@ -95,7 +95,7 @@ export async function runProposeParameter(
   await propose((decided) => parameterOf(name, value, decided), options, context)
 }
 
-async function propose(intentOf: IntentOf, options: ProposeOptions, context: Context): Promise<void> {
+async function propose(intentOf: IntentOf, options: ProposeOptions, context: CommandContext): Promise<void> {
   await withValidator(options, context, async (connection, validator, state) => {
     const { read, genesis } = state
     const measure = measureOf(intentOf, options.at, state)
@@ -128,12 +128,12 @@ function measureOf(intentOf: IntentOf, at: number | undefined, { read, genesis }
 
 /** Proposes a measure, and reports the outcome. */
 export async function sendMotion(
-  connection: Connection,
+  connection: NetworkConnection,
   validator: SigningKey,
   read: CertifiedGovernance,
   measure: Measure,
   options: DecideOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const { decisions } = read.governance
   const unsigned = { kind: 'motion', validator: validator.publicKey, decisions, measure } as const

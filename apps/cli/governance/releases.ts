@@ -2,10 +2,10 @@
 import { listText, quorum, reasonOf } from '../../../core/base/index.ts'
 import type { Measure } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import type { NetworkOptions } from '../../office/network.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
 import { oneLine } from '../../office/text.ts'
-import type { Context } from '../context.ts'
-import type { Report } from '../operating/report.ts'
+import type { CommandContext } from '../context.ts'
+import type { StatusReport } from '../operating/report.ts'
 import { withNode } from '../operating/status.ts'
 
 type Upgrade = Extract<Measure, { readonly kind: 'upgrade' }>
@@ -16,8 +16,8 @@ type Upgrade = Extract<Measure, { readonly kind: 'upgrade' }>
  */
 export async function confirmUpgrade(
   measure: Measure,
-  options: NetworkOptions,
-  context: Context,
+  options: ConnectionOptions,
+  context: CommandContext,
 ): Promise<void> {
   if (measure.kind !== 'upgrade') return
   const lines = await withNode(options, context, (ask) => ask()).then(
@@ -32,7 +32,7 @@ export async function confirmUpgrade(
 /** Describes the validators that may lack the version of an upgrade. Returns no line if all know it. */
 export function stoppedLines(
   { version, from }: Upgrade,
-  { validators, protocol }: Pick<Report, 'validators' | 'protocol'>,
+  { validators, protocol }: Pick<StatusReport, 'validators' | 'protocol'>,
 ): readonly string[] {
   const all = validators.map(({ name, isSelf, knownTo }) => ({
     name: oneLine(name),

@@ -11,7 +11,7 @@ import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import type { OpenMotion } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { type GovernanceState, proposalLines } from './decisions.ts'
 
 /**
@@ -23,7 +23,7 @@ export async function requireMeant(
   motion: OpenMotion,
   client: Client,
   state: GovernanceState,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const id = toHex(motion.id)
   const upTo = Math.max(state.read.height, motion.height)

@@ -13,42 +13,42 @@ export const COLUMNS_USUAL = 80
 const COLOURS = { ok: 32, warn: 33, fail: 31 } as const
 
 /** Words of psephos that name a state. */
-export interface Marked {
+export interface MarkedText {
   readonly state: keyof typeof COLOURS
   readonly text: string
 }
 
-export type Span = string | Marked
+export type TextSpan = string | MarkedText
 
-export type Passage =
+export type OutputPassage =
   | string
   /** A line with states. */
-  | readonly Span[]
+  | readonly TextSpan[]
   /** A table whose first row has the headings. */
-  | { readonly rows: readonly (readonly Span[])[] }
+  | { readonly rows: readonly (readonly TextSpan[])[] }
   /** Data that people copy, which is never wrapped. */
   | { readonly verbatim: string }
 
-export interface Display {
+export interface DisplayOptions {
   readonly columns: number
   readonly hasColours?: boolean
 }
 
 /** A stream for text output: the process's stdout or stderr, or a test's buffer. */
-export interface Sink {
+export interface OutputSink {
   write(text: string): unknown
   readonly isTTY?: boolean
   readonly columns?: number
 }
 
 /** Returns the present width of a stream's terminal, or undefined if the stream is no terminal. */
-export function columnsOf({ isTTY, columns }: Sink): number | undefined {
+export function columnsOf({ isTTY, columns }: OutputSink): number | undefined {
   return isTTY ? columns || COLUMNS_USUAL : undefined
 }
 
 /** Returns the text for a pipe, which is neither wrapped nor coloured. */
-export function plainText(passages: readonly Passage[]): string {
-  const textOf = (span: Span): string => (typeof span === 'string' ? span : span.text)
+export function plainText(passages: readonly OutputPassage[]): string {
+  const textOf = (span: TextSpan): string => (typeof span === 'string' ? span : span.text)
   const texts = passages.map((passage) => {
     if (typeof passage === 'string') return passage
     if ('verbatim' in passage) return passage.verbatim
@@ -60,8 +60,8 @@ export function plainText(passages: readonly Passage[]): string {
 }
 
 /** Returns the lines for a terminal. A line is too wide only if a command or a single word is. */
-export function layOut(passages: readonly Passage[], { columns, hasColours }: Display): readonly string[] {
-  const paint = (span: Span, clean: (text: string) => string): string => {
+export function layOut(passages: readonly OutputPassage[], { columns, hasColours }: DisplayOptions): readonly string[] {
+  const paint = (span: TextSpan, clean: (text: string) => string): string => {
     if (typeof span === 'string') return clean(span)
     // Each word has its own codes, because a line can break between them.
     return clean(span.text).replace(/\S+/g, hasColours ? `\x1b[${COLOURS[span.state]}m$&\x1b[39m` : '$&')
@@ -83,8 +83,8 @@ export function layOut(passages: readonly Passage[], { columns, hasColours }: Di
 }
 
 /** Joins neighbouring strings, because a table or a sentence can go on in the next one. */
-function withTextsJoined(passages: readonly Passage[]): readonly Passage[] {
-  const joined: Passage[] = []
+function withTextsJoined(passages: readonly OutputPassage[]): readonly OutputPassage[] {
+  const joined: OutputPassage[] = []
   for (const passage of passages) {
     const isSequel = typeof passage === 'string' && typeof joined.at(-1) === 'string'
     joined.push(isSequel ? `${joined.pop()}\n${passage}` : passage)

@@ -7,7 +7,7 @@ import { wordsOf } from './words.ts'
 import { blanksBefore, fill, wrapLine } from './wrap.ts'
 
 /** A column's cells, of which the first is its heading. */
-export interface Column {
+export interface TerminalColumn {
   readonly cells: readonly string[]
   readonly isRight: boolean
 }
@@ -19,7 +19,7 @@ const HANG = 1
 const WRAPPED_WIDTH_MIN = 16
 
 /** Reads the table whose heading is `lines[at]`, if `table` of `apps/office/text.ts` has written one there. */
-export function tableAt(lines: readonly string[], at: number): readonly Column[] | undefined {
+export function tableAt(lines: readonly string[], at: number): readonly TerminalColumn[] | undefined {
   const rule = lines[at + 1] ?? ''
   if (!/^ *-+(?: {2,}-+)+ *$/.test(rule)) return undefined
   const rows: (readonly string[])[] = []
@@ -44,10 +44,10 @@ export function tableAt(lines: readonly string[], at: number): readonly Column[]
 }
 
 /** Draws a table in lines of at most `room` columns. Only a word that is wider makes a longer line. */
-export function drawTable(table: readonly Column[], room: number): readonly string[] {
-  const fits = (some: readonly Column[]): boolean => totalOf(some.map(minWidth)) <= room
+export function drawTable(table: readonly TerminalColumn[], room: number): readonly string[] {
+  const fits = (some: readonly TerminalColumn[]): boolean => totalOf(some.map(minWidth)) <= room
   if (totalOf(table.map(({ cells }) => widest(cells))) <= room || fits(table)) return drawGrid(table, room)
-  const [first, ...others] = table as readonly [Column, ...Column[]]
+  const [first, ...others] = table as readonly [TerminalColumn, ...TerminalColumn[]]
   if (!others.every((column) => fits([first, column]))) return drawLists(first, others, room)
   const parts = [[first]]
   for (const column of others) {
@@ -57,7 +57,7 @@ export function drawTable(table: readonly Column[], room: number): readonly stri
   return parts.flatMap((part) => ['', ...drawGrid(part, room)]).slice(1)
 }
 
-function drawGrid(table: readonly Column[], room: number): readonly string[] {
+function drawGrid(table: readonly TerminalColumn[], room: number): readonly string[] {
   const widths = widthsOf(table, room)
   const [head = [], ...body] = table[0]!.cells.map((_, row) => {
     const cells = table.map(({ cells }, i) => wrapCell(cells[row]!, widths[i]!))
@@ -72,7 +72,7 @@ function drawGrid(table: readonly Column[], room: number): readonly string[] {
 }
 
 /** Draws each row as its first cell, and below it the other cells with their headings. */
-function drawLists(first: Column, others: readonly Column[], room: number): readonly string[] {
+function drawLists(first: TerminalColumn, others: readonly TerminalColumn[], room: number): readonly string[] {
   const width = widest(others.map(({ cells }) => cells[0]!))
   return first.cells.slice(1).flatMap((title, i) => {
     const items = others
@@ -84,7 +84,7 @@ function drawLists(first: Column, others: readonly Column[], room: number): read
 }
 
 /** Narrows the widest columns until the table fits, which it must do with the minimum widths. */
-function widthsOf(table: readonly Column[], room: number): readonly number[] {
+function widthsOf(table: readonly TerminalColumn[], room: number): readonly number[] {
   const widths = table.map(({ cells }) => Math.min(room, widest(cells)))
   if (totalOf(widths) <= room) return widths
   const minima = table.map(minWidth)
@@ -95,7 +95,7 @@ function widthsOf(table: readonly Column[], room: number): readonly number[] {
   return widths
 }
 
-function minWidth({ cells }: Column): number {
+function minWidth({ cells }: TerminalColumn): number {
   const words = cells.flatMap((cell) =>
     wordsOf(cell).map((word, i) =>
       i === 0 ? word : ' '.repeat(blanksBefore(cell) + HANG) + word.trimStart(),

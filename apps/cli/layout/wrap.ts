@@ -10,7 +10,7 @@ const HANG = 3
 /** The further indent of a second column that stands below the first. */
 const BELOW = 4
 
-export interface Wrapping {
+export interface WrapOptions {
   /** The further indent of the rest of a sentence. Only psephos' own text may do without. */
   readonly hang?: number
   readonly split?: (line: string) => readonly string[]
@@ -23,7 +23,7 @@ export interface Wrapping {
 export function wrapLine(
   line: string,
   columns: number,
-  { hang = HANG, split = wordsOfLine }: Wrapping = {},
+  { hang = HANG, split = wordsOfLine }: WrapOptions = {},
 ): readonly string[] {
   if (widthOf(line) <= columns) return [line]
   const words = split(line)

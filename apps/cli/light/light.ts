@@ -9,15 +9,15 @@ import {
   type CertifiedGenesis,
   type Client,
   FORK_CHARACTERS_MAX,
-  type Followed,
-  type Fork,
+  type LightSyncResult,
+  type ForkEvidence,
   forkFile,
-  type LightHead,
+  type TrustedHead,
   type LightStore,
   memoryLightStore,
   openLightStore,
   STALE_AFTER_MS,
-  type Trust,
+  type TrustRoot,
   verifyForkFile,
 } from '../../../client/index.ts'
 import { durationText, isoTime, shell, toHex } from '../../../core/base/index.ts'
@@ -28,14 +28,14 @@ import { openLevelDatabase } from '../../../storage/index.ts'
 import { interrupted, isFailure, OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { makePrivateDirectory, readText, writeNewFile } from '../../office/files.ts'
 import { foundersOf, namesOf } from '../../office/names.ts'
-import { type NetworkOptions, trustOf, withClient } from '../../office/network.ts'
+import { type ConnectionOptions, trustOf, withClient } from '../../office/network.ts'
 import { pairs, table } from '../../office/text.ts'
 import { networkOf } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { LIGHT_WATCH_MS } from '../limits.ts'
 import { peerName } from '../peer-names.ts'
 
-export interface LightOptions extends NetworkOptions {
+export interface LightOptions extends ConnectionOptions {
   /** The directory that stores verified headers. Without this option, nothing is stored. */
   readonly store?: string
   /** For how many days the client trusts the newest header that it has verified. */
@@ -44,7 +44,7 @@ export interface LightOptions extends NetworkOptions {
 
 const DAY_MS = 86_400_000
 
-export async function runLightSync(options: LightOptions, context: Context): Promise<void> {
+export async function runLightSync(options: LightOptions, context: CommandContext): Promise<void> {
   await withLight(options, context, async ({ trust, store, client }) => {
     context.progress(`following the chain from ${wordsOf(store)} on`)
     const followed = await client.light.sync({ signal: context.signal() }).catch(interrupted)
@@ -75,13 +75,13 @@ export async function runLightSync(options: LightOptions, context: Context): Pro
   })
 }
 
-export async function runLightWatch(options: LightOptions, context: Context): Promise<void> {
+export async function runLightWatch(options: LightOptions, context: CommandContext): Promise<void> {
   const signal = context.signal()
   await withLight(options, context, async ({ trust, client }) => {
     const { network, validators } = trust.genesis
     const isTerminal = context.columns('stderr') !== undefined
     if (isTerminal) context.progress(`following ${network}; Ctrl-C stops`)
-    let last: LightHead | undefined
+    let last: TrustedHead | undefined
     let heads = 0
     let trouble = ''
     while (!signal.aborted) {
@@ -111,7 +111,7 @@ export async function runLightWatch(options: LightOptions, context: Context): Pr
   })
 }
 
-export async function runLightBlock(height: number, options: LightOptions, context: Context): Promise<void> {
+export async function runLightBlock(height: number, options: LightOptions, context: CommandContext): Promise<void> {
   await withLight(options, context, async ({ store, client }) => {
     try {
       const { head } = orFail(await client.light.sync({ signal: context.signal() }).catch(interrupted))
@@ -146,7 +146,7 @@ export async function runLightBlock(height: number, options: LightOptions, conte
 
 export async function runLightShow(
   options: LightOptions & { readonly store: string },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const trust = await trustOf(options)
   if ((await filesIn(options.store)) === undefined)
@@ -177,7 +177,7 @@ export async function runLightShow(
 export async function runLightCheck(
   file: string,
   options: Pick<LightOptions, 'home' | 'genesis' | 'checkpoint' | 'store'>,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const trust = await trustOf(options)
   await withStore(trust, options.store, context, async (store) => {
@@ -198,9 +198,9 @@ export async function runLightCheck(
 
 async function withLight(
   options: LightOptions,
-  context: Context,
+  context: CommandContext,
   use: (light: {
-    readonly trust: Trust
+    readonly trust: TrustRoot
     readonly store: LightStore
     readonly client: Client
   }) => Promise<void>,
@@ -217,9 +217,9 @@ async function withLight(
 }
 
 async function withStore(
-  trust: Trust,
+  trust: TrustRoot,
   directory: string | undefined,
-  context: Context,
+  context: CommandContext,
   use: (store: LightStore) => Promise<void>,
 ): Promise<void> {
   if (directory === undefined) return use(memoryLightStore(trust))
@@ -251,7 +251,7 @@ async function filesIn(directory: string): Promise<readonly string[] | undefined
  * Saves the proof of a fork next to the `--store` directory, or in the working directory if there is no
  * store. An existing file is not overwritten.
  */
-async function keepFork(fork: Fork | undefined, { store }: LightOptions, context: Context): Promise<void> {
+async function keepFork(fork: ForkEvidence | undefined, { store }: LightOptions, context: CommandContext): Promise<void> {
   if (fork === undefined) return
   const path = `${store?.replace(/\/+$/, '') ?? 'light'}.fork-${fork.first.header.height}.json`
   try {
@@ -262,7 +262,7 @@ async function keepFork(fork: Fork | undefined, { store }: LightOptions, context
   }
 }
 
-function tellDoubts({ head, peers }: Followed, restMs: number, now: number, context: Context): void {
+function tellDoubts({ head, peers }: LightSyncResult, restMs: number, now: number, context: CommandContext): void {
   if (peers.length < 2)
     context.warn('only one peer was asked; name a second one with --peer, so that the two can be compared')
   if (now - head.time > restMs + STALE_AFTER_MS)
@@ -273,7 +273,7 @@ function tellDoubts({ head, peers }: Followed, restMs: number, now: number, cont
 }
 
 function headText(
-  { height, time, blockId, validators }: LightHead,
+  { height, time, blockId, validators }: TrustedHead,
   genesis: CertifiedGenesis,
   now: number,
 ): string {
@@ -296,16 +296,16 @@ function transactionsText({ transactions }: BlockDetails): string {
   return table([['kind', 'election', 'id or tracker'], ...rows])
 }
 
-function watchLine({ height, time, blockId }: LightHead, peers: number): string {
+function watchLine({ height, time, blockId }: TrustedHead, peers: number): string {
   const witnesses = peers === 1 ? 'one peer' : `${peers} peers`
   return `height ${height}  ${isoTime(time)}  ${blockId.slice(0, 16)}  by ${witnesses}`
 }
 
-function headJson({ height, time, blockId, validators }: LightHead): object {
+function headJson({ height, time, blockId, validators }: TrustedHead): object {
   return { height, time: isoTime(time), block: blockId, validators: validators.map(toHex) }
 }
 
-function forkText({ first, second }: Fork): string {
+function forkText({ first, second }: ForkEvidence): string {
   return (
     `a quorum signed two blocks at height ${first.header.height}: ${first.id} and ${second.id}; ` +
     'more than a third of the validators are faulty. ' +

@@ -16,7 +16,7 @@ import {
   equalBytes,
   fromUtf8,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   utf8,
@@ -26,7 +26,7 @@ import { decodeTransaction, MAX_TRANSACTION_BYTES } from '../../../core/ledger/i
 import { MAX_ACCELERATOR_BYTES, type OfferedTransaction } from '../../../network/index.ts'
 import { MAX_PREPARED_BALLOTS, PREPARED_UUID_BYTES_MAX } from '../limits.ts'
 
-export interface Purpose {
+export interface BallotTarget {
   readonly networkId: Uint8Array
   readonly uuid: string
   readonly electionHash: Uint8Array
@@ -39,7 +39,7 @@ export interface BallotList {
   slice(from: number, to?: number): BallotList
 }
 
-export interface PreparedBallots extends Purpose {
+export interface PreparedBallots extends BallotTarget {
   /** Encoded transactions with their accelerators, as views of the file's bytes. */
   readonly ballots: BallotList
 }
@@ -53,7 +53,7 @@ const LENGTHS_BYTES = 8
  * memory.
  */
 export async function* encodeBallotFile(
-  purpose: Purpose,
+  purpose: BallotTarget,
   count: number,
   batches: AsyncIterable<readonly OfferedTransaction[]> | Iterable<readonly OfferedTransaction[]>,
 ): AsyncGenerator<Uint8Array> {
@@ -67,7 +67,7 @@ export async function* encodeBallotFile(
 }
 
 /** Decodes a whole file. Never throws. */
-export function decodeBallotFile(bytes: Uint8Array): Result<PreparedBallots, Refusal<'ballots-malformed'>> {
+export function decodeBallotFile(bytes: Uint8Array): Result<PreparedBallots, CodedError<'ballots-malformed'>> {
   const header = decodeHeader(bytes)
   if (header === undefined) return malformed('it is not a file of prepared ballots')
   const { purpose, count } = header
@@ -113,7 +113,7 @@ function listIn(bytes: Uint8Array, view: DataView, starts: Float64Array): Ballot
   }
 }
 
-function problemOf(bytes: Uint8Array, { uuid, electionHash }: Purpose): string | undefined {
+function problemOf(bytes: Uint8Array, { uuid, electionHash }: BallotTarget): string | undefined {
   const transaction = decodeTransaction(bytes)
   if (!transaction.ok) return transaction.error.detail
   if (transaction.value.kind !== 'ballot') return `a transaction "${transaction.value.kind}"`
@@ -123,11 +123,11 @@ function problemOf(bytes: Uint8Array, { uuid, electionHash }: Purpose): string |
     : 'it is for another election than the file says'
 }
 
-function malformed(detail: string): Result<never, Refusal<'ballots-malformed'>> {
+function malformed(detail: string): Result<never, CodedError<'ballots-malformed'>> {
   return refuse('ballots-malformed', detail)
 }
 
-function headerOf({ networkId, uuid, electionHash }: Purpose, count: number): Uint8Array {
+function headerOf({ networkId, uuid, electionHash }: BallotTarget, count: number): Uint8Array {
   assert(networkId.length === HASH_BYTES && electionHash.length === HASH_BYTES, 'ids have 32 bytes')
   const name = utf8(uuid)
   assert(name.length <= PREPARED_UUID_BYTES_MAX, 'a uuid is short')
@@ -139,7 +139,7 @@ function headerOf({ networkId, uuid, electionHash }: Purpose, count: number): Ui
 
 function decodeHeader(
   bytes: Uint8Array,
-): { readonly purpose: Purpose; readonly count: number; readonly length: number } | undefined {
+): { readonly purpose: BallotTarget; readonly count: number; readonly length: number } | undefined {
   const fixed = MAGIC.length + 2 * HASH_BYTES + 5
   if (bytes.length < fixed || !equalBytes(bytes.subarray(0, MAGIC.length), MAGIC)) return undefined
   const view = new DataView(bytes.buffer, bytes.byteOffset, fixed)

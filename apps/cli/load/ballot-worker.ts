@@ -11,19 +11,19 @@ import type { OfferedTransaction } from '../../../network/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { randomChoice } from '../../office/random-choice.ts'
 
-export type Order = readonly string[]
+export type CredentialBatch = readonly string[]
 /**
  * One ballot for each credential. Each is an encoded transaction. If all questions are plain, it has an
  * accelerator (extra data that speeds up verification).
  */
-export type Made = readonly OfferedTransaction[]
+export type BallotBatch = readonly OfferedTransaction[]
 
 const port = parentPort
 const election = electionOf(unwrap(decodeRecord(workerData as Uint8Array)))
 assert(port !== null && election !== undefined, 'a thread for a frozen election')
 
-port.on('message', (credentials: Order) => {
-  const made: Made = credentials.map(ballotOf)
+port.on('message', (credentials: CredentialBatch) => {
+  const made: BallotBatch = credentials.map(ballotOf)
   port.postMessage(made)
 })
 

@@ -19,13 +19,13 @@ export interface NoticedBlock {
   readonly ballots: number
 }
 
-export type Reception = 'taken' | 'busy' | 'refused'
+export type PeerReception = 'taken' | 'busy' | 'refused'
 
 /**
  * The number of ballots with each outcome. A ballot is `lost` if a peer accepted it, but it was in no block
  * when the test ended.
  */
-export interface Fates {
+export interface OutcomeCounts {
   readonly offered: number
   readonly accepted: number
   /**
@@ -59,13 +59,13 @@ export interface WindowFigures {
   readonly fromHandingIn: Percentiles
 }
 
-export interface Book {
+export interface LoadRecorder {
   handedIn(ballot: number, at: number): void
   /**
    * Records a peer's answer about a ballot, and classifies the answer. After `busy`, the ballot must be
    * submitted again.
    */
-  answered(ballot: number, outcome: SubmitOutcome, at: number): Reception
+  answered(ballot: number, outcome: SubmitOutcome, at: number): PeerReception
   /**
    * Records that a request containing the ballot got no answer. The peer may still have accepted the ballot.
    */
@@ -73,11 +73,11 @@ export interface Book {
   noticed(block: FinalisedBlock, at: number): void
   settled(): number
   blocks(): readonly NoticedBlock[]
-  fates(): Fates
+  fates(): OutcomeCounts
   window(from: number, to: number): WindowFigures
 }
 
-export function createBook(ballots: BallotList, schedule: Schedule): Book {
+export function createLoadRecorder(ballots: BallotList, schedule: LoadSchedule): LoadRecorder {
   const { total } = schedule
   assert(ballots.length >= total, 'there are as many ballots as are due')
   /** Maps a ballot's hash to its index, for the ballots that have been submitted but are not final yet. */
@@ -174,13 +174,13 @@ function never(count: number): Float64Array {
 }
 
 /** When each ballot is due. Times are in milliseconds on the load test's clock. */
-export interface Schedule {
+export interface LoadSchedule {
   readonly total: number
   dueAt(ballot: number): number
   dueBy(time: number): number
 }
 
-export function evenly(startMs: number, perSecond: number, total: number): Schedule {
+export function evenly(startMs: number, perSecond: number, total: number): LoadSchedule {
   return {
     total,
     dueAt: (ballot) => startMs + (1000 * ballot) / perSecond,
@@ -208,6 +208,6 @@ export function percentilesOf(durations: readonly number[]): Percentiles {
  */
 export function percentile(values: readonly number[], share: number): number {
   const ascending = Float64Array.from(values).sort()
-  const place = Math.ceil(share * ascending.length) - 1
-  return ascending[Math.min(ascending.length - 1, Math.max(0, place))] ?? Number.NaN
+  const index = Math.ceil(share * ascending.length) - 1
+  return ascending[Math.min(ascending.length - 1, Math.max(0, index))] ?? Number.NaN
 }

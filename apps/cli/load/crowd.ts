@@ -4,16 +4,16 @@ import { assert, unwrap } from '../../../core/base/index.ts'
 import type { AnyElection } from '../../../core/election/index.ts'
 import { carried, decodeSparing } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
-import { CROWD_LOOK_MS, LOAD_PROGRESS_MS } from '../limits.ts'
+import { CROWD_POLL_MS, LOAD_PROGRESS_MS } from '../limits.ts'
 import { evenly, type Percentiles, percentilesOf } from './book.ts'
-import { Device, type DeviceOptions } from './device.ts'
-import type { ReadyBallot, Site } from './page-visit.ts'
-import { ballotsNeeded, type Load } from './run.ts'
+import { SimulatedBrowser, type DeviceOptions } from './device.ts'
+import type { ReadyBallot, LoadSite } from './page-visit.ts'
+import { ballotsNeeded, type LoadSettings } from './run.ts'
 
-export interface Crowd extends Omit<Load, 'ballots'>, Site {
+export interface CrowdOptions extends Omit<LoadSettings, 'ballots'>, LoadSite {
   readonly ballots: readonly ReadyBallot[]
   /** Makes one voter's requests. Returns `final`, or the code of what went wrong. */
-  readonly vote: (device: Device, site: Site, ballot: ReadyBallot) => Promise<string>
+  readonly vote: (device: SimulatedBrowser, site: LoadSite, ballot: ReadyBallot) => Promise<string>
   readonly deviceOf?: (voter: number) => DeviceOptions
 }
 
@@ -43,8 +43,8 @@ export function readyBallot(election: AnyElection, offered: OfferedTransaction):
 /** Returns how many files and sockets this process may open. */
 function openFilesMax(): number {
   const { userLimits } = process.report.getReport() as { userLimits?: { open_files?: { soft: unknown } } }
-  const most = userLimits?.open_files?.soft
-  return typeof most === 'number' ? most : Number.POSITIVE_INFINITY
+  const max = userLimits?.open_files?.soft
+  return typeof max === 'number' ? max : Number.POSITIVE_INFINITY
 }
 
 /**
@@ -52,7 +52,7 @@ function openFilesMax(): number {
  * cannot open more sockets, further voters begin later. Their time still counts from when they were due.
  */
 export async function runCrowd(
-  crowd: Crowd,
+  crowd: CrowdOptions,
   signal: AbortSignal,
   onProgress: (due: number, done: number) => void,
 ): Promise<CrowdOutcome> {
@@ -67,12 +67,12 @@ export async function runCrowd(
     olderNodes,
     nodes: [...nodes.slice(i), ...nodes.slice(0, i)],
   }))
-  const devices = new Set<Device>()
+  const devices = new Set<SimulatedBrowser>()
   const failed: Record<string, number> = {}
   const times: number[] = []
   let [due, receipts, inWindow, requests, toldAt] = [0, 0, 0, 0, start]
   const visit = async (voter: number): Promise<void> => {
-    const device = new Device(crowd.deviceOf?.(voter))
+    const device = new SimulatedBrowser(crowd.deviceOf?.(voter))
     devices.add(device)
     const code = await crowd.vote(device, sites[voter % sites.length]!, ballots[voter]!)
     if (!devices.delete(device)) return
@@ -91,7 +91,7 @@ export async function runCrowd(
       toldAt = now
       onProgress(due, due - devices.size)
     }
-    await sleep(CROWD_LOOK_MS)
+    await sleep(CROWD_POLL_MS)
   }
   const unbegun = signal.aborted ? 0 : schedule.total - due
   due += unbegun

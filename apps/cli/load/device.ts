@@ -4,7 +4,7 @@
  */
 import { connect, type Socket } from 'node:net'
 import { connect as connectTls, type SecureContext, type TLSSocket } from 'node:tls'
-import { type DeviceRequest, FAILED, type HttpSession, type Reply } from './http.ts'
+import { type DeviceRequest, FAILED, type HttpSession, type DeviceResponse } from './http.ts'
 import { Http1Session } from './http1.ts'
 import { Http2Session } from './http2.ts'
 
@@ -47,7 +47,7 @@ interface Connection {
   session?: HttpSession
 }
 
-export class Device {
+export class SimulatedBrowser {
   requests = 0
   /** The number of connections that were ever opened. */
   connections = 0
@@ -66,11 +66,11 @@ export class Device {
   }
 
   /** Posts `body` to a path below a node's address, or gets the path if there is no body. Never rejects. */
-  async send(node: URL, path: string, body?: Uint8Array, contentType?: string): Promise<Reply> {
+  async send(node: URL, path: string, body?: Uint8Array, contentType?: string): Promise<DeviceResponse> {
     if (this.isClosed) return FAILED
     this.requests++
     const keepsReply = body !== undefined || this.#options.keepsFiles === true
-    const by = (send: (request: DeviceRequest) => void): Promise<Reply> =>
+    const by = (send: (request: DeviceRequest) => void): Promise<DeviceResponse> =>
       new Promise((resolve) => send({ path: node.pathname + path, body, contentType, keepsReply, resolve }))
     const session = this.#freeSession(node, body === undefined)
     let reply = session === undefined ? FAILED : await by((request) => session.send(request))

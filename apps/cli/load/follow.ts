@@ -4,7 +4,7 @@ import type { PeerName } from '../../../network/index.ts'
 import { intervalAfter } from '../../../node/agreement/pace.ts'
 import { type Clock, sleep } from '../../../node/clock.ts'
 import { OfficeError } from '../../office/error.ts'
-import { LOAD_ANSWER_MS, LOAD_QUIET_MS } from '../limits.ts'
+import { LOAD_RESPONSE_MS, LOAD_QUIET_MS } from '../limits.ts'
 
 export interface FollowOptions {
   readonly from: number
@@ -43,7 +43,7 @@ export async function follow(
   let newsAt = clock.now()
   let next = from
   while (!signal.aborted) {
-    const read = await asResult(client.blocks(next, { askedLast: quiet, onAsk, timeoutMs: LOAD_ANSWER_MS }))
+    const read = await asResult(client.blocks(next, { askedLast: quiet, onAsk, timeoutMs: LOAD_RESPONSE_MS }))
     const noticedAt = clock.now()
     if (!read.ok && read.error.code === 'fork') throw new OfficeError('fork', read.error.detail)
     const blocks = read.ok ? read.value : []

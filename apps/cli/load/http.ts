@@ -1,13 +1,13 @@
 /** What an imitated browser sends and receives, in either version of HTTP. */
 
-export interface Reply {
+export interface DeviceResponse {
   /** The HTTP status, or 0 if the connection failed. */
   readonly status: number
   /** Empty for a file, unless the device keeps files. */
   readonly body: Buffer
 }
 
-export const FAILED: Reply = { status: 0, body: Buffer.alloc(0) }
+export const FAILED: DeviceResponse = { status: 0, body: Buffer.alloc(0) }
 
 export interface DeviceRequest {
   readonly path: string
@@ -15,7 +15,7 @@ export interface DeviceRequest {
   readonly body: Uint8Array | undefined
   readonly contentType: string | undefined
   readonly keepsReply: boolean
-  readonly resolve: (reply: Reply) => void
+  readonly resolve: (reply: DeviceResponse) => void
 }
 
 /** One version of HTTP on one connection. */

@@ -8,18 +8,18 @@ import { hashNatively } from '../../../node/native-hasher.ts'
 import { OfficeError, ofFile } from '../../office/error.ts'
 import { readInput } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
-import { type NetworkOptions, withClient } from '../../office/network.ts'
+import { type ConnectionOptions, withClient } from '../../office/network.ts'
 import { pairs, table } from '../../office/text.ts'
 import { networkOf } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { PREPARED_BYTES_MAX } from '../limits.ts'
-import { decodeBallotFile, type PreparedBallots, type Purpose } from './ballot-file.ts'
+import { decodeBallotFile, type PreparedBallots, type BallotTarget } from './ballot-file.ts'
 import type { Percentiles } from './book.ts'
-import { reachTakers } from './offer.ts'
+import { reachTargets } from './offer.ts'
 import { purposeOf } from './prepare.ts'
-import { ballotsNeeded, type Load, type LoadOutcome, runLoad } from './run.ts'
+import { ballotsNeeded, type LoadSettings, type LoadOutcome, runLoad } from './run.ts'
 
-export interface LoadRunOptions extends NetworkOptions, Omit<Load, 'ballots'> {
+export interface LoadRunOptions extends ConnectionOptions, Omit<LoadSettings, 'ballots'> {
   readonly ballots: string
   /** The number of ballots to skip at the start of the file. */
   readonly skip: number
@@ -29,7 +29,7 @@ export interface LoadRunOptions extends NetworkOptions, Omit<Load, 'ballots'> {
 export const steadyClock: Clock = { ...systemClock, now: () => performance.timeOrigin + performance.now() }
 
 /** Casts the ballots; fails with `ballots-lost` if an accepted ballot did not become final in time. */
-export async function runLoadRun(uuid: string, options: LoadRunOptions, context: Context): Promise<void> {
+export async function runLoadRun(uuid: string, options: LoadRunOptions, context: CommandContext): Promise<void> {
   const signal = context.signal()
   await spareProcessors()
   const { ballots, ...purpose } = await ballotsFor(uuid, options)
@@ -38,7 +38,7 @@ export async function runLoadRun(uuid: string, options: LoadRunOptions, context:
     const { record, height } = await client.election(uuid)
     const { blockIntervalMs } = (await client.genesis()).next.parameters
     requirePurpose(purpose, record, trust.networkId, options)
-    const takers = await reachTakers(transport, peers, context)
+    const takers = await reachTargets(transport, peers, context)
     context.progress(`load: ${ballots.length} ballots, ${options.rate} a second, over ${takers.length} peers`)
     return runLoad(
       { ...options, ballots },
@@ -72,7 +72,7 @@ export async function ballotsFor(uuid: string, options: LoadRunOptions): Promise
 
 /** Fails unless the ballots fit the election, and the election stays open during the load. */
 export function requirePurpose(
-  purpose: Purpose,
+  purpose: BallotTarget,
   record: ElectionRecord,
   networkId: Uint8Array,
   { ballots: path, warmUp, seconds }: LoadRunOptions,
@@ -95,7 +95,7 @@ export function requirePurpose(
     throw new OfficeError('closes-too-soon', `election ${uuid} already closes on ${localTime(closesAt)}`)
 }
 
-function report(uuid: string, options: LoadRunOptions, outcome: LoadOutcome, context: Context): void {
+function report(uuid: string, options: LoadRunOptions, outcome: LoadOutcome, context: CommandContext): void {
   const { fates, window, shares } = outcome
   const refusals = Object.entries(fates.refused).map(([code, count]) => `${count} ${code}`)
   const busy = shares.reduce((sum, share) => sum + share.busy, 0)

@@ -12,20 +12,20 @@ import {
 } from '../../../network/index.ts'
 import { type Clock, sleep } from '../../../node/clock.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import {
   LOAD_BATCH_BALLOTS,
   LOAD_BATCH_BYTES,
   LOAD_GATHER_MS,
-  LOAD_LOOK_MS,
+  LOAD_POLL_MS,
   LOAD_REQUESTS_PER_PEER,
   LOAD_REST_MAX_MS,
   LOAD_REST_MS,
 } from '../limits.ts'
 import type { BallotList } from './ballot-file.ts'
-import type { Book, Schedule } from './book.ts'
+import type { LoadRecorder, LoadSchedule } from './book.ts'
 
-export interface Taker {
+export interface SubmitTarget {
   readonly name: string
   /** Returns an outcome for each ballot, in order; rejects if there is no answer. */
   submit(ballots: readonly OfferedTransaction[]): Promise<readonly SubmitOutcome[]>
@@ -35,7 +35,7 @@ export interface Taker {
  * The number of ballots that were sent to one peer, and how many got each kind of answer. A ballot that was
  * sent to the peer several times is counted each time.
  */
-export interface Share {
+export interface PeerSubmitCounts {
   readonly peer: string
   readonly handedIn: number
   readonly taken: number
@@ -44,11 +44,11 @@ export interface Share {
   readonly unanswered: number
 }
 
-export interface OfferOptions {
+export interface LoadSubmitOptions {
   readonly ballots: BallotList
-  readonly schedule: Schedule
-  readonly takers: readonly Taker[]
-  readonly book: Book
+  readonly schedule: LoadSchedule
+  readonly takers: readonly SubmitTarget[]
+  readonly book: LoadRecorder
 }
 
 /**
@@ -57,9 +57,9 @@ export interface OfferOptions {
  */
 const FULL_MARGIN = 24
 
-interface Desk {
-  readonly taker: Taker
-  readonly share: { -readonly [K in keyof Share]: Share[K] }
+interface TargetState {
+  readonly taker: SubmitTarget
+  readonly share: { -readonly [K in keyof PeerSubmitCounts]: PeerSubmitCounts[K] }
   underWay: number
   restMs: number
   restsUntil: number
@@ -69,11 +69,11 @@ interface Desk {
  * Submits ballots until all are accepted or refused, or until the signal is aborted. Returns how many ballots
  * each peer accepted, refused or left unanswered.
  */
-export async function offer(
-  { ballots, schedule, takers, book }: OfferOptions,
+export async function submitBallots(
+  { ballots, schedule, takers, book }: LoadSubmitOptions,
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
-): Promise<readonly Share[]> {
-  const desks = takers.map(deskOf)
+): Promise<readonly PeerSubmitCounts[]> {
+  const desks = takers.map(stateOf)
   const ready = new Waiting()
   const resting: { readonly ballot: number; readonly until: number }[] = []
   let next = 0
@@ -86,12 +86,12 @@ export async function offer(
    * Stops sending to a peer for a while. The pause grows with each consecutive failure. The ballots that the
    * peer did not accept are back in the queue before the pause ends, so other peers get them.
    */
-  const rest = (desk: Desk): void => {
+  const rest = (desk: TargetState): void => {
     if (desk.restsUntil > clock.now()) return
     desk.restMs = Math.min(LOAD_REST_MAX_MS, 2 * desk.restMs)
     desk.restsUntil = clock.now() + desk.restMs
   }
-  const handIn = async (desk: Desk, batch: readonly number[]): Promise<void> => {
+  const handIn = async (desk: TargetState, batch: readonly number[]): Promise<void> => {
     const { share, taker } = desk
     share.handedIn += batch.length
     desk.underWay++
@@ -115,7 +115,7 @@ export async function offer(
       desk.underWay--
     }
   }
-  const freeDesk = (): Desk | undefined => {
+  const freeDesk = (): TargetState | undefined => {
     for (let i = 0; i < desks.length; i++) {
       const desk = desks[(turn + i) % desks.length]!
       if (desk.underWay >= LOAD_REQUESTS_PER_PEER || desk.restsUntil > clock.now()) continue
@@ -140,12 +140,12 @@ export async function offer(
     // Wake up as soon as enough ballots are due to fill a request. After a longer sleep, the extra ballots
     // would need a second request, and a small request has as much overhead as a full one.
     const fullInMs = schedule.dueAt(next + LOAD_BATCH_BALLOTS - FULL_MARGIN) - clock.now()
-    await sleep(clock, Math.min(LOAD_GATHER_MS, Math.max(LOAD_LOOK_MS, fullInMs)), signal)
+    await sleep(clock, Math.min(LOAD_GATHER_MS, Math.max(LOAD_POLL_MS, fullInMs)), signal)
   }
   return desks.map(({ share }) => ({ ...share }))
 }
 
-function deskOf(taker: Taker): Desk {
+function stateOf(taker: SubmitTarget): TargetState {
   const share = { peer: taker.name, handedIn: 0, taken: 0, refused: 0, busy: 0, unanswered: 0 }
   return { taker, share, underWay: 0, restMs: LOAD_REST_MS, restsUntil: 0 }
 }
@@ -184,11 +184,11 @@ class Waiting {
 }
 
 /** Connects to the addresses, and returns the peers that answer, without duplicates. */
-export async function reachTakers(
+export async function reachTargets(
   transport: Transport,
   addresses: readonly string[],
-  context: Pick<Context, 'warn'>,
-): Promise<readonly Taker[]> {
+  context: Pick<CommandContext, 'warn'>,
+): Promise<readonly SubmitTarget[]> {
   const names = new Set<string>()
   await Promise.all(
     [...new Set(addresses)].map(async (address) => {

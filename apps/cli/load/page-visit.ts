@@ -23,13 +23,13 @@ import {
   type Protocol,
   webPath,
 } from '../../../network/index.ts'
-import type { Device } from './device.ts'
-import type { Reply } from './http.ts'
+import type { SimulatedBrowser } from './device.ts'
+import type { DeviceResponse } from './http.ts'
 
 /** A ballot that is ready to be cast. */
 export type ReadyBallot = Omit<CastRequest, 'waitMs'>
 
-export interface Site {
+export interface LoadSite {
   readonly networkId: Uint8Array
   /** The web addresses of the nodes. The first one serves the page. */
   readonly nodes: readonly URL[]
@@ -38,21 +38,21 @@ export interface Site {
 }
 
 /** One voter's page, on a device of its own. */
-export class PageVisit {
-  readonly #device: Device
-  readonly #site: Site
+export class PageSession {
+  readonly #device: SimulatedBrowser
+  readonly #site: LoadSite
   /** The newest height that each node has shown. */
   readonly #newest = new Map<URL, number>()
   readonly #shown = new Set<string>()
   /** The time until which the newest head needs no second node, with the default genesis file. */
   #freshUntil = 0
 
-  constructor(device: Device, site: Site) {
+  constructor(device: SimulatedBrowser, site: LoadSite) {
     this.#device = device
     this.#site = site
   }
 
-  ask(node: URL, protocol: Protocol, request: Uint8Array): Promise<Reply> {
+  ask(node: URL, protocol: Protocol, request: Uint8Array): Promise<DeviceResponse> {
     const path = webPath(this.#site.networkId, protocol)
     if (this.#site.olderNodes?.includes(node.href)) return this.#device.send(node, path, request)
     return this.#device.send(node, path, encodeForm(request), FORM_TYPE)
@@ -167,13 +167,13 @@ const ENDS: Readonly<Partial<Record<string, AttemptEnd>>> = {
   failed: 'failed',
 }
 
-function codeOf({ status }: Reply, outcomes: Buffer | undefined): string {
+function codeOf({ status }: DeviceResponse, outcomes: Buffer | undefined): string {
   const decoded = outcomes && decodeOutcomes(outcomes)
   return (decoded?.ok && decoded.value[0]?.code) || (status === 503 ? 'busy' : 'failed')
 }
 
 /** Returns the chunks of an answer (`network/http/frames.ts`); none if the node refused or did not answer. */
-export function chunksOf({ body }: Reply): readonly Buffer[] {
+export function chunksOf({ body }: DeviceResponse): readonly Buffer[] {
   const chunks: Buffer[] = []
   for (let at = 0; at + 4 < body.length; at += 4 + body.readUInt32BE(at))
     if (body[at + 4] === 0) chunks.push(body.subarray(at + 5, at + 4 + body.readUInt32BE(at)))

@@ -12,15 +12,15 @@ import { onThreads } from '../../../node/thread-pool.ts'
 import { OfficeError } from '../../office/error.ts'
 import { readBytesAs, writeNewFileOf } from '../../office/files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../office/limits.ts'
-import type { NetworkOptions } from '../../office/network.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
 import { readCredentials } from '../../office/register/codes/credentials-file.ts'
 import { withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { BALLOTS_PER_ORDER, LOAD_PROGRESS_MS, MAX_PREPARED_BALLOTS } from '../limits.ts'
-import { encodeBallotFile, type Purpose } from './ballot-file.ts'
-import type { Made, Order } from './ballot-worker.ts'
+import { encodeBallotFile, type BallotTarget } from './ballot-file.ts'
+import type { BallotBatch, CredentialBatch } from './ballot-worker.ts'
 
-export interface LoadPrepareOptions extends NetworkOptions {
+export interface LoadPrepareOptions extends ConnectionOptions {
   readonly credentials: string
   readonly count?: number
   readonly out: string
@@ -29,7 +29,7 @@ export interface LoadPrepareOptions extends NetworkOptions {
 export async function runLoadPrepare(
   uuid: string,
   options: LoadPrepareOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const { out } = options
   const signal = context.signal()
@@ -56,7 +56,7 @@ export async function runLoadPrepare(
  * Returns the network and the election that the ballots are for. Fails if the election does not have its key
  * and roll yet, or is an exchange.
  */
-export function purposeOf({ draft, electionHash, phase }: ElectionRecord, networkId: Uint8Array): Purpose {
+export function purposeOf({ draft, electionHash, phase }: ElectionRecord, networkId: Uint8Array): BallotTarget {
   const exchange = exchangeIn(draft.questions)
   if (exchange !== undefined)
     throw new OfficeError(
@@ -110,12 +110,12 @@ async function* told(
  * Makes a ballot with random answers for each private credential. Yields encoded transactions in batches, in
  * any order. Uses one thread per core.
  */
-export function makeBallots(record: ElectionRecord, credentials: readonly string[]): AsyncGenerator<Made> {
+export function makeBallots(record: ElectionRecord, credentials: readonly string[]): AsyncGenerator<BallotBatch> {
   const encoded = encodeRecord(record)
   return onThreads(() => startThread('ballot-worker', import.meta.url, encoded), ordersOf(credentials))
 }
 
-function* ordersOf(credentials: readonly string[]): Generator<Order> {
+function* ordersOf(credentials: readonly string[]): Generator<CredentialBatch> {
   for (let from = 0; from < credentials.length; from += BALLOTS_PER_ORDER)
     yield credentials.slice(from, from + BALLOTS_PER_ORDER)
 }

@@ -4,13 +4,13 @@
  */
 import type { Client } from '../../../client/index.ts'
 import { type Clock, sleep } from '../../../node/clock.ts'
-import { LOAD_LOOK_MS, LOAD_PROGRESS_MS } from '../limits.ts'
+import { LOAD_POLL_MS, LOAD_PROGRESS_MS } from '../limits.ts'
 import type { BallotList } from './ballot-file.ts'
-import { type Book, createBook, evenly, type Fates, type WindowFigures } from './book.ts'
+import { type LoadRecorder, createLoadRecorder, evenly, type OutcomeCounts, type WindowFigures } from './book.ts'
 import { follow } from './follow.ts'
-import { offer, type Share, type Taker } from './offer.ts'
+import { submitBallots, type PeerSubmitCounts, type SubmitTarget } from './offer.ts'
 
-export interface Load {
+export interface LoadSettings {
   readonly ballots: BallotList
   /** Ballots per second. */
   readonly rate: number
@@ -23,20 +23,20 @@ export interface Load {
 
 export interface LoadNetwork {
   readonly client: Client
-  readonly takers: readonly Taker[]
+  readonly takers: readonly SubmitTarget[]
   /** The height of a block that is already final. The client starts reading at the next block. */
   readonly height: number
   readonly blockIntervalMs: number
 }
 
 export interface LoadOutcome {
-  readonly fates: Fates
+  readonly fates: OutcomeCounts
   readonly window: WindowFigures
-  readonly shares: readonly Share[]
-  readonly book: Book
+  readonly shares: readonly PeerSubmitCounts[]
+  readonly book: LoadRecorder
 }
 
-export function ballotsNeeded({ rate, warmUp, seconds }: Omit<Load, 'ballots' | 'settle'>): number {
+export function ballotsNeeded({ rate, warmUp, seconds }: Omit<LoadSettings, 'ballots' | 'settle'>): number {
   return Math.ceil(rate * (warmUp + seconds))
 }
 
@@ -47,15 +47,15 @@ const SETTLE_LOOK_MS = 50
  * was due. If the signal is aborted, returns early without an error.
  */
 export async function runLoad(
-  load: Load,
+  load: LoadSettings,
   network: LoadNetwork,
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
-  onProgress: (book: Book, due: number) => void,
+  onProgress: (book: LoadRecorder, due: number) => void,
 ): Promise<LoadOutcome> {
   const { ballots, rate, warmUp, seconds, settle } = load
-  const start = clock.now() + LOAD_LOOK_MS
+  const start = clock.now() + LOAD_POLL_MS
   const schedule = evenly(start, rate, Math.min(ballots.length, ballotsNeeded(load)))
-  const book = createBook(ballots, schedule)
+  const book = createLoadRecorder(ballots, schedule)
   const [from, to] = [start + 1000 * warmUp, start + 1000 * (warmUp + seconds)]
   const stop = new AbortController()
   const until = AbortSignal.any([signal, stop.signal])
@@ -72,14 +72,14 @@ export async function runLoad(
     stop.abort()
   }
   const following = follow(
-    { from: network.height + 1, blockIntervalMs: network.blockIntervalMs, lookMs: LOAD_LOOK_MS },
+    { from: network.height + 1, blockIntervalMs: network.blockIntervalMs, lookMs: LOAD_POLL_MS },
     { client: network.client, clock, signal: until },
     book.noticed,
   )
   try {
     const { takers } = network
     const [shares] = await Promise.all([
-      offer({ ballots, schedule, takers, book }, { clock, signal: until }),
+      submitBallots({ ballots, schedule, takers, book }, { clock, signal: until }),
       following,
       end(),
     ])

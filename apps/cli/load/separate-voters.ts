@@ -6,12 +6,12 @@ import { encodeVoterRequest, webAddress } from '../../../network/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { count, pairs } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
-import { LOAD_ANSWER_MS } from '../limits.ts'
-import { type Crowd, readyBallot, runCrowd } from './crowd.ts'
-import { Device } from './device.ts'
+import type { CommandContext } from '../context.ts'
+import { LOAD_RESPONSE_MS } from '../limits.ts'
+import { type CrowdOptions, readyBallot, runCrowd } from './crowd.ts'
+import { SimulatedBrowser } from './device.ts'
 import { ballotsFor, type LoadRunOptions, requirePurpose } from './load.ts'
-import { PageVisit, type ReadyBallot, type Site } from './page-visit.ts'
+import { PageSession, type ReadyBallot, type LoadSite } from './page-visit.ts'
 
 export interface LoadCrowdOptions extends LoadRunOptions {
   /** The nodes' web addresses, with commas between them. */
@@ -19,7 +19,7 @@ export interface LoadCrowdOptions extends LoadRunOptions {
 }
 
 /** Runs the load; fails with `ballots-lost` if a voter got no receipt. */
-export async function runLoadCrowd(uuid: string, load: LoadCrowdOptions, context: Context): Promise<void> {
+export async function runLoadCrowd(uuid: string, load: LoadCrowdOptions, context: CommandContext): Promise<void> {
   const { rate, seconds, warmUp } = load
   const signal = context.signal()
   const nodes = load.pages.split(',').map(nodeAt)
@@ -33,7 +33,7 @@ export async function runLoadCrowd(uuid: string, load: LoadCrowdOptions, context
   const ballots = Array.from({ length: prepared.length }, (_, i) => readyBallot(election, prepared.at(i)!))
   const olderNodes = await findOlderNodes({ networkId, nodes }, ballots[0]!)
   context.progress(`load: ${ballots.length} voters, ${rate} a second, at ${count(nodes.length, 'node')}`)
-  const vote: Crowd['vote'] = (device, site, ballot) => new PageVisit(device, site).vote(ballot)
+  const vote: CrowdOptions['vote'] = (device, site, ballot) => new PageSession(device, site).vote(ballot)
   const unanswered = new Map<string, number>()
   const onFailure = ({ href }: URL): void => void unanswered.set(href, (unanswered.get(href) ?? 0) + 1)
   const crowd = { ...load, networkId, nodes, olderNodes, ballots, vote, deviceOf: () => ({ onFailure }) }
@@ -82,15 +82,15 @@ function nodeAt(text: string): URL {
 }
 
 /** Returns the nodes that take no forms. Fails before the first ballot is cast if a node answers no voter. */
-async function findOlderNodes(site: Site, ballot: ReadyBallot): Promise<readonly string[]> {
+async function findOlderNodes(site: LoadSite, ballot: ReadyBallot): Promise<readonly string[]> {
   const olderNodes: string[] = []
   for (const node of site.nodes) {
-    const device = new Device()
-    const timer = setTimeout(() => device.close(), LOAD_ANSWER_MS)
+    const device = new SimulatedBrowser()
+    const timer = setTimeout(() => device.close(), LOAD_RESPONSE_MS)
     const { uuid, credential } = ballot
     const request = encodeVoterRequest({ uuid, credential, wantsOffices: false })
     const read = (): Promise<boolean> =>
-      new PageVisit(device, { ...site, olderNodes }).read(node, 'voter', request)
+      new PageSession(device, { ...site, olderNodes }).read(node, 'voter', request)
     const takesForms = await read()
     if (!takesForms) olderNodes.push(node.href)
     const isAnswered = takesForms || (await read())

@@ -3,9 +3,9 @@ import {
   asResult,
   currentMotion,
   followMeeting,
-  type Motion,
+  type MeetingMotion,
   type MotionStage,
-  type Proceedings,
+  type MeetingProceedings,
   readDescription,
   recordFigures,
   turnoutOf,
@@ -21,8 +21,8 @@ import {
 } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
-import type { NetworkOptions } from '../../office/network.ts'
-import type { Session } from '../../office/offices.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
+import type { SigningSession } from '../../office/offices.ts'
 import { resultFields, resultText } from '../../office/output/text/result-text.ts'
 import { answerLines, quorumPreview, rulePreview, ruleText } from '../../office/plans/drafts/preview.ts'
 import {
@@ -35,13 +35,13 @@ import {
   signMotion,
   signWording,
 } from '../../office/plans/meeting/acts.ts'
-import { motionDraft, type Wording } from '../../office/plans/meeting/drafts.ts'
+import { motionDraft, type MotionWording } from '../../office/plans/meeting/drafts.ts'
 import { MOTIONS_BYTES_MAX } from '../../office/plans/meeting/limits.ts'
 import { motionRoll, motionRollsIn } from '../../office/plans/meeting/rolls.ts'
 import { count, oneLine, table } from '../../office/text.ts'
 import { requireApproval, requireUnchanged } from '../confirm.ts'
-import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
-import type { Context } from '../context.ts'
+import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
 
 const STAGES: Readonly<Record<MotionStage, string>> = {
   unsigned: 'waits for registrars to sign it',
@@ -57,8 +57,8 @@ const STAGES: Readonly<Record<MotionStage, string>> = {
 export async function runWord(
   id: string,
   question: string,
-  options: OfficeOptions & Partial<Wording>,
-  context: Context,
+  options: OfficeKeyOptions & Partial<MotionWording>,
+  context: CommandContext,
 ): Promise<void> {
   const { description, quorum, seats, cannotWin, majority, answers = ['Yes', 'No', 'Abstain'] } = options
   if (seats === undefined && majority === undefined)
@@ -76,12 +76,12 @@ export async function runWord(
   })
 }
 
-export async function runShow(id: string, options: NetworkOptions, context: Context): Promise<void> {
+export async function runShow(id: string, options: ConnectionOptions, context: CommandContext): Promise<void> {
   report(await withNetwork(options, context, ({ client }) => followMeeting(client, id)), context)
 }
 
 /** Returns the reason of a request that the registrar was shown, or else the usual one. */
-function reasonIn({ record, time }: Motion, kind: MotionAct, { key }: Session): string {
+function reasonIn({ record, time }: MeetingMotion, kind: MotionAct, { key }: SigningSession): string {
   if (kind === 'sign') return ''
   const { signed, unsigned } = requestsFor(record, kind, key.publicKey, time)
   return [...unsigned, ...signed][0]?.reason ?? 'In the meeting'
@@ -92,11 +92,11 @@ export const runOpen = commandOf('open')
 export const runClose = commandOf('close')
 export const runCancel = commandOf('cancel')
 
-type ActOptions = OfficeOptions & { readonly motions?: string; readonly reason?: string }
+type ActOptions = OfficeKeyOptions & { readonly motions?: string; readonly reason?: string }
 
 function commandOf(
   act: MotionAct,
-): (id: string, number: string, options: ActOptions, context: Context) => Promise<void> {
+): (id: string, number: string, options: ActOptions, context: CommandContext) => Promise<void> {
   return (id, number, options, context) =>
     seated('registrar', id, options, context, async (session, meeting) => {
       const { client, timeoutS } = session
@@ -106,7 +106,7 @@ function commandOf(
         path === undefined
           ? undefined
           : motionRollsIn(await readText(path, MOTIONS_BYTES_MAX), meeting.roster.record, path)
-      const planIn = (read: Proceedings): MotionPlan => {
+      const planIn = (read: MeetingProceedings): MotionPlan => {
         const roll = rolls && motionRoll(rolls, read.roster.record, motion.number)
         return planMotion(read, motionOnFloor(read, motion.number), act, reason, roll)
       }
@@ -126,9 +126,9 @@ function commandOf(
 function seated(
   office: 'administrator' | 'registrar',
   id: string,
-  options: OfficeOptions,
-  context: Context,
-  act: (session: Session, meeting: Proceedings) => Promise<void>,
+  options: OfficeKeyOptions,
+  context: CommandContext,
+  act: (session: SigningSession, meeting: MeetingProceedings) => Promise<void>,
 ): Promise<void> {
   return withOffice(office, options, context, async (session) => {
     const meeting = await followMeeting(session.client, id)
@@ -148,7 +148,7 @@ function wordingLines(motion: WithCompanion): readonly string[] {
   return [oneLine(readDescription(description).text), ...lines, ...quorumPreview(uuid, rules)].filter(Boolean)
 }
 
-function standingLines({ record, time, number, stage }: Motion): readonly string[] {
+function standingLines({ record, time, number, stage }: MeetingMotion): readonly string[] {
   const figures = recordFigures(record)
   if (stage === 'decided') return [resultText(decide(figures))]
   const { roll, voters } = turnoutOf(figures)
@@ -161,7 +161,7 @@ function standingLines({ record, time, number, stage }: Motion): readonly string
   return [`Motion ${number} ${STAGES[stage]}.`, ...turnout, ...requests]
 }
 
-function report({ id, roster, motions }: Proceedings, context: Context): void {
+function report({ id, roster, motions }: MeetingProceedings, context: CommandContext): void {
   const { draft } = roster.record
   const current = currentMotion(motions)
   const isOver = isVoid(roster.record)
@@ -179,7 +179,7 @@ function report({ id, roster, motions }: Proceedings, context: Context): void {
   })
 }
 
-function motionJson({ record, number, stage }: Motion): object {
+function motionJson({ record, number, stage }: MeetingMotion): object {
   const figures = recordFigures(record)
   const { roll: members, voters } = turnoutOf(figures)
   const { uuid: election, questions } = record.draft

@@ -2,18 +2,18 @@
 
 import { join } from 'node:path'
 import { followMeeting } from '../../../client/index.ts'
-import { ok, optionWords, shell } from '../../../core/base/index.ts'
+import { ok, optionArgs, shell } from '../../../core/base/index.ts'
 import { provisionsOf, seriesIdIn } from '../../../core/ledger/index.ts'
 import { replaceFile } from '../../office/files.ts'
-import type { NetworkOptions } from '../../office/network.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
 import { planMeeting } from '../../office/plans/meeting/drafts.ts'
 import { acceptedRoll, MOTIONS_FILE, motionsText } from '../../office/plans/meeting/rolls.ts'
 import { codesFolder } from '../../office/register/codes/codes-folder.ts'
-import { type OfficeOptions, withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
+import { type OfficeKeyOptions, withNetwork } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
 import { publishFile } from '../election/publish.ts'
 
-export async function runDraft(file: string, options: OfficeOptions, context: Context): Promise<void> {
+export async function runDraft(file: string, options: OfficeKeyOptions, context: CommandContext): Promise<void> {
   const drafted = await publishFile(file, options, context, async (json, around) =>
     ok(planMeeting(json, around)),
   )
@@ -21,7 +21,7 @@ export async function runDraft(file: string, options: OfficeOptions, context: Co
   const { uuid } = roster
   const id = seriesIdIn(uuid)!
   const { spares } = provisionsOf({ ...roster, draft: roster })
-  const more = optionWords('--spares', spares)
+  const more = optionArgs('--spares', spares)
   const { folder } = await codesFolder(uuid)
   const roll = `${folder}/roll.json`
   context.say(
@@ -37,8 +37,8 @@ export async function runDraft(file: string, options: OfficeOptions, context: Co
 export async function runPrepare(
   id: string,
   directory: string,
-  options: NetworkOptions,
-  context: Context,
+  options: ConnectionOptions,
+  context: CommandContext,
 ): Promise<void> {
   const meeting = await withNetwork(options, context, ({ client }) => followMeeting(client, id))
   const { record } = meeting.roster

@@ -16,20 +16,20 @@ import { STOP_THE_OLD } from '../../../node/repair/advice.ts'
 import { usageError } from '../../office/error.ts'
 import { slowProgress } from '../../office/reporter.ts'
 import { count } from '../../office/text.ts'
-import type { Answers, Context } from '../context.ts'
+import type { PromptOptions, CommandContext } from '../context.ts'
 import { isPassphraseLacking, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { heightsTo } from './db.ts'
 import { asHomeOwner, handOver, ownerBacksUp } from './owner.ts'
-import { adviceFields, askingOptions, LOCKED_KEYS } from './repair.ts'
+import { adviceFields, peerCheckOptions, LOCKED_KEYS } from './repair.ts'
 
-interface BackupOptions extends Answers {
+interface BackupOptions extends PromptOptions {
   readonly home: string
   readonly out?: string
   readonly into?: string
   readonly keep?: number
 }
 
-export async function runBackup(options: BackupOptions, context: Context): Promise<void> {
+export async function runBackup(options: BackupOptions, context: CommandContext): Promise<void> {
   const { home, into, keep } = options
   if ((options.out === undefined) === (into === undefined))
     throw usageError('give --out DIR or --into FOLDER')
@@ -41,7 +41,7 @@ export async function runBackup(options: BackupOptions, context: Context): Promi
     : makeBackup(options, context))
 }
 
-async function makeBackup(options: BackupOptions, context: Context): Promise<void> {
+async function makeBackup(options: BackupOptions, context: CommandContext): Promise<void> {
   const { home, into, keep, passphraseFile: file } = options
   const now = systemClock.now()
   const out = options.out ?? join(into!, datedName(now))
@@ -89,7 +89,7 @@ interface RestoreOptions {
 }
 
 /** Creates a home directory from a backup, and tells the operator how it gets back to work. */
-export async function runRestore(backup: string, options: RestoreOptions, context: Context): Promise<void> {
+export async function runRestore(backup: string, options: RestoreOptions, context: CommandContext): Promise<void> {
   const { home, withoutChain } = options
   const lacksPassphrase = await isPassphraseLacking(home, backup)
   const { manifest, settings, vote, advice, missingKeys } = await restoreHome({
@@ -97,7 +97,7 @@ export async function runRestore(backup: string, options: RestoreOptions, contex
     home,
     withoutChain,
     lacksPassphrase,
-    ...askingOptions(options, context),
+    ...peerCheckOptions(options, context),
     onProgress: bytesTo(context, 'checked'),
   })
   await handOver(home)
@@ -130,7 +130,7 @@ async function missingFiles(home: string, settings: NodeSettings): Promise<reado
   return warnings
 }
 
-function bytesTo(context: Context, what: string): (done: number, total: number) => void {
+function bytesTo(context: CommandContext, what: string): (done: number, total: number) => void {
   const tell = slowProgress(context)
   return (done, total) => tell(() => `${what} ${megabytes(done)} of ${megabytes(total)}`)
 }

@@ -7,17 +7,17 @@ import {
   type CheckedSettings,
   checkSettings,
   describeSetting,
-  faultText,
+  settingErrorText,
   inForce,
   SETTING_NAMES,
-  type SettingFault,
+  type SettingError,
 } from '../../../node/home/settings.ts'
 import { readHttpToken } from '../../../node/keys/keys.ts'
 import { loadRoots, readCertificate } from '../../../node/web/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { readInput } from '../../office/files.ts'
 import { indent } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 
 /** Maximum size of a settings file. A character of UTF-8 has up to four bytes. */
 const SETTINGS_BYTES_MAX = 4 * MAX_SETTINGS_CHARACTERS
@@ -25,14 +25,14 @@ const SETTINGS_BYTES_MAX = 4 * MAX_SETTINGS_CHARACTERS
 export async function runConfigCheck(
   given: string | undefined,
   { home }: { readonly home?: string },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   if ((given === undefined) === (home === undefined)) throw usageError('give --home DIR, or a file')
   const file = given ?? settingsPath(home ?? '')
   const checked = checkSettings(await readInput(file, SETTINGS_BYTES_MAX))
   const faults =
     home === undefined ? checked.faults : [...checked.faults, ...(await faultsOfFiles(home, checked))]
-  for (const fault of faults) context.say(faultText(fault, file))
+  for (const fault of faults) context.say(settingErrorText(fault, file))
   context.end({ ok: faults.length === 0, file, faults })
   if (faults.length > 0) {
     const found = faults.length === 1 ? 'one fault' : `${faults.length} faults`
@@ -52,8 +52,8 @@ export async function runConfigCheck(
 async function faultsOfFiles(
   directory: string,
   { settings, lineOf }: CheckedSettings,
-): Promise<readonly SettingFault[]> {
-  const faultAt = (path: readonly string[], reason: string): SettingFault =>
+): Promise<readonly SettingError[]> {
+  const faultAt = (path: readonly string[], reason: string): SettingError =>
     present({ setting: path.join('.'), line: lineOf(path), reason })
   if (settings === undefined) return []
   const { pages } = settings
@@ -75,13 +75,13 @@ async function faultsOfFiles(
  * Prints every setting of a node with its effective value. If a setting points to a file that holds a secret,
  * only the file's path is printed.
  */
-export async function runConfigShow({ home }: { readonly home: string }, context: Context): Promise<void> {
+export async function runConfigShow({ home }: { readonly home: string }, context: CommandContext): Promise<void> {
   const file = settingsPath(home)
   const { settings, faults, lineOf } = checkSettings(await readInput(file, SETTINGS_BYTES_MAX))
   if (settings === undefined)
     throw new OfficeError(
       'settings-invalid',
-      `${faults.map((fault) => faultText(fault, file)).join('; ')}: correct the file`,
+      `${faults.map((fault) => settingErrorText(fault, file)).join('; ')}: correct the file`,
     )
   const values = inForce(settings)
   const shown = SETTING_NAMES.map((name) => ({

@@ -8,14 +8,14 @@ import { areSound, finalHeight, isNewHome } from '../../../node/repair/plan.ts'
 import { OfficeError } from '../../office/error.ts'
 import { slowProgress } from '../../office/reporter.ts'
 import { pairs } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 
 export interface DbOptions {
   readonly home: string
 }
 
 /** Checks the whole home. If it is damaged, lists the faults and fails with an error that names `repair`. */
-export async function runDbCheck({ home }: DbOptions, context: Context): Promise<void> {
+export async function runDbCheck({ home }: DbOptions, context: CommandContext): Promise<void> {
   const checked = await checkHome(home, { onHeight: heightsTo(context) }).catch(throwNodeError)
   const { chain } = checked
   await chain.close()
@@ -51,7 +51,7 @@ function guardFaults({ findings, members }: CheckedHome): readonly string[] {
   return isShort ? [`blocks ${database.height + 1} to ${final} are missing`] : []
 }
 
-export function heightsTo(context: Context): (height: number, total: number) => void {
+export function heightsTo(context: CommandContext): (height: number, total: number) => void {
   const tell = slowProgress(context)
   return (height, total) => tell(() => `checked ${height} of ${total} blocks`)
 }
@@ -64,7 +64,7 @@ const KIND_NAMES: Readonly<Record<keyof DatabaseFigures['kinds'], string>> = {
   state: 'state: boards, rolls, ceremonies',
 }
 
-export async function runDbStat(options: DbOptions, context: Context): Promise<void> {
+export async function runDbStat(options: DbOptions, context: CommandContext): Promise<void> {
   const figures = await databaseFigures(await readHome(options.home))
   const { bytes, kinds, height, elections, ballots, growth } = figures
   const rows: (readonly [string, string])[] = [
@@ -82,7 +82,7 @@ export async function runDbStat(options: DbOptions, context: Context): Promise<v
   context.end({ ok: true, ...figures })
 }
 
-export async function runDbCompact(options: DbOptions, context: Context): Promise<void> {
+export async function runDbCompact(options: DbOptions, context: CommandContext): Promise<void> {
   const home = await readHome(options.home)
   context.progress('compacting: some seconds a gigabyte')
   const { before, after } = await compactDatabase(home)

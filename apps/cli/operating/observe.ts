@@ -21,7 +21,7 @@ import { readInput } from '../../office/files.ts'
 import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
 import { trustOf } from '../../office/network.ts'
 import { giveCheckpoint } from '../../office/plans/founding/checkpoint.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { everywhere, freePorts } from '../ports.ts'
 
 export interface ObserveOptions {
@@ -50,7 +50,7 @@ export function refuseObserveOptions({ genesis, checkpoint, peer, listen, name }
  */
 export async function openObserver(
   options: ObserveOptions,
-  context: Context,
+  context: CommandContext,
   ask?: AskPassphrase,
 ): Promise<Home> {
   const { peer = [] } = options

@@ -5,7 +5,7 @@ import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { settingsPath } from '../../../node/home/home.ts'
-import { asOwner, isWithin, type Owner } from '../../../node/home/owner.ts'
+import { asOwner, isWithin, type HomeOwner } from '../../../node/home/owner.ts'
 import { isServiceHome, SERVICE_HOMES } from '../../../node/home/service.ts'
 import { OfficeError } from '../../office/error.ts'
 import { passphrasePath } from '../setup/stored-passphrase.ts'
@@ -15,7 +15,7 @@ const FILE_OPTIONS = /^(?:out|backup|genesis|checkpoint|invitation|card|\w*[pP]a
 const PROGRAM = fileURLToPath(import.meta.url)
 
 /** Returns the owner of a home, if root runs this command and the home is another user's. */
-export async function otherOwner(home: string): Promise<Owner | undefined> {
+export async function otherOwner(home: string): Promise<HomeOwner | undefined> {
   if (process.geteuid?.() !== 0) return undefined
   // A link's owner comes first, because that user chooses where it leads.
   const found = await Promise.all([lstat, stat].map((look) => look(resolve(home)).catch(() => undefined)))

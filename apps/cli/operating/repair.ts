@@ -5,18 +5,18 @@
 import { usableAddresses } from '../../../network/multiaddrs.ts'
 import { systemClock } from '../../../node/clock.ts'
 import { MAX_PEER_ADDRESSES } from '../../../node/home/limits.ts'
-import { type Advice, consentText, stepTexts } from '../../../node/repair/advice.ts'
-import { Consent } from '../../../node/repair/consent.ts'
-import { type Findings, findingsText } from '../../../node/repair/findings.ts'
-import type { Choices } from '../../../node/repair/plan.ts'
+import { type RepairAdvice, consentText, stepTexts } from '../../../node/repair/advice.ts'
+import { OperatorConsent } from '../../../node/repair/consent.ts'
+import { type DataConditions, conditionsText } from '../../../node/repair/findings.ts'
+import type { RepairChoices } from '../../../node/repair/plan.ts'
 import { openRepair, type Repair, type RepairOptions, runningWait } from '../../../node/repair/repair.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { indent } from '../../office/text.ts'
-import type { Answers, Context } from '../context.ts'
+import type { PromptOptions, CommandContext } from '../context.ts'
 import { isPassphraseLacking, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { heightsTo } from './db.ts'
 
-interface Options extends Choices, Answers {
+interface Options extends RepairChoices, PromptOptions {
   readonly home: string
   readonly peer?: readonly string[]
   readonly withoutCopy?: boolean
@@ -25,10 +25,10 @@ interface Options extends Choices, Answers {
 export const LOCKED_KEYS = 'The keys are encrypted; --passphrase-file checks them, too.'
 
 /** Prints the findings. Repairs the home if `--yes` is given or the person at the terminal agrees. */
-export async function runRepair(options: Options, context: Context): Promise<void> {
+export async function runRepair(options: Options, context: CommandContext): Promise<void> {
   const { home, passphraseFile, backup } = options
   requireOneChoice(options)
-  const asking = askingOptions(options, context)
+  const asking = peerCheckOptions(options, context)
   if (options.withoutCopy) return goOnWithoutCopy(home, context)
   const lacksPassphrase = await isPassphraseLacking(home)
   const repair = await withHomePassphrase(options, context, (ask, isKept) => {
@@ -40,13 +40,13 @@ export async function runRepair(options: Options, context: Context): Promise<voi
   if (lacksPassphrase) context.warn(OLD_PASSPHRASE)
 }
 
-async function goOnWithoutCopy(home: string, context: Context): Promise<void> {
+async function goOnWithoutCopy(home: string, context: CommandContext): Promise<void> {
   const wait = await runningWait(home)
   if (wait === undefined)
     throw usageError(`no running node waits for its live copy in ${home}: see what psephos status says`)
   const text = consentText(wait)
   const done = await context.agrees(text)
-  if (done) await new Consent(home).give(wait)
+  if (done) await new OperatorConsent(home).give(wait)
   context.say(
     done
       ? '\nThe node goes on in a moment. It waits again at its next start, so replace a lost copy.'
@@ -79,9 +79,9 @@ function requireOneChoice(options: Options): void {
 }
 
 /** Returns the options with which `repair` and `restore` check a chain and ask other nodes. */
-export function askingOptions(
+export function peerCheckOptions(
   { peer: peers = [] }: Pick<Options, 'peer'>,
-  context: Context,
+  context: CommandContext,
 ): Required<Pick<RepairOptions, 'peers' | 'now' | 'onAsk' | 'onHeight'>> {
   if (peers.length > MAX_PEER_ADDRESSES || peers.some((peer) => usableAddresses([peer]).length === 0))
     throw usageError(
@@ -92,15 +92,15 @@ export function askingOptions(
 }
 
 /** Returns the fields that `--json` has for an advice. */
-export function adviceFields({ lines, way, next, loss }: Advice): object {
+export function adviceFields({ lines, way, next, loss }: RepairAdvice): object {
   return { advice: [...lines, ...way].join('\n'), next, loss }
 }
 
-async function offer(repair: Repair, home: string, context: Context): Promise<void> {
+async function offer(repair: Repair, home: string, context: CommandContext): Promise<void> {
   const { story, plan, advice } = repair
-  const details = findingsText(story)
+  const details = conditionsText(story)
   const report = { found: statesOf(story), details }
-  const refuse = (refusal: Advice): never => {
+  const refuse = (refusal: RepairAdvice): never => {
     const { code, detail } = refusal.error!
     if (refusal.way.length > 0) context.say('', ...refusal.way)
     context.end({ ok: false, ...report, ...adviceFields(refusal), error: { code, detail } })
@@ -129,6 +129,6 @@ async function offer(repair: Repair, home: string, context: Context): Promise<vo
 }
 
 /** Returns the state of each part of `data/` for `--json`: sound, missing, damaged, full or unchecked. */
-function statesOf({ database, guards }: Findings): Readonly<Record<string, string>> {
+function statesOf({ database, guards }: DataConditions): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries({ database, ...guards }).map(([name, { is }]) => [name, is]))
 }

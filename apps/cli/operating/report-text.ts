@@ -6,16 +6,16 @@
 import { proposerOf } from '../../../consensus/index.ts'
 import { durationText, isoTime, listText } from '../../../core/base/index.ts'
 import type { PeerRelease } from '../../../node/health/releases.ts'
-import { type Task, URGENCIES } from '../../../node/health/tasks.ts'
+import { type OperatorTask, URGENCIES } from '../../../node/health/tasks.ts'
 import { risksText } from '../../office/risks.ts'
 import { count, oneLine, pairs, table } from '../../office/text.ts'
-import type { Marked } from '../layout/layout.ts'
-import type { Report } from './report.ts'
+import type { MarkedText } from '../layout/layout.ts'
+import type { StatusReport } from './report.ts'
 
-export function reportText(report: Report, tasks: readonly Task[] = []): string {
+export function reportText(report: StatusReport, tasks: readonly OperatorTask[] = []): string {
   const parts = [
     `${subjectText(report)} is ${healthLine(report)}. ${doingText(report)}`,
-    ...problemLines(report),
+    ...healthErrorLines(report),
     '',
     ...(tasks.length === 0 ? [] : [...taskLines(tasks), '']),
     pairs([
@@ -29,7 +29,7 @@ export function reportText(report: Report, tasks: readonly Task[] = []): string 
       ['proofs verified', proofsLine(report)],
       ['peer id', report.peerId],
       ['addresses', report.addresses.join(' ')],
-      ['pool', poolText(report)],
+      ['pool', mempoolText(report)],
       ['elections', electionsLine(report)],
     ]),
     '',
@@ -53,7 +53,7 @@ export function reportText(report: Report, tasks: readonly Task[] = []): string 
 }
 
 /** Describes risks, rounds, contradictions and waiting elections, each after an empty line. */
-export function detailLines(report: Report): readonly string[] {
+export function detailLines(report: StatusReport): readonly string[] {
   const parts: string[] = []
   const risks = risksText(report.protocol.version)
   if (risks !== undefined) parts.push('', `At risk: ${risks}`)
@@ -81,12 +81,12 @@ export function detailLines(report: Report): readonly string[] {
   return parts
 }
 
-export function poolText({ pool }: Report): string {
+export function mempoolText({ pool }: StatusReport): string {
   return `${pool.transactions} transactions, ${pool.verifying} being verified`
 }
 
 /** Lists the tasks by urgency, each with its command. */
-export function taskLines(tasks: readonly Task[]): readonly string[] {
+export function taskLines(tasks: readonly OperatorTask[]): readonly string[] {
   return URGENCIES.flatMap((urgency) => {
     const lines = tasks
       .filter((task) => task.urgency === urgency)
@@ -99,7 +99,7 @@ export function releaseText({ release = 'older', knownTo }: PeerRelease): string
   return knownTo === undefined ? '?' : `${release}, knows ${knownTo}`
 }
 
-function contradictionLine({ name, contradiction }: Report['validators'][number]): readonly string[] {
+function contradictionLine({ name, contradiction }: StatusReport['validators'][number]): readonly string[] {
   if (contradiction === undefined) return []
   const { kind, height, round, since } = contradiction
   return [
@@ -108,12 +108,12 @@ function contradictionLine({ name, contradiction }: Report['validators'][number]
   ]
 }
 
-export function subjectText({ name, role, isTrustee }: Report): string {
+export function subjectText({ name, role, isTrustee }: StatusReport): string {
   return `${name} (${role}${isTrustee ? ' and trustee' : ''})`
 }
 
 /** Describes in sentences where the node stands and what it is doing. */
-export function doingText(report: Report): string {
+export function doingText(report: StatusReport): string {
   const age = Math.max(0, (report.now - report.blockTime) / 1000).toFixed(1)
   const clients = report.clients === 0 ? '' : ` and ${count(report.clients, 'client')}`
   const where =
@@ -131,15 +131,15 @@ export function doingText(report: Report): string {
 }
 
 /** Lists problems with their labels. A problem that blocks the node comes first. */
-export function problemsOf({ waiting, situations }: Report): readonly (readonly [Marked, string])[] {
+export function healthErrors({ waiting, situations }: StatusReport): readonly (readonly [MarkedText, string])[] {
   const others = situations
     .filter(({ text }) => text !== waiting)
     .map(({ text }) => [{ state: 'warn', text: 'Note:' }, text] as const)
   return waiting === undefined ? others : [[{ state: 'fail', text: 'It waits:' }, waiting], ...others]
 }
 
-export function problemLines(report: Report): readonly string[] {
-  return problemsOf(report).map(([label, text]) => `${label.text} ${text}`)
+export function healthErrorLines(report: StatusReport): readonly string[] {
+  return healthErrors(report).map(([label, text]) => `${label.text} ${text}`)
 }
 
 /** Says when a validator was last heard. */
@@ -147,7 +147,7 @@ export function agoText(agoMs: number | undefined): string {
   return agoMs === undefined ? 'never' : `${(agoMs / 1000).toFixed(1)} s ago`
 }
 
-function validatorsTable({ validators }: Report): string {
+function validatorsTable({ validators }: StatusReport): string {
   return table([
     ['validator', 'last heard', 'with', 'its node stands at', 'release'],
     ...validators.map(({ name, isSelf, isSilent, lastHeard, pulseAgoMs, standsAt, ...release }) => {
@@ -164,13 +164,13 @@ function validatorsTable({ validators }: Report): string {
   ])
 }
 
-export function roundsTable(report: Report): string | undefined {
+export function roundsTable(report: StatusReport): string | undefined {
   const rows = roundRows(report)
   return rows && table(rows)
 }
 
 /** Returns the headings, and for each round its number, its proposer and the validators that voted. */
-export function roundRows({ consensus, validators }: Report): readonly (readonly string[])[] | undefined {
+export function roundRows({ consensus, validators }: StatusReport): readonly (readonly string[])[] | undefined {
   const n = validators.length
   if (consensus === undefined || consensus.rounds.length === 0 || n === 0) return undefined
   const name = (index: number): string => validators[index]?.name ?? `validator ${index}`
@@ -195,24 +195,24 @@ export function roundRows({ consensus, validators }: Report): readonly (readonly
 }
 
 /** Says whether the node is ready and, if not, which checks fail. */
-export function healthLine({ checks }: Report): string {
+export function healthLine({ checks }: StatusReport): string {
   const failing = checks.filter(({ ok }) => !ok).map(({ name }) => name)
   return failing.length === 0 ? 'ready' : `not ready: ${failing.join(', ')}`
 }
 
-export function proofsLine({ proofsVerifiedTo, height }: Report): string {
+export function proofsLine({ proofsVerifiedTo, height }: StatusReport): string {
   const left = height - proofsVerifiedTo
   return left <= 0
     ? 'all, by this node'
     : `up to height ${proofsVerifiedTo}; those of ${left} more certified blocks are being verified`
 }
 
-export function electionsLine({ elections, statuses }: Report): string {
+export function electionsLine({ elections, statuses }: StatusReport): string {
   const present = Object.entries(statuses ?? elections).filter(([, count]) => count > 0)
   return present.map(([status, count]) => `${count} ${status}`).join(', ') || 'none'
 }
 
-export function protocolText({ version, knownTo, upgrade }: Report['protocol']): string {
+export function protocolText({ version, knownTo, upgrade }: StatusReport['protocol']): string {
   const now = `version ${version}; this node knows up to version ${knownTo}`
   if (upgrade === undefined) return now
   const { version: next, from, blocksLeft, aboutMs, isKnown } = upgrade

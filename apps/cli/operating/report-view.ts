@@ -1,18 +1,18 @@
 /** Shows a node's status report at a terminal: in 80 columns, with the names of peers and coloured states. */
 import { isoTime } from '../../../core/base/index.ts'
-import type { Task } from '../../../node/health/tasks.ts'
+import type { OperatorTask } from '../../../node/health/tasks.ts'
 import { pairs } from '../../office/text.ts'
-import type { Marked, Passage, Span } from '../layout/layout.ts'
+import type { MarkedText, OutputPassage, TextSpan } from '../layout/layout.ts'
 import { withoutPeerIds } from '../peer-names.ts'
-import type { Report } from './report.ts'
+import type { StatusReport } from './report.ts'
 import {
   agoText,
   detailLines,
   doingText,
   electionsLine,
   healthLine,
-  poolText,
-  problemsOf,
+  mempoolText,
+  healthErrors,
   proofsLine,
   protocolText,
   releaseText,
@@ -22,10 +22,10 @@ import {
 
 /** Shows the whole report. Health and tasks come last, because the start scrolls out of a small window. */
 export function reportView(
-  report: Report,
-  tasks: readonly Task[],
+  report: StatusReport,
+  tasks: readonly OperatorTask[],
   nameOf: (peer: string) => string,
-): readonly Passage[] {
+): readonly OutputPassage[] {
   const peers = report.peers.map(({ id, height, addresses, ...release }) => [
     nameOf(id),
     `${height ?? '?'}`,
@@ -44,7 +44,7 @@ export function reportView(
       ['proofs', `verified: ${proofsLine(report)}`],
       ['peer id', report.peerId],
       ['addresses', withoutPeerIds(report.addresses.join(' '))],
-      ['pool', poolText(report)],
+      ['pool', mempoolText(report)],
       ['elections', electionsLine(report)],
     ]),
     ...(peers.length === 0
@@ -56,32 +56,32 @@ export function reportView(
     '',
     [`${subjectText(report)} is `, healthOf(report), '.'],
     doingText(report),
-    ...problemsView(report),
+    ...healthErrorsView(report),
     ...(tasks.length === 0 ? [] : ['', ...taskLines(tasks)]),
   ]
 }
 
-export function healthOf(report: Report): Marked {
+export function healthOf(report: StatusReport): MarkedText {
   return { state: report.checks.every(({ ok }) => ok) ? 'ok' : 'fail', text: healthLine(report) }
 }
 
-export function problemsView(report: Report): readonly Passage[] {
+export function healthErrorsView(report: StatusReport): readonly OutputPassage[] {
   // The node's own wording stays in its JSON.
-  return problemsOf(report).map(([label, text]) => [
+  return healthErrors(report).map(([label, text]) => [
     label,
     ` ${text.replace(/(?<=validators (?:is|are) )there/, 'up')}`,
   ])
 }
 
 /** Lists the validators, silent ones first, so that an operator finds them at once even among a hundred. */
-export function silentFirst({ validators }: Report): Report['validators'] {
+export function silentFirst({ validators }: StatusReport): StatusReport['validators'] {
   return [...validators].sort((a, b) => Number(b.isSilent) - Number(a.isSilent) || a.index - b.index)
 }
 
 /** Shows the validators. One is down if this node has not heard it for too long. */
-export function validatorsView(report: Report): Passage {
+export function validatorsView(report: StatusReport): OutputPassage {
   const rows = silentFirst(report).map(
-    ({ name, isSelf, isSilent, lastHeard, pulseAgoMs, standsAt, ...release }): readonly Span[] => [
+    ({ name, isSelf, isSilent, lastHeard, pulseAgoMs, standsAt, ...release }): readonly TextSpan[] => [
       name,
       isSilent ? { state: 'fail', text: 'down' } : { state: 'ok', text: 'up' },
       isSelf ? 'this node' : agoText(pulseAgoMs ?? lastHeard?.agoMs),
@@ -94,7 +94,7 @@ export function validatorsView(report: Report): Passage {
 }
 
 /** Names the checks that are not ok, and counts the others. */
-export function checksView({ checks }: Report): Passage {
+export function checksView({ checks }: StatusReport): OutputPassage {
   const bad = checks.filter(({ state }) => state !== 'ok')
   return [
     'checks: ',

@@ -10,7 +10,7 @@ import type { Diagnostics } from '../../../node/diagnostics.ts'
 import { readAtMost } from '../../office/files.ts'
 import { listOf, recordOf } from '../../office/long-lists.ts'
 
-export type Report = Diagnostics
+export type StatusReport = Diagnostics
 
 const TEXT = z.string()
 const NUMBER = z.number()
@@ -27,17 +27,17 @@ function all<T>(type: z.ZodType, ...names: readonly (keyof T & string)[]): Recor
 }
 
 type One<T> = T extends readonly (infer Item)[] ? Item : never
-type Validator = One<Report['validators']>
-type Upgrade = NonNullable<Report['protocol']['upgrade']>
+type Validator = One<StatusReport['validators']>
+type Upgrade = NonNullable<StatusReport['protocol']['upgrade']>
 
 /**
  * The schema of a node's report. It checks only the fields that commands use; the other fields go into the
  * JSON output unchanged.
  */
 const REPORT = z.looseObject({
-  ...all<Report>(TEXT, 'name', 'network', 'networkId', 'peerId', 'blockId', 'stateRoot'),
-  ...all<Report>(NUMBER, 'height', 'now', 'clients', 'proofsVerifiedTo'),
-  ...all<Report>(FLAG, 'isTrustee', 'isCatchingUp'),
+  ...all<StatusReport>(TEXT, 'name', 'network', 'networkId', 'peerId', 'blockId', 'stateRoot'),
+  ...all<StatusReport>(NUMBER, 'height', 'now', 'clients', 'proofsVerifiedTo'),
+  ...all<StatusReport>(FLAG, 'isTrustee', 'isCatchingUp'),
   release: TEXT.optional(),
   isResting: FLAG.optional(),
   role: z.enum(['validator', 'observer']),
@@ -87,7 +87,7 @@ const REPORT = z.looseObject({
     .optional(),
   checks: listOf(
     z.looseObject({
-      ...all<One<Report['checks']>>(TEXT, 'name', 'unit'),
+      ...all<One<StatusReport['checks']>>(TEXT, 'name', 'unit'),
       ok: FLAG,
       state: z.enum(['ok', 'warn', 'fail']),
       value: NUMBER.optional(),
@@ -110,13 +110,13 @@ const REPORT = z.looseObject({
   nearLimits: listOf(
     z.looseObject({ limit: TEXT, name: TEXT.optional(), used: NUMBER, max: NUMBER }),
   ).optional(),
-  pool: z.looseObject(all<Report['pool']>(NUMBER, 'transactions', 'bytes', 'verifying')),
+  pool: z.looseObject(all<StatusReport['pool']>(NUMBER, 'transactions', 'bytes', 'verifying')),
   elections: recordOf(NUMBER),
   statuses: recordOf(NUMBER).optional(),
   closedElections: listOf(z.looseObject({ uuid: TEXT, awaits: TEXT, until: TIME })).optional(),
   waitingElections: listOf(
     z.looseObject({
-      ...all<One<Report['waitingElections']>>(TEXT, 'uuid', 'name', 'phase', 'waiting'),
+      ...all<One<StatusReport['waitingElections']>>(TEXT, 'uuid', 'name', 'phase', 'waiting'),
       missing: listOf(TEXT),
     }),
   ),
@@ -129,15 +129,15 @@ const REPORT = z.looseObject({
  */
 const REPORT_BYTES_MAX = 4 * 1024 * 1024
 
-export async function askReport(transport: Transport, peer: string): Promise<Report> {
+export async function fetchReport(transport: Transport, peer: string): Promise<StatusReport> {
   const bytes = await readAtMost(transport.request(peer, 'diagnostics', new Uint8Array(0)), REPORT_BYTES_MAX)
   if (bytes === undefined) throw new Error('its report is too long')
   return readReport(bytes)
 }
 
-export function readReport(bytes: Uint8Array): Report {
+export function readReport(bytes: Uint8Array): StatusReport {
   const report = REPORT.safeParse(fromJson(bytes))
   if (!report.success)
     throw new Error('its report has an unknown form; use the same release of psephos as the node')
-  return report.data as unknown as Report
+  return report.data as unknown as StatusReport
 }

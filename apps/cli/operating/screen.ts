@@ -12,7 +12,7 @@ export interface FrameSize {
   readonly rows: number
 }
 
-export interface Screen {
+export interface FullScreen {
   /**
    * Takes over the terminal. Calls `onKey` for each key press, and `onResize` when the terminal's size
    * changes.
@@ -37,7 +37,7 @@ const CLEAR_BELOW = '\x1b[J'
 export function createScreen(
   input: Pick<ReadStream, 'setRawMode' | 'on' | 'off' | 'resume' | 'pause'>,
   output: Pick<WriteStream, 'write' | 'on' | 'off' | 'columns' | 'rows'>,
-): Screen {
+): FullScreen {
   return {
     open: (onKey, onResize) => {
       let isOpen = true

@@ -3,21 +3,21 @@
  * does not vote on blocks.
  */
 import { toHex } from '../../../core/base/index.ts'
-import { compileLate, endDelayInTime } from '../../../node/compile-late.ts'
+import { delayJit, scheduleEndOfJitDelay } from '../../../node/compile-late.ts'
 import { startDaemon } from '../../../node/daemon.ts'
 import { type Home, openHome } from '../../../node/home/home.ts'
 import { stayOwner } from '../../../node/home/owner.ts'
 import { inForce } from '../../../node/home/settings.ts'
 import type { AskPassphrase } from '../../../node/keys/keys.ts'
 import { createLogger, type LogLevel, type RootLogger } from '../../../node/log.ts'
-import type { Answers, Context } from '../context.ts'
+import type { PromptOptions, CommandContext } from '../context.ts'
 import { daemonLog } from '../daemon-log.ts'
 import { collectWithoutHelpers } from '../memory.ts'
 import { presentPassphrase } from '../passphrase.ts'
 import { withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { type ObserveOptions, openObserver, refuseObserveOptions } from './observe.ts'
 
-export interface DaemonOptions extends Answers {
+export interface DaemonOptions extends PromptOptions {
   readonly home: string
   readonly peer?: readonly string[]
   readonly logLevel?: LogLevel
@@ -28,7 +28,7 @@ export interface DaemonOptions extends Answers {
   readonly stopWithStdin?: boolean
 }
 
-export interface StartOptions extends DaemonOptions, ObserveOptions {
+export interface StartCommandOptions extends DaemonOptions, ObserveOptions {
   readonly observe?: boolean
 }
 
@@ -40,7 +40,7 @@ interface PreparedDaemon {
 }
 
 /** Runs the daemon, prints one line when it is ready, and resolves when it has stopped gracefully. */
-export async function runStart(options: StartOptions, context: Context): Promise<void> {
+export async function runStart(options: StartCommandOptions, context: CommandContext): Promise<void> {
   if (options.observe !== true) refuseObserveOptions(options)
   const open = (ask: AskPassphrase): Promise<Home> => openObserver(options, context, ask)
   const prepared = await prepareDaemon(options, context, options.observe === true ? open : undefined)
@@ -48,8 +48,8 @@ export async function runStart(options: StartOptions, context: Context): Promise
   context.onHangUp?.(() => void starting.then((running) => running.reload()).catch(() => undefined))
   const daemon = await starting
   collectWithoutHelpers()
-  compileLate('daemon')
-  endDelayInTime(daemon)
+  delayJit('daemon')
+  scheduleEndOfJitDelay(daemon)
   const addresses = daemon.addresses()
   const { networkId, settings } = prepared.home
   const { name } = settings
@@ -70,7 +70,7 @@ export async function runStart(options: StartOptions, context: Context): Promise
 /** Opens the home of a daemon, and creates its logger and the signal that stops it. */
 export async function prepareDaemon(
   options: DaemonOptions,
-  context: Context,
+  context: CommandContext,
   open: (ask: AskPassphrase) => Promise<Home> = (ask) => openHome(options.home, ask),
 ): Promise<PreparedDaemon> {
   const input = options.stopWithStdin === true ? context.stdin[Symbol.asyncIterator]() : undefined

@@ -3,20 +3,20 @@
  * claim: none of it comes with a proof.
  */
 import { join } from 'node:path'
-import { asResult, type Client, type Trust } from '../../../client/index.ts'
+import { asResult, type Client, type TrustRoot } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { isWebAddress, type Transport } from '../../../network/index.ts'
 import { loadHomeFacts } from '../../../node/health/home-facts.ts'
-import { type Task, tasksOf } from '../../../node/health/tasks.ts'
+import { type OperatorTask, tasksOf } from '../../../node/health/tasks.ts'
 import { readHome } from '../../../node/home/home.ts'
 import { serviceCommands } from '../../../node/home/service.ts'
 import { OfficeError } from '../../office/error.ts'
-import { type NetworkOptions, withClient } from '../../office/network.ts'
+import { type ConnectionOptions, withClient } from '../../office/network.ts'
 import { risksOf } from '../../office/risks.ts'
 import { networkOf } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { peerName } from '../peer-names.ts'
-import { askReport, type Report } from './report.ts'
+import { fetchReport, type StatusReport } from './report.ts'
 import { reportText, taskLines } from './report-text.ts'
 import { reportView } from './report-view.ts'
 
@@ -24,7 +24,7 @@ import { reportView } from './report-view.ts'
  * Prints the status report of the node given by `--peer`, or else of the node that runs in `--home`. Some
  * homes, such as a trustee's, have no listen address. In that case, another node in the network is asked.
  */
-export async function runStatus(options: NetworkOptions, context: Context): Promise<void> {
+export async function runStatus(options: ConnectionOptions, context: CommandContext): Promise<void> {
   const isTerminal = context.columns('stdout') !== undefined && !context.isJson
   const { report, validators } = await withNode(options, context, async (ask, trust, client) => {
     const report = await ask()
@@ -42,10 +42,10 @@ export async function runStatus(options: NetworkOptions, context: Context): Prom
 
 /** Returns the validators that name a report's peers. Reads the chain only if the genesis file lacks one. */
 async function validatorsFor(
-  report: Report,
-  { genesis }: Trust,
+  report: StatusReport,
+  { genesis }: TrustRoot,
   client: Client,
-): Promise<Trust['genesis']['validators']> {
+): Promise<TrustRoot['genesis']['validators']> {
   if (report.peers.every(({ id }) => peerName(genesis.validators, id) !== id)) return genesis.validators
   const read = await asResult(client.genesis())
   return (read.ok ? read.value.next : genesis).validators
@@ -53,9 +53,9 @@ async function validatorsFor(
 
 /** Lists the tasks that follow from a report, and from the files in `--home` if that is a readable home. */
 export async function loadTasks(
-  report: Report | undefined,
-  { home }: Pick<NetworkOptions, 'home'>,
-): Promise<readonly Task[]> {
+  report: StatusReport | undefined,
+  { home }: Pick<ConnectionOptions, 'home'>,
+): Promise<readonly OperatorTask[]> {
   const facts = home === undefined ? undefined : await readHome(home).then(loadHomeFacts, () => undefined)
   return tasksOf(report, facts, Date.now())
 }
@@ -65,9 +65,9 @@ export async function loadTasks(
  * possible.
  */
 export async function withNode<T>(
-  options: NetworkOptions,
-  context: Context,
-  use: (ask: () => Promise<Report>, trust: Trust, client: Client) => Promise<T>,
+  options: ConnectionOptions,
+  context: CommandContext,
+  use: (ask: () => Promise<StatusReport>, trust: TrustRoot, client: Client) => Promise<T>,
 ): Promise<T> {
   const { trust, peers, ownPeers } = await networkOf(options, context)
   const own = ownPeers.length > 0 && options.peer === undefined
@@ -102,14 +102,14 @@ async function firstReport(
   transport: Transport,
   addresses: readonly string[],
   home: string | undefined,
-): Promise<Report> {
+): Promise<StatusReport> {
   const reasons: string[] = []
   for (const address of addresses) {
     try {
       if (isWebAddress(address))
         throw new Error(`${address}: a node shows its status only at its multiaddr, which ends in /p2p/PEER`)
       const peer = await transport.dial(address)
-      return await askReport(transport, peer)
+      return await fetchReport(transport, peer)
     } catch (error) {
       reasons.push(error instanceof Error ? error.message : 'no answer')
     }

@@ -1,30 +1,30 @@
 /** Formats one update of `psephos top`, for a terminal or for a pipe. */
 import widthOf from 'fast-string-width'
-import type { Task } from '../../../node/health/tasks.ts'
+import type { OperatorTask } from '../../../node/health/tasks.ts'
 import { count, printable, table } from '../../office/text.ts'
-import { type Display, layOut, type Passage } from '../layout/layout.ts'
+import { type DisplayOptions, layOut, type OutputPassage } from '../layout/layout.ts'
 import { TOP_COLUMNS } from '../limits.ts'
-import type { Report } from './report.ts'
+import type { StatusReport } from './report.ts'
 import {
   agoText,
   electionsLine,
   healthLine,
-  poolText,
-  problemLines,
+  mempoolText,
+  healthErrorLines,
   roundRows,
   roundsTable,
   taskLines,
 } from './report-text.ts'
-import { checksView, healthOf, problemsView, silentFirst, validatorsView } from './report-view.ts'
+import { checksView, healthOf, healthErrorsView, silentFirst, validatorsView } from './report-view.ts'
 import type { FrameSize } from './screen.ts'
 
-export type Shown = Report & { readonly tasks?: readonly Task[] }
+export type TopReport = StatusReport & { readonly tasks?: readonly OperatorTask[] }
 
 /** Maximum number of rounds at a terminal. `psephos status` also has the earlier ones. */
 const ROUNDS_MAX = 2
 
 /** Returns the sections for a terminal. `trouble` says why there is no newer report. */
-export function sectionsOf(report: Shown, trouble?: string): readonly (readonly Passage[])[] {
+export function sectionsOf(report: TopReport, trouble?: string): readonly (readonly OutputPassage[])[] {
   const { name, network } = report
   const health =
     trouble === undefined
@@ -32,7 +32,7 @@ export function sectionsOf(report: Shown, trouble?: string): readonly (readonly 
       : [{ state: 'fail', text: 'no answer' } as const, '; the values below are old']
   return [
     [[`${name} of ${network}: `, ...health], heightLine(report)],
-    trouble === undefined ? problemsView(report) : [trouble],
+    trouble === undefined ? healthErrorsView(report) : [trouble],
     taskLines(report.tasks ?? []),
     [validatorsView(report)],
     [...loadLines(report), checksView(report)],
@@ -45,7 +45,7 @@ export function sectionsOf(report: Shown, trouble?: string): readonly (readonly 
  * Fits the sections on a screen. The empty lines between them go first, then the ends of the longest sections.
  * A long command takes several rows as one line, so that it can be copied.
  */
-export function frameOf(report: Shown, display: Display & FrameSize, trouble?: string): readonly string[] {
+export function frameOf(report: TopReport, display: DisplayOptions & FrameSize, trouble?: string): readonly string[] {
   const { columns, rows } = display
   const rowsOf = (lines: readonly string[]): number =>
     lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(widthOf(line) / columns)), 0)
@@ -62,11 +62,11 @@ export function frameOf(report: Shown, display: Display & FrameSize, trouble?: s
 }
 
 /** Formats an update for a pipe. Scripts read it, so its words and its layout are fixed. */
-export function pipeText(report: Shown, trouble?: string): string {
+export function pipeText(report: TopReport, trouble?: string): string {
   const head = [`${report.name} of ${report.network}: ${healthLine(report)}`, heightLine(report)]
   const sections = [
     [...(trouble === undefined ? [] : [`${trouble}; the values below are old`]), ...head],
-    problemLines(report),
+    healthErrorLines(report),
     taskLines(report.tasks ?? []),
     [...phaseLines(report), ...(roundsTable(report)?.split('\n') ?? [])],
     validatorLines(report),
@@ -82,7 +82,7 @@ export function pipeText(report: Shown, trouble?: string): string {
     .join('\n')
 }
 
-function heightLine(report: Report): string {
+function heightLine(report: StatusReport): string {
   const { height, now, blockTime, lastHeight } = report
   const age = Math.max(0, (now - blockTime) / 1000).toFixed(1)
   const took =
@@ -94,7 +94,7 @@ function heightLine(report: Report): string {
   return `height ${height}, ${age} s old${resting}${took}`
 }
 
-function phaseLines(report: Report): readonly string[] {
+function phaseLines(report: StatusReport): readonly string[] {
   const { consensus, validators } = report
   if (consensus === undefined) return []
   const proposer = validators[consensus.proposer]?.name ?? ''
@@ -105,7 +105,7 @@ function phaseLines(report: Report): readonly string[] {
 }
 
 /** Says who has voted in the newest rounds, in fewer lines than a table needs. */
-function recentRounds(report: Report): readonly string[] {
+function recentRounds(report: StatusReport): readonly string[] {
   const [[, , ...headings] = [], ...rows] = roundRows(report) ?? []
   return rows.slice(-ROUNDS_MAX).map(([round, proposer, ...voters]) => {
     const votes = voters.flatMap((names, i) =>
@@ -115,7 +115,7 @@ function recentRounds(report: Report): readonly string[] {
   })
 }
 
-function validatorLines(report: Report): readonly string[] {
+function validatorLines(report: StatusReport): readonly string[] {
   const rows = silentFirst(report).map(({ name, isSelf, isSilent, lastHeard, pulseAgoMs, standsAt }) => [
     name,
     isSelf ? 'this node' : agoText(pulseAgoMs ?? lastHeard?.agoMs),
@@ -126,10 +126,10 @@ function validatorLines(report: Report): readonly string[] {
   return table([['validator', 'last heard', 'signed', 'stands at', 'state'], ...rows]).split('\n')
 }
 
-function loadLines(report: Report): readonly string[] {
+function loadLines(report: StatusReport): readonly string[] {
   const { peers, clients } = report
   return [
-    `pool: ${poolText(report)}; connected: ${count(peers.length, 'node')}, ${count(clients, 'client')}`,
+    `pool: ${mempoolText(report)}; connected: ${count(peers.length, 'node')}, ${count(clients, 'client')}`,
     `elections: ${electionsLine(report)}`,
   ]
 }

@@ -3,13 +3,13 @@
  * each update as plain text.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import type { NetworkOptions } from '../../office/network.ts'
-import type { Context } from '../context.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
+import type { CommandContext } from '../context.ts'
 import { TOP_INTERVAL_MS } from '../limits.ts'
 import { loadTasks, withNode } from './status.ts'
-import { frameOf, pipeText, type Shown, sectionsOf } from './top-frame.ts'
+import { frameOf, pipeText, type TopReport, sectionsOf } from './top-frame.ts'
 
-export interface TopOptions extends NetworkOptions {
+export interface TopOptions extends ConnectionOptions {
   readonly once?: boolean
 }
 
@@ -17,7 +17,7 @@ export interface TopOptions extends NetworkOptions {
 const QUIT_KEYS: readonly string[] = ['q', 'Q', '\x03']
 
 interface Show {
-  readonly draw: (report: Shown, trouble?: string) => void
+  readonly draw: (report: TopReport, trouble?: string) => void
   readonly close: () => void
 }
 
@@ -25,11 +25,11 @@ interface Show {
  * Keeps refreshing the report until the user presses `q` or Ctrl-C, or a signal arrives. Fails only if the
  * node does not answer the first request.
  */
-export async function runTop(options: TopOptions, context: Context): Promise<void> {
+export async function runTop(options: TopOptions, context: CommandContext): Promise<void> {
   const quit = new AbortController()
   const signal = AbortSignal.any([context.signal(), quit.signal])
   const last = await withNode(options, context, async (askReport) => {
-    const ask = async (): Promise<Shown> => {
+    const ask = async (): Promise<TopReport> => {
       const report = await askReport()
       return { ...report, tasks: await loadTasks(report, options) }
     }
@@ -56,7 +56,7 @@ export async function runTop(options: TopOptions, context: Context): Promise<voi
   context.end({ ok: true, ...last })
 }
 
-function asText(context: Context): Show {
+function asText(context: CommandContext): Show {
   const draw: Show['draw'] = (report, trouble) =>
     context.columns('stdout') === undefined
       ? context.say(pipeText(report, trouble), '')
@@ -64,7 +64,7 @@ function asText(context: Context): Show {
   return { draw, close: () => undefined }
 }
 
-function live(context: Context, quit: () => void): Show {
+function live(context: CommandContext, quit: () => void): Show {
   if (context.screen === undefined || context.isJson) return asText(context)
   let shown: Parameters<Show['draw']> | undefined
   const redraw = (): void => {

@@ -12,7 +12,7 @@ import { withCheckpointsCompared } from '../../office/output/pages/checkpoints.t
 import { ownRelease } from '../../office/output/pages/release.ts'
 import { slowProgress } from '../../office/reporter.ts'
 import { count, idText, indent } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 
 /** Maximum length of an HTTP header's value in the output. */
 const VALUE_LENGTH = 300
@@ -24,7 +24,7 @@ const WHAT_IT_SHOWS =
 export async function runPagesCheck(
   typed: readonly string[],
   _options: object,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const addresses = [...new Set(typed.map(serverAddress))]
   const release = await ownRelease()

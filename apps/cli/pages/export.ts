@@ -1,14 +1,14 @@
 /** `psephos pages export DIR`: writes the web pages to a directory, so that any web server can serve them. */
 import { resolve } from 'node:path'
 import { shell } from '../../../core/base/index.ts'
-import { type ExportOptions, exportPages, planExport } from '../../office/output/pages/export.ts'
+import { type PagesExportOptions, exportPages, planExport } from '../../office/output/pages/export.ts'
 import { count } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 
 export async function runPagesExport(
   directory: string,
-  options: ExportOptions,
-  context: Context,
+  options: PagesExportOptions,
+  context: CommandContext,
 ): Promise<void> {
   const path = resolve(directory)
   const plan = await planExport(path, options, context)

@@ -10,16 +10,16 @@ import {
 } from '../../office/plans/voters/strike.ts'
 import { oneLine } from '../../office/text.ts'
 import { requireAgreement } from '../change/signing.ts'
-import { type OfficeOptions, withOffice } from '../connect.ts'
-import type { Context } from '../context.ts'
+import { type OfficeKeyOptions, withOffice } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
 import { reportElection } from './strike.ts'
 
-interface Options extends OfficeOptions {
+interface Options extends OfficeKeyOptions {
   readonly register: string
   readonly oldRegister: string
 }
 
-export function runCarry(uuid: string, options: Options, context: Context): Promise<void> {
+export function runCarry(uuid: string, options: Options, context: CommandContext): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
     const { client, key } = session
     const read = await client.election(uuid)
@@ -70,7 +70,7 @@ export function carriedLines({ original, voters }: CarriedStrikes): readonly str
   ]
 }
 
-export function warnOfAbsent({ absent }: CarriedStrikes, context: Context): void {
+export function warnOfAbsent({ absent }: CarriedStrikes, context: CommandContext): void {
   for (const name of absent)
     context.warn(
       `"${oneLine(name)}" voted on paper, but is not on the roll of the copy. ` +

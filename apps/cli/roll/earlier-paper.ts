@@ -3,8 +3,8 @@ import { dirname } from 'node:path'
 import { shell } from '../../../core/base/index.ts'
 import { type ElectionRecord, takesStrikes } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
-import type { Session } from '../../office/offices.ts'
-import { type Approved, coveredBy, type Plan } from '../../office/plan.ts'
+import type { SigningSession } from '../../office/offices.ts'
+import { type ApprovedPlan, coveredBy, type ActPlan } from '../../office/plan.ts'
 import { noteCarried } from '../../office/plans/ending/carried-notes.ts'
 import { earlierPaperVoters, readOriginals } from '../../office/plans/ending/release.ts'
 import type { CheckedRoll, RollInput } from '../../office/plans/rolls/roll-signing.ts'
@@ -12,7 +12,7 @@ import { paperVotersOf } from '../../office/plans/voters/carried-strikes.ts'
 import { planStrikes, requireAllStruck, signStrikes } from '../../office/plans/voters/strike.ts'
 import { registerIn } from '../../office/register/codes/credentials-file.ts'
 import { count } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { carriedLines, warnOfAbsent } from './carry.ts'
 import { reportElection } from './strike.ts'
 
@@ -22,12 +22,12 @@ export interface EarlierPaperOptions extends Pick<RollInput, 'register' | 'oldRe
 
 /** Gets the registrar's decision, and shows the voters. Returns the step that follows the signature. */
 export async function settleEarlierPaper(
-  session: Session,
+  session: SigningSession,
   { record: copy, isExchanged }: CheckedRoll,
   file: string,
   options: EarlierPaperOptions,
-  context: Context,
-): Promise<((roll: Approved<Plan>) => Promise<void>) | undefined> {
+  context: CommandContext,
+): Promise<((roll: ApprovedPlan<ActPlan>) => Promise<void>) | undefined> {
   const { client } = session
   const { uuid } = copy.draft
   const voters = earlierPaperVoters(copy, await readOriginals(client, [copy]))
@@ -64,7 +64,7 @@ export async function settleEarlierPaper(
   }
 }
 
-async function askAbout(fact: string, { ask }: Context): Promise<string | undefined> {
+async function askAbout(fact: string, { ask }: CommandContext): Promise<string | undefined> {
   if (ask === undefined) return undefined
   for (;;) {
     const answer = (await ask(`${fact}. Do these ballots still count? Type yes or no: `)).trim().toLowerCase()
@@ -76,7 +76,7 @@ function adviseCarry(
   { draft }: ElectionRecord,
   register: string,
   oldRegister: string,
-  context: Context,
+  context: CommandContext,
 ): void {
   const files = ['--register', register, '--old-register', oldRegister]
   context.say(

@@ -3,18 +3,18 @@
  * `roll.json`.
  */
 import { shell, toHex } from '../../../core/base/index.ts'
-import type { NetworkOptions } from '../../office/network.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
 import { sizesText, sizesView } from '../../office/register/rolls/exchange/credentials.ts'
 import { type ExchangeRollOptions, writeExchangedRoll } from '../../office/register/rolls/exchange/roll.ts'
 import { table } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
-import { type ListOption, listInUse } from '../voters.ts'
+import type { CommandContext } from '../context.ts'
+import { type VoterListOption, listInUse } from '../voters.ts'
 
 export async function runExchange(
   uuid: string,
-  options: ExchangeRollOptions & NetworkOptions & ListOption,
-  context: Context,
+  options: ExchangeRollOptions & ConnectionOptions & VoterListOption,
+  context: CommandContext,
 ): Promise<void> {
   const list = await listInUse(options, context)
   const roll = await withNetwork(options, context, ({ client }) =>

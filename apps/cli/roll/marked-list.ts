@@ -1,16 +1,16 @@
 /** Settles which rows of a polling station's list are meant, before any voter is struck off. */
 import { OfficeError } from '../../office/error.ts'
 import { problemLine } from '../../office/problem.ts'
-import type { Layout } from '../../office/reading/voters/layout.ts'
+import type { VoterListLayout } from '../../office/reading/voters/layout.ts'
 import type { MappingOptions } from '../../office/reading/voters/mapping.ts'
-import { openColumnDoubt, openColumns, type ValueColumn } from '../../office/reading/voters/open-columns.ts'
+import { openColumnWarning, openColumns, type ValueColumn } from '../../office/reading/voters/open-columns.ts'
 import { columnsText } from '../../office/reading/voters/proposal/doubt.ts'
 import { valueKey } from '../../office/reading/voters/values.ts'
 import { mapVoters } from '../../office/reading/voters/voter-list.ts'
 import { oneLine, table } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 
-type Asker = Pick<Context, 'ask' | 'progress'>
+type Asker = Pick<CommandContext, 'ask' | 'progress'>
 type Answer = Pick<MappingOptions, 'only' | 'allRows'>
 
 /** Returns the user's answer as options. Fails if a column of marks stays open. */
@@ -34,13 +34,13 @@ export async function settleRows(
     return answer
   }
   if (!open[0].isMark) return undefined
-  const doubt = oneLine(problemLine(openColumnDoubt(open[0], layout)))
+  const doubt = oneLine(problemLine(openColumnWarning(open[0], layout)))
   throw new OfficeError('voters-invalid', `${path}: nothing was signed. ${doubt}`)
 }
 
 async function askForRows(
   path: string,
-  { headings }: Layout,
+  { headings }: VoterListLayout,
   open: readonly ValueColumn[],
   { ask, progress }: Asker,
 ): Promise<Answer> {

@@ -3,14 +3,14 @@
 import { shell } from '../../../core/base/index.ts'
 import { type AccompaniedDraft, provisionsOf } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { type KeyStanding, planReturnKeys, signReturnKeys } from '../../office/plans/rolls/return-key.ts'
+import { type ReturnKeyStatus, planReturnKeys, signReturnKeys } from '../../office/plans/rolls/return-key.ts'
 import { oneLine } from '../../office/text.ts'
 import { requireAnswers } from '../confirm.ts'
-import { type OfficeOptions, withOffice } from '../connect.ts'
-import type { Context } from '../context.ts'
+import { type OfficeKeyOptions, withOffice } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
 
 /** Says how the first registrar sends the return key. */
-export function returnKeyAdvice({ given }: Context): readonly string[] {
+export function returnKeyAdvice({ given }: CommandContext): readonly string[] {
   return [
     'WITHOUT ITS RETURN KEY, THE ELECTION DOES NOT OPEN. When the roll is accepted and the trustees have ' +
       'made their key, the first registrar sends it from the directory of the codes:',
@@ -19,7 +19,7 @@ export function returnKeyAdvice({ given }: Context): readonly string[] {
 }
 
 /** Says who makes the codes of a new draft with return codes; nothing for other drafts. */
-export function printerAdvice(draft: AccompaniedDraft, context: Context): readonly string[] {
+export function printerAdvice(draft: AccompaniedDraft, context: CommandContext): readonly string[] {
   if (!provisionsOf({ ...draft, draft }).returnCodes) return []
   return [
     "With return codes, only the draft's first registrar can make the codes.",
@@ -27,7 +27,7 @@ export function printerAdvice(draft: AccompaniedDraft, context: Context): readon
   ]
 }
 
-const STATES: Readonly<Record<KeyStanding['state'], string>> = {
+const STATES: Readonly<Record<ReturnKeyStatus['state'], string>> = {
   sent: 'the return key is on the chain.',
   'awaits-roll': 'not sent, because no roll is accepted yet.',
   'awaits-ceremony': 'not sent, because the trustees have not made their key yet.',
@@ -36,8 +36,8 @@ const STATES: Readonly<Record<KeyStanding['state'], string>> = {
 
 export async function runReturnKey(
   directory: string,
-  options: OfficeOptions & { readonly page?: readonly string[] },
-  context: Context,
+  options: OfficeKeyOptions & { readonly page?: readonly string[] },
+  context: CommandContext,
 ): Promise<void> {
   const keys = await withOffice('registrar', options, context, async (session) => {
     const plan = await planReturnKeys(session.client, directory)

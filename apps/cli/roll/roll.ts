@@ -7,8 +7,8 @@ import { isSeriesId } from '../../../core/ledger/index.ts'
 import { keepHeapSmall } from '../../../node/garbage.ts'
 import { usageError } from '../../office/error.ts'
 import { namesOf } from '../../office/names.ts'
-import type { NetworkOptions } from '../../office/network.ts'
-import type { Approved } from '../../office/plan.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
+import type { ApprovedPlan } from '../../office/plan.ts'
 import { custodyText } from '../../office/plans/drafts/custody.ts'
 import { awaitsReturnKey } from '../../office/plans/rolls/return-key.ts'
 import {
@@ -19,24 +19,24 @@ import {
   type RollPlan,
   signRolls,
 } from '../../office/plans/rolls/roll-signing.ts'
-import { standingOf } from '../../office/plans/rolls/roll-transactions.ts'
+import { rollStatusOf } from '../../office/plans/rolls/roll-transactions.ts'
 import { fetchPapers } from '../../office/reading/chain/papers.ts'
 import { letterCounts, readRoll, rollOfPeople } from '../../office/register/codes/roll.ts'
 import { isReserveWithPaper } from '../../office/register/rolls/exchange/compare.ts'
 import { count } from '../../office/text.ts'
-import { completed } from '../advice.ts'
+import { completeCommands } from '../advice.ts'
 import { requireAnswers, warnOfProblems } from '../confirm.ts'
-import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
-import type { Context } from '../context.ts'
+import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
 import { reportPapers } from '../series/registrar.ts'
-import { confirmAllotment, type ListOption, listInUse } from '../voters.ts'
+import { confirmAllotment, type VoterListOption, listInUse } from '../voters.ts'
 import { type EarlierPaperOptions, settleEarlierPaper } from './earlier-paper.ts'
 import { returnKeyAdvice } from './return-key.ts'
 
 export async function runCheck(
   file: string,
-  options: RollOptions & NetworkOptions & { readonly election?: string },
-  context: Context,
+  options: RollOptions & ConnectionOptions & { readonly election?: string },
+  context: CommandContext,
 ): Promise<void> {
   const { voters: list, election } = options
   if (election === undefined) {
@@ -51,7 +51,7 @@ export async function runCheck(
     const plan = await showRolls(client, election, file, { ...options, content }, context)
     if (isSeriesId(election)) return reportPapers(election, plan, context)
     const { record, roll, isExchanged } = plan.rolls[0]!
-    const status = standingOf(record, roll)
+    const status = rollStatusOf(record, roll)
     const signers = namesOf(await client.genesis(), 'registrar', status?.signers ?? [])
     const { registrarThreshold } = record.draft
     const sound = saySound(file, plan.rolls[0]!, list, context)
@@ -77,7 +77,7 @@ function saySound(
   file: string,
   { roll, weights, compared, isExchanged }: Omit<CheckedRoll, 'record' | 'terms'>,
   list: string | undefined,
-  context: Context,
+  context: CommandContext,
 ): { readonly ok: true; readonly [field: string]: unknown } {
   const hash = toHex(roll.hash)
   const { voters, totalWeight } = rollOfPeople(roll)
@@ -126,8 +126,8 @@ export const runPublish: typeof runSign = (id, file, options, context) =>
 export async function runSign(
   id: string,
   file: string,
-  options: RollOptions & OfficeOptions & EarlierPaperOptions,
-  context: Context,
+  options: RollOptions & OfficeKeyOptions & EarlierPaperOptions,
+  context: CommandContext,
 ): Promise<void> {
   keepHeapSmall()
   if (isSeriesId(id) && options.voters === undefined && !options.publishes)
@@ -150,7 +150,7 @@ export async function runSign(
 async function requireReservesRegister(
   client: Client,
   { record, compared }: CheckedRoll,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   if (compared === 'people' || !(await isReserveWithPaper(client, record))) return
   const text =
@@ -163,10 +163,10 @@ async function requireReservesRegister(
 function report(
   { roll, record, weights, compared, isExchanged }: CheckedRoll,
   list: string | undefined,
-  context: Context,
+  context: CommandContext,
 ): void {
   const { uuid: election, registrarThreshold } = record.draft
-  const { accepted = false, signers = [] } = standingOf(record, roll) ?? {}
+  const { accepted = false, signers = [] } = rollStatusOf(record, roll) ?? {}
   const signatures = signers.length
   const signed = {
     accepted,
@@ -191,7 +191,7 @@ function report(
   context.end({ ok: true, election, voters, hash, ...signed, weights, compared, isExchanged })
 }
 
-type RollOptions = RollInput & ListOption
+type RollOptions = RollInput & VoterListOption
 
 const NEW_DRAFT = 'Tell the other registrars, and ask the administrator for a new draft'
 const WITHOUT_VOTERS = [
@@ -225,20 +225,20 @@ async function showRolls(
   id: string,
   file: string,
   options: RollOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<RollPlan> {
   const series = options.voters && isSeriesId(id) ? (await fetchPapers(client, id)).series : undefined
   const list = await listInUse({ ...options, series }, context)
   if (list && series) await confirmAllotment(series, list, context)
   const plan = await planRolls(client, id, file, { ...options, list }, context)
   for (const line of plan.rolls.flatMap(({ terms }) => terms))
-    context.progress(completed(line, context.given))
+    context.progress(completeCommands(line, context.given))
   warnOfProblems(context, plan)
   return plan
 }
 
 /** Asks about the terms and each grave problem. Without a terminal, only omitting voters needs `--yes`. */
-async function confirmRolls(plan: RollPlan, context: Context): Promise<Approved<RollPlan>> {
+async function confirmRolls(plan: RollPlan, context: CommandContext): Promise<ApprovedPlan<RollPlan>> {
   for (const line of custodyText(plan.custody)) context.progress(line)
   const codes = ['terms', ...plan.problems.map(({ code }) => code)]
   const isAccepted = plan.rolls.every(({ record }) => record.roll !== undefined)

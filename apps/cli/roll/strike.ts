@@ -12,26 +12,26 @@ import {
 } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { warn } from '../../office/message.ts'
-import type { Session } from '../../office/offices.ts'
+import type { SigningSession } from '../../office/offices.ts'
 import { consequenceLines } from '../../office/output/text/changes.ts'
 import { rankingsText, votersAre } from '../../office/output/text/paper-text.ts'
 import {
-  answerFor,
+  isPaperBallotFor,
   checkRegisters,
   planStrikeRetraction,
   planStrikes,
   requireAllStruck,
   type StrikePlan,
-  type Struck,
+  type StrikeOutcome,
   signStrikes,
 } from '../../office/plans/voters/strike.ts'
 import { planUnstrike } from '../../office/plans/voters/unstrike.ts'
 import { statedScale } from '../../office/reading/voters/scale.ts'
 import type { VoterFileOptions } from '../../office/reading/voters/voters-in.ts'
-import { type Added, hasAdditions, singleRegister } from '../../office/register/codes/changes/added.ts'
+import { type AddedVoter, hasAdditions, singleRegister } from '../../office/register/codes/changes/added.ts'
 import { requireUnbrokenSeal } from '../../office/register/codes/register.ts'
 import {
-  type BallotBox,
+  type RegisterElection,
   credentialIn,
   loadVoterRegister,
 } from '../../office/register/codes/voter-register.ts'
@@ -48,11 +48,11 @@ import { oneLine, table } from '../../office/text.ts'
 import { confirmAndSign, requireAgreement } from '../change/signing.ts'
 import { requireNameless } from '../change/voters.ts'
 import { confirmPlan } from '../confirm.ts'
-import { type OfficeOptions, withOffice } from '../connect.ts'
-import type { Context } from '../context.ts'
+import { type OfficeKeyOptions, withOffice } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
 import { confirmVoters, type ListPrompter } from '../voters.ts'
 
-interface StrikeOptions extends OfficeOptions, ListOptions {
+interface StrikeOptions extends OfficeKeyOptions, ListOptions {
   readonly register?: readonly string[]
   /** Whether to accept a register other than the one that this registrar used to sign the roll. */
   readonly despiteRegister?: boolean
@@ -64,19 +64,19 @@ type ListOptions = PaperOptions & VoterFileOptions & { readonly station?: string
 
 /** The boxes of an election, the files that name its voters, and the doubts about these files. */
 interface Electorate {
-  readonly boxes: readonly BallotBox[]
+  readonly boxes: readonly RegisterElection[]
   readonly registers: readonly string[]
-  readonly added: readonly Added[]
+  readonly added: readonly AddedVoter[]
   readonly doubts: readonly string[]
   /** The corrected ballot papers on which a registrar had named voters. */
-  readonly originals?: readonly BallotBox[]
+  readonly originals?: readonly RegisterElection[]
 }
 
 export async function runStrike(
   id: string,
   file: string,
   options: StrikeOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const findVoters = await confirmPaperList(id, file, options, context)
   await withOffice('registrar', options, context, (session) =>
@@ -101,7 +101,7 @@ export async function runStrike(
           )
       for (const box of boxes)
         for (const { name, credential, copies } of voters)
-          if (credentialIn(box, credential) && !answerFor(box, copies))
+          if (credentialIn(box, credential) && !isPaperBallotFor(box, copies))
             context.warn(
               `${file} does not say whether "${name}" has voted on the corrected ` +
                 `"${oneLine(box.read.record.draft.name)}". If so, strike this voter off ` +
@@ -145,7 +145,7 @@ export async function runUnstrike(
   id: string,
   file: string,
   options: StrikeOptions & { readonly reason?: string },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const findVoters = await confirmPaperList(id, file, options, context)
   await withOffice('registrar', options, context, (session) =>
@@ -165,11 +165,11 @@ export async function runUnstrike(
 }
 
 async function retract(
-  session: Session,
+  session: SigningSession,
   id: string,
-  boxes: readonly BallotBox[],
+  boxes: readonly RegisterElection[],
   voters: readonly PaperVoter[],
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const plan = await planStrikeRetraction(session, boxes, voters, context)
   const lines = [
@@ -193,7 +193,7 @@ async function retract(
 
 /** Checks the registers of `--register`, and runs `use` while they are unpacked. */
 async function withElectorate(
-  session: Session,
+  session: SigningSession,
   id: string,
   options: StrikeOptions,
   use: (electorate: Electorate) => Promise<void>,
@@ -274,7 +274,7 @@ function ticketsText(tickets: number): readonly string[] {
 }
 
 /** Describes scanned codes, because a voter could show a code that has fewer votes, or that was replaced. */
-async function codesText({ client }: Session, { records, content }: StrikePlan): Promise<readonly string[]> {
+async function codesText({ client }: SigningSession, { records, content }: StrikePlan): Promise<readonly string[]> {
   const [weights, invalid]: [string[], string[]] = [[], []]
   for (const [i, record] of records.entries())
     for (const { voter, key } of content[i]!.credentials.filter((one) => one.voter.isCode)) {
@@ -291,7 +291,7 @@ async function codesText({ client }: Session, { records, content }: StrikePlan):
 }
 
 /** Prints the outcome for several ballot papers, and returns its JSON. */
-function reportPapers(outcomes: readonly Struck[], context: Context): object {
+function reportPapers(outcomes: readonly StrikeOutcome[], context: CommandContext): object {
   const papers = outcomes.map(({ record }) => ({
     election: record.draft.uuid,
     name: record.draft.name,
@@ -307,7 +307,7 @@ function reportPapers(outcomes: readonly Struck[], context: Context): object {
 }
 
 /** Prints the outcome for one election, and returns its JSON. */
-export function reportElection({ lists, record }: Struck, context: Context): object {
+export function reportElection({ lists, record }: StrikeOutcome, context: CommandContext): object {
   const { registrarThreshold } = record.draft
   const { named = 0, struck = 0, withdrawn = 0 } = record.paper ?? {}
   const { waiting = 0, absent = 0 } = record.tickets ?? {}

@@ -1,17 +1,17 @@
 /** `psephos roll voted`: writes a list of who has voted, and whether they voted on paper. */
 
 import { warn } from '../../office/message.ts'
-import type { NetworkOptions } from '../../office/network.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
 import { writeCastList } from '../../office/output/mail/cast.ts'
 import { checkRegisters } from '../../office/plans/voters/strike.ts'
 import { type AttendanceOptions, writeAttendance } from '../../office/register/turnout/attendance.ts'
 import { withNetwork, withOffice } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 
 type VotedOptions = AttendanceOptions &
-  NetworkOptions & { readonly key?: string; readonly addresses?: string }
+  ConnectionOptions & { readonly key?: string; readonly addresses?: string }
 
-export async function runVoted(uuid: string, options: VotedOptions, context: Context): Promise<void> {
+export async function runVoted(uuid: string, options: VotedOptions, context: CommandContext): Promise<void> {
   if (!(await isRegisterChecked(uuid, options, context))) warn(context, (t) => t.registerUnchecked)
   const { addresses } = options
   if (addresses !== undefined) return listForMails(uuid, { ...options, addresses }, context)
@@ -28,7 +28,7 @@ export async function runVoted(uuid: string, options: VotedOptions, context: Con
 async function listForMails(
   uuid: string,
   options: VotedOptions & { readonly addresses: string },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const written = await withNetwork(options, context, ({ client }) =>
     writeCastList(client, uuid, options, context),
@@ -42,7 +42,7 @@ async function listForMails(
 }
 
 /** Fails if the holder of `--key` signed the roll with another register. Returns false if that is unknown. */
-async function isRegisterChecked(uuid: string, options: VotedOptions, context: Context): Promise<boolean> {
+async function isRegisterChecked(uuid: string, options: VotedOptions, context: CommandContext): Promise<boolean> {
   const { key, register } = options
   if (key === undefined) return false
   const advice = 'so no list was written. Give that register'

@@ -2,7 +2,7 @@
 
 import { courseLines } from '../../../client/changes/index.ts'
 import { custodyOf, recordFigures } from '../../../client/index.ts'
-import { type Decision, decide } from '../../../client/verdict/index.ts'
+import { type DecidedElection, decide } from '../../../client/verdict/index.ts'
 import { isoTime, shell } from '../../../core/base/index.ts'
 import {
   closingOf,
@@ -15,7 +15,7 @@ import {
 import { ENGLISH_CHANGES } from '../../office/english.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { clockTime, localTime } from '../../office/local-time.ts'
-import type { NetworkOptions } from '../../office/network.ts'
+import type { ConnectionOptions } from '../../office/network.ts'
 import { organiserField } from '../../office/output/letters/organiser.ts'
 import { sheetsField } from '../../office/output/letters/sheets.ts'
 import { resultFileOf, type SaveOptions } from '../../office/output/results/result-file.ts'
@@ -30,14 +30,14 @@ import { codesFolder } from '../../office/register/codes/codes-folder.ts'
 import { audienceOf, audienceText } from '../../office/register/rolls/series/allot.ts'
 import { oneLine, table, toIntegers } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { declareAdvice } from '../election/declare-advice.ts'
 import { printerAdvice } from '../roll/return-key.ts'
 
 export async function reportDraftedPapers(
   { id, drafts }: PlannedPapers,
   voters: string,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const { opensAt, closesAt } = drafts[0]!
   const { folder } = await codesFolder(id)
@@ -57,7 +57,7 @@ export async function reportDraftedPapers(
   context.end({ ok: true, election: id, opensAt: isoTime(opensAt), closesAt: isoTime(closesAt), papers })
 }
 
-export function runShowPapers(id: string, options: NetworkOptions, context: Context): Promise<void> {
+export function runShowPapers(id: string, options: ConnectionOptions, context: CommandContext): Promise<void> {
   return withNetwork(options, context, async ({ client, trust }) => {
     const certified = await fetchPapers(client, id)
     const { series, papers } = certified
@@ -96,8 +96,8 @@ function standingLines(record: ElectionRecord): readonly string[] {
 
 export async function runPapersResult(
   id: string,
-  options: NetworkOptions & SaveOptions,
-  context: Context,
+  options: ConnectionOptions & SaveOptions,
+  context: CommandContext,
 ): Promise<void> {
   if ((await resultFileOf(options)) !== undefined)
     throw usageError(
@@ -111,7 +111,7 @@ export async function runPapersResult(
       throw new OfficeError('not-tallied', whyNoResult(awaited))
     context.say(oneLine(series.name))
     const views: object[] = []
-    const decisions: Decision[] = []
+    const decisions: DecidedElection[] = []
     for (const read of papers) {
       const { draft, phase } = read.record
       const paper = { election: draft.uuid, name: draft.name, phase, status: statusOf(read.record) }

@@ -4,20 +4,20 @@ import { shell, toHex } from '../../../core/base/index.ts'
 import { usageError } from '../../office/error.ts'
 import { awaitsReturnKey } from '../../office/plans/rolls/return-key.ts'
 import type { RollPlan } from '../../office/plans/rolls/roll-signing.ts'
-import { standingOf } from '../../office/plans/rolls/roll-transactions.ts'
+import { rollStatusOf } from '../../office/plans/rolls/roll-transactions.ts'
 import { loadPapers } from '../../office/reading/chain/papers.ts'
 import type { CredentialsOptions } from '../../office/register/codes/credentials.ts'
 import { rollOfPeople } from '../../office/register/codes/roll.ts'
 import { generatePapers } from '../../office/register/rolls/series/codes.ts'
 import { table } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { secretText } from '../credentials/printers-key.ts'
 import { returnKeyAdvice } from '../roll/return-key.ts'
 import { confirmAllotment, votersForLetters } from '../voters.ts'
 
 export async function runGeneratePapers(
   options: CredentialsOptions & { readonly draft?: string },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const { election: id, draft } = options
   if (options.reserve !== undefined) throw usageError('ballot papers have no exchanges; leave out --reserve')
@@ -41,9 +41,9 @@ export async function runGeneratePapers(
   context.end({ ok: true, election: id, ...made })
 }
 
-export function reportPapers(id: string, { all, rolls: papers }: RollPlan, context: Context): void {
+export function reportPapers(id: string, { all, rolls: papers }: RollPlan, context: CommandContext): void {
   const views = papers.map(({ record, roll }) => {
-    const { accepted = false, signers = [] } = standingOf(record, roll) ?? {}
+    const { accepted = false, signers = [] } = rollStatusOf(record, roll) ?? {}
     const { uuid: election, name } = record.draft
     return {
       election,

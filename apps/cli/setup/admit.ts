@@ -3,7 +3,7 @@
  * `psephos governance`.
  */
 import { quorum } from '../../../consensus/index.ts'
-import { durationText, equalBytes, optionWords, shell, toHex } from '../../../core/base/index.ts'
+import { durationText, equalBytes, optionArgs, shell, toHex } from '../../../core/base/index.ts'
 import {
   applies,
   type Genesis,
@@ -24,16 +24,16 @@ import { checkAge } from '../../office/plans/founding/founding.ts'
 import { decodeReply, fingerprintOfCards } from '../../office/plans/founding/reply.ts'
 import { vacancy } from '../../office/reading/drafts/vacancy.ts'
 import { versionIn } from '../../office/risks.ts'
-import type { Answers, Context } from '../context.ts'
+import type { PromptOptions, CommandContext } from '../context.ts'
 import { addressLines, requireUsableAddresses } from '../governance/addresses.ts'
 import { type GovernanceState, outcomeText, readGovernanceState } from '../governance/decisions.ts'
 import { type DecideOptions, hasApproved, sendApproval, withValidator } from '../governance/governance.ts'
-import { type Intent, isSameChange, joiningOf, scheduled } from '../governance/intent.ts'
+import { type MeasureIntent, isSameChange, joiningOf, scheduled } from '../governance/intent.ts'
 import { sendMotion } from '../governance/propose.ts'
 import { ADMISSION_BLOCKS_MIN } from '../limits.ts'
 import { requireAgreement, requireDictated } from './questions.ts'
 
-export interface AdmitOptions extends DecideOptions, Answers {
+export interface AdmitOptions extends DecideOptions, PromptOptions {
   readonly home: string
   readonly check?: string
   readonly inPlaceOf?: string
@@ -43,7 +43,7 @@ export interface AdmitOptions extends DecideOptions, Answers {
 export async function runAdmit(
   files: readonly string[],
   given: AdmitOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const approval = shell`psephos admit FILE --within ${given.within} --home DIR\nSend them the file.`
   const options = { ...given, approval }
@@ -96,7 +96,7 @@ export async function runAdmit(
 async function checkedCards(
   files: readonly string[],
   { check }: AdmitOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<Card[]> {
   const cards = (
     await Promise.all(files.map((file) => readBytesAs(file, REPLY_BYTES_MAX, decodeReply)))
@@ -155,7 +155,7 @@ function delayBlocks(withinS: number, members: Genesis, isEarly: boolean): numbe
  */
 function openMotion(
   motions: readonly OpenMotion[],
-  intent: Intent,
+  intent: MeasureIntent,
   isEarly: boolean,
   latest: number,
 ): OpenMotion | undefined {
@@ -169,7 +169,7 @@ function openMotion(
 function commandLine(files: readonly string[], cards: readonly Card[], options: AdmitOptions): string {
   const { inPlaceOf, within, home } = options
   const command = files.reduce((line, file) => line + shell` ${file}`, 'psephos admit')
-  const checks = ['--check', fingerprintOfCards(cards), ...optionWords('--in-place-of', inPlaceOf)]
+  const checks = ['--check', fingerprintOfCards(cards), ...optionArgs('--in-place-of', inPlaceOf)]
   return command + shell` ${checks} --within ${within} --home ${home}`
 }
 

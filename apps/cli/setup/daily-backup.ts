@@ -4,10 +4,10 @@ import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { reasonOf, shell } from '../../../core/base/index.ts'
 import { isWithin } from '../../../node/home/owner.ts'
 import { usageError } from '../../office/error.ts'
-import type { Context } from '../context.ts'
-import { BACKUP_FOLDER_BYTES_MAX, KEPT_BACKUPS } from '../limits.ts'
-import type { Choices, Service, SetupOptions } from './options.ts'
-import { answerTo, canAsk, type Question } from './questions.ts'
+import type { CommandContext } from '../context.ts'
+import { BACKUP_FOLDER_BYTES_MAX, DAILY_BACKUPS_MAX } from '../limits.ts'
+import type { SetupChoices, ServiceKind, SetupOptions } from './options.ts'
+import { promptFor, canPrompt, type SetupPrompt } from './questions.ts'
 import { passphrasePath } from './stored-passphrase.ts'
 import { isHidden, startBackups, stopBackups } from './systemd.ts'
 
@@ -16,30 +16,30 @@ const NONE = 'none'
 /** What setup's plan says about the backup. */
 export interface BackupPlan {
   readonly home: string
-  readonly choices: Choices
+  readonly choices: SetupChoices
   /** Whether this run chooses the folder, or none. */
   readonly setsBackup: boolean
 }
 
 /** Returns the folder or `none` that this run chooses. Asks only a person who has not answered before. */
-export async function askBackup(
+export async function promptBackup(
   home: string,
-  { service, way, backup: kept }: Choices,
+  { service, way, backup: kept }: SetupChoices,
   { backup: given, yes }: SetupOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<string | undefined> {
   const isSettled = kept !== undefined || way === 'copy' || yes === true
-  if (given === undefined && (isSettled || !canAsk(context))) return undefined
-  const question: Question = {
+  if (given === undefined && (isSettled || !canPrompt(context))) return undefined
+  const question: SetupPrompt = {
     option: '--backup',
     text: 'Where shall the daily backup go? Name a folder on another disk or a network drive, or type none.',
     faultOf: (answer) => (answer === NONE ? undefined : folderFault(answer, home, service)),
   }
-  const answer = await answerTo(question, given, context)
+  const answer = await promptFor(question, given, context)
   return answer === NONE ? answer : resolve(answer)
 }
 
-async function folderFault(folder: string, home: string, service: Service): Promise<string | undefined> {
+async function folderFault(folder: string, home: string, service: ServiceKind): Promise<string | undefined> {
   if (!isAbsolute(folder)) return 'give a whole path, such as /mnt/backups/psephos, or none'
   if (/[\p{C}"\\]/u.test(folder)) return 'choose a path without control characters, " and \\'
   if (Buffer.byteLength(folder) > BACKUP_FOLDER_BYTES_MAX)
@@ -62,20 +62,20 @@ function realPlace(path: string): Promise<string> {
   )
 }
 
-function folderOf({ backup }: Choices): string | undefined {
+function folderOf({ backup }: SetupChoices): string | undefined {
   return backup === NONE ? undefined : backup
 }
 
 /** Describes the backup for the preview. */
-export function backupText(choices: Choices): string {
+export function backupText(choices: SetupChoices): string {
   const folder = folderOf(choices)
   if (folder === undefined) return 'none'
   const by = choices.service === 'systemd' ? '' : ', once you add a line to cron'
-  return `every night into ${folder}${by}; the newest ${KEPT_BACKUPS} are kept`
+  return `every night into ${folder}${by}; the newest ${DAILY_BACKUPS_MAX} are kept`
 }
 
 /** Installs or removes systemd's timer, and says what the operator has to do for the backup. */
-export async function arrangeBackup(plan: BackupPlan, context: Context): Promise<void> {
+export async function arrangeBackup(plan: BackupPlan, context: CommandContext): Promise<void> {
   const { home, choices, setsBackup } = plan
   const folder = folderOf(choices)
   let works = true
@@ -113,7 +113,7 @@ function dailyLines(
   if (choices.service === 'systemd')
     return [`The timer of systemd backs the home up into ${folder} every night.`]
   const passphrase = passphrasePath(home, choices.service)
-  const words = ['--home', home, '--into', folder, '--keep', KEPT_BACKUPS, '--passphrase-file', passphrase]
+  const words = ['--home', home, '--into', folder, '--keep', DAILY_BACKUPS_MAX, '--passphrase-file', passphrase]
   // Cron has a short PATH, and reads % as the end of the command.
   const line = shell`${self} backup ${words}`.replaceAll('%', '\\%')
   return [

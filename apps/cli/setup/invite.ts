@@ -1,5 +1,5 @@
 /** Implements `psephos invite`. */
-import { floorOf, type Trust } from '../../../client/index.ts'
+import { floorOf, type TrustRoot } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
 import { genesisPath, readSettings } from '../../../node/home/home.ts'
@@ -11,12 +11,12 @@ import { presentId } from '../../office/plans/founding/checkpoint.ts'
 import { encodeInvitation } from '../../office/plans/founding/invitation.ts'
 import { idText, indent } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { sentryOf } from './options.ts'
 
 export async function runInvite(
   { home, out }: { readonly home: string; readonly out: string },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   await withNetwork({ home }, context, async ({ client, trust }) => {
     await writeNewFile(out, await invitationOf(home, (await client.genesis()).next), 0o644)
@@ -34,7 +34,7 @@ export async function invitationOf(home: string, members: Genesis): Promise<Uint
   })
 }
 
-export function invitationLines(home: string, path: string, trust: Trust): readonly string[] {
+export function invitationLines(home: string, path: string, trust: TrustRoot): readonly string[] {
   const floor = floorOf(trust)
   return [
     `1. Send ${path}. It holds no secret.`,

@@ -1,5 +1,5 @@
 /** The texts with which `psephos setup` ends. Each says what the operator does next. */
-import type { CertifiedGovernance, Trust } from '../../../client/index.ts'
+import type { CertifiedGovernance, TrustRoot } from '../../../client/index.ts'
 import { maxFaulty } from '../../../consensus/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { type Genesis, NOTICE_BLOCKS, noticeBlocks } from '../../../core/ledger/index.ts'
@@ -11,10 +11,10 @@ import { fingerprintOfCards } from '../../office/plans/founding/reply.ts'
 import { hasVacancy } from '../../office/reading/drafts/vacancy.ts'
 import { heightText } from '../governance/intent.ts'
 import { invitationLines } from './invite.ts'
-import { ALONE, type Plan } from './plan.ts'
+import { ALONE, type SetupPlan } from './plan.ts'
 import { publicAddresses } from './settings.ts'
 
-export interface Step {
+export interface NextStep {
   readonly waitsFor: 'cards' | 'id' | 'start' | 'admission' | 'seat' | 'clerk' | 'nothing'
   readonly lines: readonly string[]
   /** The network id, in hexadecimal. */
@@ -31,12 +31,12 @@ export const COMPARING: readonly string[] = [
   'Check the administrators and registrars above, too: the id does not show who made their cards.',
 ]
 
-const command = (name: string, { home }: Plan): string => shell`  psephos ${name} --home ${home}`
+const command = (name: string, { home }: SetupPlan): string => shell`  psephos ${name} --home ${home}`
 
 export const MONTH_KEYS: string =
   'Before the first election, read how the trustee can destroy old keys: psephos trustee month-keys --help'
 
-export function runningLines(plan: Plan): readonly string[] {
+export function runningLines(plan: SetupPlan): readonly string[] {
   const { home, choices, settings } = plan
   const service = {
     systemd: [shell`The node runs. Its log: journalctl -u ${unitOf(home)}`],
@@ -53,7 +53,7 @@ export function runningLines(plan: Plan): readonly string[] {
   ]
 }
 
-export function cardsStep(plan: Plan): Step {
+export function cardsStep(plan: SetupPlan): NextStep {
   const lines = [
     `Next: send your card, ${cardPath(plan.home)}, to the other founders. It holds no secret.`,
     'When you have all their cards:',
@@ -62,12 +62,12 @@ export function cardsStep(plan: Plan): Step {
   return { waitsFor: 'cards', lines }
 }
 
-export function idStep(network: string): Step {
+export function idStep(network: string): NextStep {
   const lines = ['Next: run this command again, and add --id with the id that the others read to you.']
   return { waitsFor: 'id', lines, network }
 }
 
-export function startStep(plan: Plan): Step {
+export function startStep(plan: SetupPlan): NextStep {
   const lines = [
     'Next: let your service manager run this command, and run it again if it ends with code 75 or a signal:',
     command('start', plan),
@@ -77,7 +77,7 @@ export function startStep(plan: Plan): Step {
   return { waitsFor: 'start', lines }
 }
 
-export function restartStep(plan: Plan): Step {
+export function restartStep(plan: SetupPlan): NextStep {
   const { stop } = serviceCommands(plan.home)
   const lines = [
     'Next: the node still has its old settings. Stop it, and go on:',
@@ -92,7 +92,7 @@ export function hasSeat({ validators }: Genesis, card: Card): boolean {
 }
 
 /** `read` is undefined if the network has not answered. */
-export function admissionStep(plan: Plan, card: Card, read: CertifiedGovernance | undefined): Step {
+export function admissionStep(plan: SetupPlan, card: Card, read: CertifiedGovernance | undefined): NextStep {
   const decided = read?.amendments.find(
     ({ measure }) =>
       measure.kind === 'offices' &&
@@ -117,7 +117,7 @@ export function admissionStep(plan: Plan, card: Card, read: CertifiedGovernance 
 }
 
 /** `members` is undefined if the network has not answered. */
-export function invitationStep(plan: Plan, members: Genesis | undefined, path: string, trust: Trust): Step {
+export function invitationStep(plan: SetupPlan, members: Genesis | undefined, path: string, trust: TrustRoot): NextStep {
   const needsClerk = members === undefined || hasVacancy(members)
   const lines = [
     ...standingLines(plan, members),
@@ -131,7 +131,7 @@ export function invitationStep(plan: Plan, members: Genesis | undefined, path: s
   return { waitsFor: needsClerk ? 'clerk' : 'nothing', lines }
 }
 
-function standingLines(plan: Plan, members: Genesis | undefined): readonly string[] {
+function standingLines(plan: SetupPlan, members: Genesis | undefined): readonly string[] {
   if (members === undefined)
     return ['The network answers once enough of its nodes run. To see which do:', command('status', plan)]
   const n = members.validators.length
@@ -147,7 +147,7 @@ function standingLines(plan: Plan, members: Genesis | undefined): readonly strin
 
 /** Says how to set up the sentry or the live copy that the node lacks. */
 function copyLines(
-  { choices, settings }: Plan,
+  { choices, settings }: SetupPlan,
   members: Genesis | undefined,
   invitation: string,
 ): readonly string[] {
@@ -170,7 +170,7 @@ function copyLines(
 }
 
 /** Ends the setup of a live copy or a sentry. */
-export function copyStep({ choices, settings }: Plan, peerId: string): Step {
+export function copyStep({ choices, settings }: SetupPlan, peerId: string): NextStep {
   const address = `${publicAddresses(settings, choices.address)[0]}/p2p/${peerId}`
   const lines = [
     "Next: run this once on the validator's machine, with --home if you chose one there:",

@@ -5,20 +5,20 @@ import { exists } from '../../../node/home/home.ts'
 import { choicesPath } from '../../../node/home/service.ts'
 import { OfficeError } from '../../office/error.ts'
 import { readInput, replaceFile } from '../../office/files.ts'
-import type { Answers } from '../context.ts'
+import type { PromptOptions } from '../context.ts'
 import { SETUP_BYTES_MAX } from '../limits.ts'
 
-export type Way = 'found' | 'join' | 'alone' | 'copy'
-export type Service = 'systemd' | 'background' | 'none'
-export type Tls = 'acme' | 'own' | 'proxy' | 'sentry' | 'none'
+export type SetupMode = 'found' | 'join' | 'alone' | 'copy'
+export type ServiceKind = 'systemd' | 'background' | 'none'
+export type TlsMode = 'acme' | 'own' | 'proxy' | 'sentry' | 'none'
 
-export interface SetupOptions extends Answers {
+export interface SetupOptions extends PromptOptions {
   readonly home?: string
   readonly name?: string
   readonly domain?: string
   readonly port?: number
   readonly httpListen?: string
-  readonly service?: Service
+  readonly service?: ServiceKind
   readonly backup?: string
   readonly liveCopy?: string
   readonly network?: string
@@ -26,7 +26,7 @@ export interface SetupOptions extends Answers {
   readonly card?: readonly string[]
   readonly invitation?: string
   readonly id?: string
-  readonly tls?: Tls
+  readonly tls?: TlsMode
   readonly agreeTerms?: boolean
   readonly email?: string
   readonly acmeDirectory?: string
@@ -49,10 +49,10 @@ const CHOICES = z.strictObject({
 })
 
 /** The answers that are not settings of the node. */
-export type Choices = Readonly<z.infer<typeof CHOICES>>
+export type SetupChoices = Readonly<z.infer<typeof CHOICES>>
 
 /** Returns undefined for a home that setup has not seen, such as a restored one. */
-export async function loadChoices(home: string): Promise<Choices | undefined> {
+export async function loadChoices(home: string): Promise<SetupChoices | undefined> {
   const path = choicesPath(home)
   if (!(await exists(path))) return undefined
   const parsed = CHOICES.safeParse(unicodeJson(await readInput(path, SETUP_BYTES_MAX)))
@@ -66,6 +66,6 @@ export async function sentryOf(home: string): Promise<string | undefined> {
   return choices?.way === 'copy' ? undefined : choices?.address
 }
 
-export async function saveChoices(home: string, choices: Choices): Promise<void> {
+export async function saveChoices(home: string, choices: SetupChoices): Promise<void> {
   await replaceFile(choicesPath(home), `${JSON.stringify(choices, null, 2)}\n`)
 }

@@ -1,7 +1,7 @@
 /** Collects and checks the operator's answers before setup changes anything, and describes them. */
 import { readdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
-import type { Trust } from '../../../client/index.ts'
+import type { TrustRoot } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { DEFAULT_PARAMETERS, networkIdOf, noticeBlocks, parametersFault } from '../../../core/ledger/index.ts'
 import { usableAddresses } from '../../../network/multiaddrs.ts'
@@ -18,7 +18,7 @@ import {
 import { SERVICE_HOMES, unitOf } from '../../../node/home/service.ts'
 import type { NodeSettings } from '../../../node/home/settings.ts'
 import { type PagesSettings, readCertificate } from '../../../node/web/index.ts'
-import { challengePlace } from '../../../node/web/settings.ts'
+import { challengeAddress } from '../../../node/web/settings.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files.ts'
 import { INVITATION_BYTES_MAX } from '../../office/limits.ts'
@@ -27,16 +27,16 @@ import { dictatedTrust, presentIds } from '../../office/plans/founding/checkpoin
 import { digitsOf } from '../../office/plans/founding/dictation.ts'
 import { decodeInvitation, type Invitation, invitationPeers } from '../../office/plans/founding/invitation.ts'
 import { indent, pairs } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { isFree } from '../ports.ts'
-import { askBackup, type BackupPlan, backupText } from './daily-backup.ts'
-import { type Choices, loadChoices, type Service, type SetupOptions, type Way } from './options.ts'
-import { answerTo, choiceOf, type Question, requireDictated } from './questions.ts'
-import { askSettings, nameFault, portOf } from './settings.ts'
+import { promptBackup, type BackupPlan, backupText } from './daily-backup.ts'
+import { type SetupChoices, loadChoices, type ServiceKind, type SetupOptions, type SetupMode } from './options.ts'
+import { promptFor, choiceOf, type SetupPrompt, requireDictated } from './questions.ts'
+import { promptSettings, nameError, portOf } from './settings.ts'
 import { passphrasePath } from './stored-passphrase.ts'
 import { hasSystemd, requireSystemd } from './systemd.ts'
 
-export interface Plan extends BackupPlan {
+export interface SetupPlan extends BackupPlan {
   readonly settings: NodeSettings
   /** The settings in the home; undefined if the home is new. */
   readonly before: NodeSettings | undefined
@@ -47,21 +47,21 @@ export interface Plan extends BackupPlan {
 }
 
 /** An invitation, with the genesis and any checkpoint that the dictated id stands for. */
-type Invited = Invitation & { readonly trust: Trust }
+type Invited = Invitation & { readonly trust: TrustRoot }
 
-const WAYS: Readonly<Record<Way, string>> = {
+const WAYS: Readonly<Record<SetupMode, string>> = {
   found: 'found a network with other institutions',
   join: 'join a network, with an invitation',
   alone: 'begin alone; others can join later',
   copy: 'keep a live copy of the chain, without a vote',
 }
 
-export const ID: Question = {
+export const ID: SetupPrompt = {
   option: '--id',
   text: 'Call another institution of the network at a number that you know. Which network id does it read?',
 }
 
-const OWN_ID: Question = {
+const OWN_ID: SetupPrompt = {
   option: '--id',
   text: 'Which network id does psephos setup show at your validator?',
 }
@@ -79,7 +79,7 @@ export function earlyKeyLines(founders: number): readonly string[] {
   ]
 }
 
-export async function askPlan(way: Way | undefined, options: SetupOptions, context: Context): Promise<Plan> {
+export async function promptPlan(way: SetupMode | undefined, options: SetupOptions, context: CommandContext): Promise<SetupPlan> {
   const usual = options.service ?? (hasSystemd() ? 'systemd' : 'background')
   const home = resolve(options.home ?? (usual === 'systemd' ? join(SERVICE_HOMES, 'node') : 'node'))
   const found = (await exists(settingsPath(home))) ? await readAnyHome(home) : undefined
@@ -93,7 +93,7 @@ export async function askPlan(way: Way | undefined, options: SetupOptions, conte
   const hasNetwork = found !== undefined && !(await isOfNoNetwork(home))
   const isSameWay = way === undefined || kept?.way === undefined || way === kept.way
   if (hasNetwork) await requireSameNetwork(await readHome(home), isSameWay, options, context)
-  const chosen: Choices = hasNetwork
+  const chosen: SetupChoices = hasNetwork
     ? { ...kept, service, ...(way === 'copy' && { way }) }
     : {
         service,
@@ -103,7 +103,7 @@ export async function askPlan(way: Way | undefined, options: SetupOptions, conte
       }
   const isInvited = !hasNetwork && (chosen.way === 'join' || chosen.way === 'copy')
   const invitation = isInvited ? await askInvitation(chosen, options, context) : undefined
-  const { settings, address } = await askSettings(options, found?.settings, chosen, context)
+  const { settings, address } = await promptSettings(options, found?.settings, chosen, context)
   if (found === undefined && !(await isFree(portOf(settings))))
     throw usageError(`port ${portOf(settings)} is not free on this machine; give another one with --port`)
   if (found?.peerId !== undefined && options.liveCopy?.endsWith(found.peerId))
@@ -114,7 +114,7 @@ export async function askPlan(way: Way | undefined, options: SetupOptions, conte
     if (setsCertificate || !(error instanceof OfficeError)) throw error
     context.warn(`the pages may have no usable certificate: ${error.message}`)
   })
-  const backup = await askBackup(home, chosen, options, context)
+  const backup = await promptBackup(home, chosen, options, context)
   const peers = [...new Set([...settings.peers, ...(invitation ? laterPeers(invitation) : [])])]
   return {
     home,
@@ -130,8 +130,8 @@ export async function askPlan(way: Way | undefined, options: SetupOptions, conte
 async function requireCertificate(
   home: string,
   pages: PagesSettings | undefined,
-  service: Service,
-  { self }: Context,
+  service: ServiceKind,
+  { self }: CommandContext,
 ): Promise<void> {
   if (pages === undefined) return
   const { certificate, key, acme } = pages
@@ -142,14 +142,14 @@ async function requireCertificate(
 }
 
 async function askWay(
-  given: Way | undefined,
-  kept: Choices | undefined,
+  given: SetupMode | undefined,
+  kept: SetupChoices | undefined,
   options: SetupOptions,
-  context: Context,
-): Promise<Omit<Choices, 'service'>> {
+  context: CommandContext,
+): Promise<Omit<SetupChoices, 'service'>> {
   const how = { option: 'the way, as in psephos setup alone', text: 'How does this node get its network?' }
   const way = given ?? kept?.way ?? (await choiceOf(how, WAYS, context))
-  const unused: Readonly<Record<Way, readonly (keyof SetupOptions)[]>> = {
+  const unused: Readonly<Record<SetupMode, readonly (keyof SetupOptions)[]>> = {
     found: ['invitation'],
     join: ['card', 'network', 'notice'],
     copy: ['card', 'network', 'notice'],
@@ -162,15 +162,15 @@ async function askWay(
   const fault = notice && parametersFault({ ...DEFAULT_PARAMETERS, noticeBlocks: notice })
   if (fault) throw usageError(`--notice: ${fault}`)
   const same = way === 'found' ? ' All founders must type the same name.' : ''
-  const name = { option: '--network', text: `What is the network called?${same}`, faultOf: nameFault }
-  return { way, network: await answerTo(name, options.network ?? kept?.network, context), notice }
+  const name = { option: '--network', text: `What is the network called?${same}`, faultOf: nameError }
+  return { way, network: await promptFor(name, options.network ?? kept?.network, context), notice }
 }
 
-async function askInvitation({ way }: Choices, options: SetupOptions, context: Context): Promise<Invited> {
+async function askInvitation({ way }: SetupChoices, options: SetupOptions, context: CommandContext): Promise<Invited> {
   const question = { option: '--invitation', text: 'Which file is the invitation?' }
-  const path = await answerTo(question, options.invitation, context)
+  const path = await promptFor(question, options.invitation, context)
   const invitation = await readBytesAs(path, INVITATION_BYTES_MAX, decodeInvitation)
-  let trust: Trust = requireGenesis(invitation.genesis)
+  let trust: TrustRoot = requireGenesis(invitation.genesis)
   await requireDictated(
     way === 'copy' ? OWN_ID : ID,
     toHex(trust.networkId),
@@ -197,7 +197,7 @@ async function requireSameNetwork(
   { directory, genesis, networkId }: PublicHome,
   isSameWay: boolean,
   { network, notice, id, invitation, card = [] }: SetupOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   if (id !== undefined) {
     const { checkpoint } = await trustOf({ home: directory })
@@ -218,11 +218,11 @@ async function requireSameNetwork(
   if (card.length > 0) context.warn('the network is founded, so --card is ignored; see psephos admit --help')
 }
 
-export function previewOf({ home, choices, settings, before, invitation }: Plan): readonly string[] {
+export function previewOf({ home, choices, settings, before, invitation }: SetupPlan): readonly string[] {
   const { way, service } = choices
   const invited = invitation && requireGenesis(invitation.genesis).genesis
   const network = invited?.network ?? choices.network
-  const services: Readonly<Record<Service, string>> = {
+  const services: Readonly<Record<ServiceKind, string>> = {
     systemd: `${unitOf(home)} of systemd, as the user psephos; starts with the machine`,
     background: 'a background process; it does not start with the machine, or after a crash',
     none: 'none; you start the node yourself',
@@ -250,7 +250,7 @@ export function previewOf({ home, choices, settings, before, invitation }: Plan)
   return ['', 'Setup will make this node:', '', indent(pairs(rows)), '', ...warnings]
 }
 
-function publicRows({ way, address }: Choices, settings: NodeSettings): (readonly [string, string])[] {
+function publicRows({ way, address }: SetupChoices, settings: NodeSettings): (readonly [string, string])[] {
   const { pages } = settings
   const open = `open TCP port ${portOf(settings)}`
   if (pages === undefined)
@@ -261,7 +261,7 @@ function publicRows({ way, address }: Choices, settings: NodeSettings): (readonl
   return [
     ['pages', `${pages.address ?? 'local'}, served on ${pages.listen}`],
     ['certificate', certificateText(pages)],
-    ['firewall', `${open}${challengePlace(pages) ? ', port 80' : ''} and the port of the pages`],
+    ['firewall', `${open}${challengeAddress(pages) ? ', port 80' : ''} and the port of the pages`],
   ]
 }
 

@@ -1,32 +1,32 @@
 /** Asks for a missing option at the terminal. Without a terminal, the error names the option. */
 import { OfficeError, usageError } from '../../office/error.ts'
-import { type Mismatch, mismatchOf } from '../../office/plans/founding/dictation.ts'
+import { type DictationMismatch, mismatchOf } from '../../office/plans/founding/dictation.ts'
 import { indent, pairs } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 
-export interface Question {
+export interface SetupPrompt {
   readonly option: string
   readonly text: string
   /** Says what is wrong with an answer, or returns undefined. */
   readonly faultOf?: (answer: string) => string | undefined | Promise<string | undefined>
 }
 
-export function canAsk({ terminal, isJson }: Context): boolean {
+export function canPrompt({ terminal, isJson }: CommandContext): boolean {
   return terminal !== undefined && !isJson
 }
 
 /** Returns the given value, or asks until the answer is valid. */
-export async function answerTo(
-  { option, text, faultOf }: Question,
+export async function promptFor(
+  { option, text, faultOf }: SetupPrompt,
   given: string | undefined,
-  context: Context,
+  context: CommandContext,
 ): Promise<string> {
   if (given !== undefined) {
     const fault = await faultOf?.(given)
     if (fault !== undefined) throw usageError(`${option}: ${fault}`)
     return given
   }
-  if (!canAsk(context)) throw usageError(`give ${option}. ${text}`)
+  if (!canPrompt(context)) throw usageError(`give ${option}. ${text}`)
   context.say('', text)
   for (;;) {
     const answer = (await context.terminal!.ask('> ', 'shown')).trim()
@@ -38,17 +38,17 @@ export async function answerTo(
 
 /** Asks for one of the keys of `meanings`. */
 export async function choiceOf<T extends string>(
-  { option, text }: Question,
+  { option, text }: SetupPrompt,
   meanings: Readonly<Record<T, string>>,
-  context: Context,
+  context: CommandContext,
 ): Promise<T> {
   const words = Object.keys(meanings)
-  const question: Question = {
+  const question: SetupPrompt = {
     option,
     text: `${text}\n${indent(pairs(Object.entries(meanings)))}`,
     faultOf: (answer) => (words.includes(answer) ? undefined : `type one of ${words.join(', ')}`),
   }
-  return (await answerTo(question, undefined, context)) as T
+  return (await promptFor(question, undefined, context)) as T
 }
 
 /**
@@ -56,11 +56,11 @@ export async function choiceOf<T extends string>(
  * Never shows that number.
  */
 export async function requireDictated(
-  question: Question,
+  question: SetupPrompt,
   expected: string,
   given: string | undefined,
-  context: Context,
-  compare: (typed: string) => Promise<Mismatch | undefined> = async (typed) => mismatchOf(typed, expected),
+  context: CommandContext,
+  compare: (typed: string) => Promise<DictationMismatch | undefined> = async (typed) => mismatchOf(typed, expected),
 ): Promise<void> {
   const faultOf = async (typed: string): Promise<string | undefined> => {
     const mismatch = await compare(typed)
@@ -70,13 +70,13 @@ export async function requireDictated(
       : `group ${mismatch.group} differs. Have it read to you again. ` +
           'If it still differs, you two do not have the same files: do not go on'
   }
-  if (given === undefined) return void (await answerTo({ ...question, faultOf }, undefined, context))
+  if (given === undefined) return void (await promptFor({ ...question, faultOf }, undefined, context))
   const fault = await faultOf(given)
   if (fault !== undefined) throw new OfficeError('number-differs', `${question.option}: ${fault}`)
 }
 
 /** Shows a preview, and fails unless the operator agrees. */
-export async function requireAgreement(lines: readonly string[], context: Context): Promise<void> {
+export async function requireAgreement(lines: readonly string[], context: CommandContext): Promise<void> {
   const preview = lines.join('\n')
   if (context.isJson) context.progress(preview)
   if (!(await context.agrees(preview)))

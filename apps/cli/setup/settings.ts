@@ -7,14 +7,14 @@ import { MAX_NAME_LENGTH } from '../../../node/home/limits.ts'
 import { checkSettings, type NodeSettings, settingsFile } from '../../../node/home/settings.ts'
 import { type AcmeSettings, hostOf, LETS_ENCRYPT, type PagesSettings } from '../../../node/web/settings.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { everywhere } from '../ports.ts'
-import type { Choices, SetupOptions, Tls } from './options.ts'
-import { answerTo, choiceOf, type Question } from './questions.ts'
+import type { SetupChoices, SetupOptions, TlsMode } from './options.ts'
+import { promptFor, choiceOf, type SetupPrompt } from './questions.ts'
 
 const DEFAULT_PORT = 7000
 
-const SOURCES: Readonly<Record<Tls, string>> = {
+const SOURCES: Readonly<Record<TlsMode, string>> = {
   acme: "the node gets and renews it by itself, from Let's Encrypt; needs the ports 80 and 443",
   own: 'you have a certificate and its key as files',
   proxy: 'a web server in front of the node has it',
@@ -28,13 +28,13 @@ const SOURCE_OPTIONS: Readonly<Record<string, readonly (keyof SetupOptions)[]>> 
   own: ['certificate', 'certificateKey'],
 }
 
-const NAME: Question = {
+const NAME: SetupPrompt = {
   option: '--name',
   text: 'What is your institution called? Voters will see this name.',
-  faultOf: nameFault,
+  faultOf: nameError,
 }
 
-const DOMAIN: Question = {
+const DOMAIN: SetupPrompt = {
   option: '--domain',
   text: 'What is the public name of this server, such as vote.athens.example?',
   faultOf: (text) =>
@@ -45,7 +45,7 @@ const DOMAIN: Question = {
       : 'write only a name that others can reach, such as vote.athens.example, without https:// or a path',
 }
 
-export function nameFault(name: string): string | undefined {
+export function nameError(name: string): string | undefined {
   return isPartyName(name) ? undefined : `a name has 1 to ${MAX_NAME_LENGTH} visible characters`
 }
 
@@ -59,17 +59,17 @@ interface Site {
  * Returns the settings of a new home, or those of an existing home with the changes in the options. `address`
  * is the value for {@link Choices}.
  */
-export async function askSettings(
+export async function promptSettings(
   options: SetupOptions,
   before: NodeSettings | undefined,
-  choices: Choices,
-  context: Context,
+  choices: SetupChoices,
+  context: CommandContext,
 ): Promise<{ readonly settings: NodeSettings; readonly address: string | undefined }> {
   const { httpListen, pagesListen, telephone, liveCopy } = options
   const isCopy = choices.way === 'copy'
   const known = { pages: before?.pages, address: before?.pages?.address ?? choices.address }
   if (before !== undefined) requireSameCard(options, before, known.address)
-  const name = before?.name ?? (await answerTo(NAME, options.name ?? (isCopy ? 'copy' : undefined), context))
+  const name = before?.name ?? (await promptFor(NAME, options.name ?? (isCopy ? 'copy' : undefined), context))
   const { pages, address } = await askSite(options, known, isCopy, context)
   if (pages === undefined && (pagesListen ?? telephone) !== undefined)
     throw usageError('this node serves no pages; give --pages-listen and --telephone where they are served')
@@ -124,7 +124,7 @@ function requireSameCard(
     )
 }
 
-function refuseOtherSources(options: SetupOptions, tls: Tls | undefined): void {
+function refuseOtherSources(options: SetupOptions, tls: TlsMode | undefined): void {
   for (const [source, names] of Object.entries(SOURCE_OPTIONS)) {
     const given = names.find((name) => options[name] !== undefined)
     if (given !== undefined && source !== tls)
@@ -132,12 +132,12 @@ function refuseOtherSources(options: SetupOptions, tls: Tls | undefined): void {
   }
 }
 
-async function askSite(options: SetupOptions, known: Site, isCopy: boolean, context: Context): Promise<Site> {
+async function askSite(options: SetupOptions, known: Site, isCopy: boolean, context: CommandContext): Promise<Site> {
   if (options.tls === undefined && (known.pages ?? known.address) !== undefined) {
     refuseOtherSources(options, undefined)
     return known
   }
-  const domain = known.address === undefined ? await answerTo(DOMAIN, options.domain, context) : undefined
+  const domain = known.address === undefined ? await promptFor(DOMAIN, options.domain, context) : undefined
   const source = { option: '--tls', text: 'Where does the certificate for the web pages come from?' }
   const tls = options.tls ?? (isCopy ? undefined : await choiceOf(source, SOURCES, context))
   if (isCopy && tls === 'sentry')
@@ -149,17 +149,17 @@ async function askSite(options: SetupOptions, known: Site, isCopy: boolean, cont
 }
 
 async function askPages(
-  tls: Exclude<Tls, 'sentry'>,
+  tls: Exclude<TlsMode, 'sentry'>,
   address: string,
   options: SetupOptions,
   before: PagesSettings | undefined,
-  context: Context,
+  context: CommandContext,
 ): Promise<PagesSettings> {
   const webPort = webPortOf(address)
   const listen = isLocal(address) ? `127.0.0.1:${webPort}` : everywhere(webPort).http
   const pages = { ...before, listen, address, acme: undefined, certificate: undefined, key: undefined }
   const file = async (option: string, what: string, given: string | undefined): Promise<string> =>
-    resolve(await answerTo({ option, text: `Which file has the ${what}, in PEM?` }, given, context))
+    resolve(await promptFor({ option, text: `Which file has the ${what}, in PEM?` }, given, context))
   switch (tls) {
     case 'none':
       return pages
@@ -180,16 +180,16 @@ async function askPages(
 async function askAcme(
   { acmeDirectory, acmeTrust, agreeTerms, email }: SetupOptions,
   before: AcmeSettings | undefined,
-  context: Context,
+  context: CommandContext,
 ): Promise<AcmeSettings> {
   const directory = acmeDirectory ?? before?.directory ?? LETS_ENCRYPT
   const terms = directory === LETS_ENCRYPT ? 'https://letsencrypt.org/repository/' : directory
-  const consent: Question = {
+  const consent: SetupPrompt = {
     option: '--agree-terms',
     text: `Do you agree to the certificate authority's terms of service? See ${terms}`,
     faultOf: (answer) => (answer === 'yes' ? undefined : 'type yes, or stop with Ctrl-C'),
   }
-  if (agreeTerms !== true) await answerTo(consent, undefined, context)
+  if (agreeTerms !== true) await promptFor(consent, undefined, context)
   return {
     ...(before?.directory === directory && before),
     directory,

@@ -12,7 +12,7 @@ import { createDirectory } from '../../../node/file-system.ts'
 import type { Card, ValidatorCard } from '../../../node/home/card.ts'
 import { cardPath, createHome, isOfNoNetwork, readHome, settingsPath } from '../../../node/home/home.ts'
 import { settingsFile } from '../../../node/home/settings.ts'
-import type { Protection } from '../../../node/keys/keystore.ts'
+import type { KeyProtection } from '../../../node/keys/keystore.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
@@ -21,9 +21,9 @@ import { giveCheckpoint } from '../../office/plans/founding/checkpoint.ts'
 import { createFounderHome, joinNetwork, loadOwnCard } from '../../office/plans/founding/founder-home.ts'
 import { foundNetwork } from '../../office/plans/founding/founding.ts'
 import { fingerprintOfCards } from '../../office/plans/founding/reply.ts'
-import { lookUntil } from '../../office/transact.ts'
+import { pollUntil } from '../../office/transact.ts'
 import { networkOf, withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
 import { genesisText } from '../founding/genesis-text.ts'
 import { LONE_NOTICE_BLOCKS, SETUP_WAIT_MS } from '../limits.ts'
@@ -35,15 +35,15 @@ import { lastPid, startInBackground } from './background.ts'
 import { arrangeBackup } from './daily-backup.ts'
 import { invitationOf } from './invite.ts'
 import * as next from './next-steps.ts'
-import { loadChoices, type SetupOptions, saveChoices, type Way } from './options.ts'
-import { askPlan, earlyKeyLines, ID, type Plan, previewOf } from './plan.ts'
-import { canAsk, requireAgreement, requireDictated } from './questions.ts'
+import { loadChoices, type SetupOptions, saveChoices, type SetupMode } from './options.ts'
+import { promptPlan, earlyKeyLines, ID, type SetupPlan, previewOf } from './plan.ts'
+import { canPrompt, requireAgreement, requireDictated } from './questions.ts'
 import { publicAddresses } from './settings.ts'
 import { passphrasePath, storePassphrase } from './stored-passphrase.ts'
 import { AS_SERVICE, createServiceUser, requireActive, requireRunnable, startService } from './systemd.ts'
 
-export async function runSetup(way: Way | undefined, options: SetupOptions, context: Context): Promise<void> {
-  const plan = await askPlan(way, options, context)
+export async function runSetup(way: SetupMode | undefined, options: SetupOptions, context: CommandContext): Promise<void> {
+  const plan = await promptPlan(way, options, context)
   const { home, choices, before } = plan
   const kept = await loadChoices(home)
   const hasNewChoices = !isDeepStrictEqual(present(choices), kept)
@@ -72,15 +72,15 @@ export async function runSetup(way: Way | undefined, options: SetupOptions, cont
   })
 }
 
-function hasNewSettings({ before, settings }: Plan): boolean {
+function hasNewSettings({ before, settings }: SetupPlan): boolean {
   return before === undefined || settingsFile(before) !== settingsFile(settings)
 }
 
-function asOwner<T>({ home }: Plan, act: () => Promise<T>): Promise<T> {
+function asOwner<T>({ home }: SetupPlan, act: () => Promise<T>): Promise<T> {
   return asHomeOwner({ home }, [], act)
 }
 
-async function writeHome(plan: Plan, options: SetupOptions, context: Context): Promise<void> {
+async function writeHome(plan: SetupPlan, options: SetupOptions, context: CommandContext): Promise<void> {
   const { home, choices, settings, before } = plan
   if (choices.service === 'systemd') await createServiceUser(home)
   const store = (): Promise<void> => storePassphrase(home, choices.service, options.passphraseFile, context)
@@ -96,8 +96,8 @@ async function writeHome(plan: Plan, options: SetupOptions, context: Context): P
 }
 
 function createCopyHome(
-  { home, settings, invitation, choices }: Plan,
-  protection: Protection,
+  { home, settings, invitation, choices }: SetupPlan,
+  protection: KeyProtection,
 ): Promise<void> {
   const keys = { network: systemRandom(PRIVATE_KEY_BYTES) }
   return createDirectory(home, 'home-exists', async (draft) => {
@@ -108,7 +108,7 @@ function createCopyHome(
 }
 
 /** Fails if the service's user could not run the node, and then puts the earlier settings back. */
-async function tryAsService(plan: Plan, context: Context): Promise<void> {
+async function tryAsService(plan: SetupPlan, context: CommandContext): Promise<void> {
   const { home, before } = plan
   try {
     await requireRunnable([...AS_SERVICE, ...context.self], plan, context)
@@ -122,11 +122,11 @@ async function tryAsService(plan: Plan, context: Context): Promise<void> {
 
 /** Gives the home its genesis file. Returns the next step if that has to wait for the other founders. */
 async function enterNetwork(
-  plan: Plan,
+  plan: SetupPlan,
   own: Card,
   options: SetupOptions,
-  context: Context,
-): Promise<next.Step | undefined> {
+  context: CommandContext,
+): Promise<next.NextStep | undefined> {
   const { home, invitation } = plan
   if (invitation !== undefined) {
     // Write the checkpoint first, because the genesis file marks this step as done.
@@ -150,14 +150,14 @@ async function enterNetwork(
       ...earlyKeyLines(genesis.validators.length),
       ...next.COMPARING,
     )
-    if (options.id === undefined && !canAsk(context)) return next.idStep(toHex(id))
+    if (options.id === undefined && !canPrompt(context)) return next.idStep(toHex(id))
     await requireDictated(ID, toHex(id), options.id, context)
   }
   return void (await asOwner(plan, () => joinNetwork(home, file)))
 }
 
 /** Starts the node unless it runs, and finds out what the network waits for. */
-async function runNode(plan: Plan, card: ValidatorCard | undefined, context: Context): Promise<next.Step> {
+async function runNode(plan: SetupPlan, card: ValidatorCard | undefined, context: CommandContext): Promise<next.NextStep> {
   const { home, choices } = plan
   const { genesis, networkId, peerId } = await readHome(home)
   const network = toHex(networkId)
@@ -186,7 +186,7 @@ async function runNode(plan: Plan, card: ValidatorCard | undefined, context: Con
 }
 
 /** Fails if the node has stopped, or lacks a port. Otherwise says that it runs, and what is urgent. */
-async function reportState(plan: Plan, context: Context): Promise<void> {
+async function reportState(plan: SetupPlan, context: CommandContext): Promise<void> {
   const { home, choices } = plan
   const report = await withNode({ home }, context, (ask) => ask()).catch(() => undefined)
   if (choices.service === 'systemd') await requireActive(home)
@@ -201,7 +201,7 @@ async function reportState(plan: Plan, context: Context): Promise<void> {
 }
 
 /** Whether the node of this home, and not just any program, answers on its port. */
-async function isRunning(home: string, context: Context): Promise<boolean> {
+async function isRunning(home: string, context: CommandContext): Promise<boolean> {
   const { trust, ownPeers } = await networkOf({ home }, context)
   return withClient(trust, ownPeers, context, ({ transport }) =>
     transport.dial(ownPeers[0]!, AbortSignal.timeout(SETUP_WAIT_MS)).then(
@@ -212,10 +212,10 @@ async function isRunning(home: string, context: Context): Promise<boolean> {
 }
 
 /** Reads the validators' decisions. Returns undefined if the network has no block yet, or does not answer. */
-async function askNetwork(home: string, context: Context): Promise<CertifiedGovernance | undefined> {
+async function askNetwork(home: string, context: CommandContext): Promise<CertifiedGovernance | undefined> {
   context.progress('asking the network')
   const read = await withNetwork({ home }, { ...context, warn: () => {} }, ({ client }) =>
-    lookUntil(
+    pollUntil(
       () => asResult(client.governance()),
       ({ ok }) => ok,
     ),

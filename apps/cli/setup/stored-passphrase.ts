@@ -10,13 +10,13 @@ import { type AskPassphrase, loadKey } from '../../../node/keys/keys.ts'
 import { isKeystore } from '../../../node/keys/keystore.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, replaceFile, writeNewFile } from '../../office/files.ts'
-import type { Answers, Context } from '../context.ts'
+import type { PromptOptions, CommandContext } from '../context.ts'
 import { newPassphrase, presentPassphrase } from '../passphrase.ts'
-import { loadChoices, type Service } from './options.ts'
+import { loadChoices, type ServiceKind } from './options.ts'
 
 const RANDOM_BYTES = 18
 
-export function passphrasePath(home: string, service: Service): string {
+export function passphrasePath(home: string, service: ServiceKind): string {
   const path = resolve(home)
   return service === 'systemd' ? `/etc/psephos/${basename(path)}.passphrase` : `${path}.passphrase`
 }
@@ -27,8 +27,8 @@ export function passphrasePath(home: string, service: Service): string {
  * whether a file with the passphrase was given or stored.
  */
 export async function withHomePassphrase<T>(
-  { home, passphraseFile }: Answers & { readonly home: string },
-  context: Context,
+  { home, passphraseFile }: PromptOptions & { readonly home: string },
+  context: CommandContext,
   open: (ask: AskPassphrase, isKept: boolean) => Promise<T>,
 ): Promise<T> {
   const of = `the keys in ${home}`
@@ -48,8 +48,8 @@ export async function withHomePassphrase<T>(
 
 /** Returns the passphrase as {@link withHomePassphrase} finds it, for work that must not run twice. */
 export function homePassphrase(
-  options: Answers & { readonly home: string },
-  context: Context,
+  options: PromptOptions & { readonly home: string },
+  context: CommandContext,
 ): AskPassphrase {
   const { path, purpose } = homeKeyFiles(options.home).network
   return () =>
@@ -61,7 +61,7 @@ export function homePassphrase(
 }
 
 /** Replaces the stored passphrase, if there is one, so that the node still starts. */
-export async function updatePassphrase(home: string, passphrase: string, context: Context): Promise<void> {
+export async function updatePassphrase(home: string, passphrase: string, context: CommandContext): Promise<void> {
   const path = await readablePath(home)
   if (path === undefined) return
   await asCaller(path, () => replaceFile(path, `${passphrase}\n`, 0o600)).then(
@@ -103,9 +103,9 @@ async function readablePath(home: string): Promise<string | undefined> {
 /** Stores the passphrase from the file `given`, or a random one for new keys. Never replaces a stored one. */
 export async function storePassphrase(
   home: string,
-  service: Service,
+  service: ServiceKind,
   given: string | undefined,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const path = passphrasePath(home, service)
   const of = `the keys in ${home}`

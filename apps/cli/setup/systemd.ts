@@ -9,7 +9,7 @@ import { jsonOf, reasonOf, shell } from '../../../core/base/index.ts'
 import { isServiceHome, LOCAL_UNITS, SERVICE_HOMES, unitOf } from '../../../node/home/service.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { handOver } from '../operating/owner.ts'
 
 /** The program of the Debian package, which has its own units, and the command that runs it. */
@@ -81,7 +81,7 @@ export async function createServiceUser(home: string): Promise<void> {
 export async function requireRunnable(
   [program, ...words]: readonly string[],
   { home, setsCertificate }: { readonly home: string; readonly setsCertificate: boolean },
-  context: Pick<Context, 'warn'>,
+  context: Pick<CommandContext, 'warn'>,
 ): Promise<void> {
   const check = [...words, 'config', 'check', '--home', home, '--json']
   const failure = await promisify(execFile)(program!, check, { cwd: '/' }).then(
@@ -169,7 +169,7 @@ export async function startBackups(
   home: string,
   folder: string,
   isChosen: boolean,
-  context: Pick<Context, 'self' | 'progress' | 'warn'>,
+  context: Pick<CommandContext, 'self' | 'progress' | 'warn'>,
   units: string = LOCAL_UNITS,
 ): Promise<boolean> {
   const unit = backupUnitOf(home)

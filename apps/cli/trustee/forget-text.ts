@@ -3,10 +3,10 @@
 import { shell } from '../../../core/base/index.ts'
 import type { ForgettingRecord } from '../../../node/home/trustee-forgotten.ts'
 import { monthText } from '../../../node/keys/trustee-months.ts'
-import type { Fate, ForgetPlan, PlannedElection } from '../../office/plans/trustee/forget-plan.ts'
+import type { ShareOutcome, ForgetPlan, PlannedElection } from '../../office/plans/trustee/forget-plan.ts'
 import { oneLine } from '../../office/text.ts'
 
-const HEADINGS: Readonly<Record<Fate, string>> = {
+const HEADINGS: Readonly<Record<ShareOutcome, string>> = {
   forgotten: 'The trustee loses its share of:',
   needed: 'These elections still need their key:',
   later: 'It keeps its share of these, because their drafted closing is in a month that is kept:',
@@ -16,7 +16,7 @@ const HEADINGS: Readonly<Record<Fate, string>> = {
 
 export function planLines({ from, before, height, elections, givenUp, obstacles }: ForgetPlan): string[] {
   const kept = `${monthText(before)} and all later months are kept`
-  const groups = (Object.keys(HEADINGS) as readonly Fate[]).flatMap((fate) => {
+  const groups = (Object.keys(HEADINGS) as readonly ShareOutcome[]).flatMap((fate) => {
     const own = elections.filter((one) => one.fate === fate)
     return own.length === 0 ? [] : ['', HEADINGS[fate], ...own.flatMap(electionLines)]
   })

@@ -13,7 +13,7 @@ import { type Database, openLevelDatabase } from '../../../storage/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { type ChainView, viewOfDatabase, viewOfPeers } from '../../office/plans/trustee/chain-view.ts'
 import {
-  type BackupPlace,
+  type BackupTarget,
   beginMonthKeys,
   forget,
   withStoppedHome,
@@ -21,12 +21,12 @@ import {
 import { type ForgetPlan, planForgetting } from '../../office/plans/trustee/forget-plan.ts'
 import { requireSeed } from '../../office/plans/trustee/trustee-home.ts'
 import { withNetwork } from '../connect.ts'
-import type { Answers, Context } from '../context.ts'
+import type { PromptOptions, CommandContext } from '../context.ts'
 import { newPassphrase, requireOneStdin } from '../passphrase.ts'
 import { homePassphrase } from '../setup/stored-passphrase.ts'
 import { latestLines, planLines, recordLines } from './forget-text.ts'
 
-interface HomeOptions extends Answers {
+interface HomeOptions extends PromptOptions {
   readonly home: string
   readonly peer?: readonly string[]
   readonly backupPassphraseFile?: string
@@ -34,7 +34,7 @@ interface HomeOptions extends Answers {
 
 export async function runMonthKeys(
   options: HomeOptions & { readonly out: string },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const { home: directory, out } = options
   await withStoppedHome(directory, passphraseOf(options, context), async (stopped) => {
@@ -71,7 +71,7 @@ export interface ForgetOptions extends HomeOptions {
 }
 
 /** Previews, asks and forgets. Without `before`, it only previews. */
-export async function runForget(options: ForgetOptions, context: Context): Promise<void> {
+export async function runForget(options: ForgetOptions, context: CommandContext): Promise<void> {
   const { home: directory, out } = options
   if (options.before === undefined) return preview(options, context)
   const before = monthIn(options.before)
@@ -100,7 +100,7 @@ export async function runForget(options: ForgetOptions, context: Context): Promi
   })
 }
 
-async function preview(options: ForgetOptions, context: Context): Promise<void> {
+async function preview(options: ForgetOptions, context: CommandContext): Promise<void> {
   const home = await openHome(options.home, passphraseOf(options, context))
   const path = dataPaths(home.directory).database
   const database = (await exists(path)) ? await openLevelDatabase(path).catch(unlessInUse) : undefined
@@ -118,7 +118,7 @@ async function planOf(
   home: Home,
   database: Database | undefined,
   options: ForgetOptions & { readonly month?: number },
-  context: Context,
+  context: CommandContext,
 ): Promise<ForgetPlan> {
   const holder = { networkId: home.networkId, seed: requireSeed(home), months: requireMonths(home) }
   const of = { network: toHex(home.networkId), trustee: toHex(trusteePublicKey(holder.seed)) }
@@ -132,7 +132,7 @@ async function withView<T>(
   home: Home,
   database: Database | undefined,
   options: HomeOptions,
-  context: Context,
+  context: CommandContext,
   use: (view: ChainView) => Promise<T>,
 ): Promise<T> {
   const isOwn = database !== undefined && home.keys.validator !== undefined && options.peer === undefined
@@ -153,12 +153,12 @@ function requireMonths(home: Home): MonthKey {
   )
 }
 
-function passphraseOf(options: HomeOptions, context: Context): () => Promise<string> {
+function passphraseOf(options: HomeOptions, context: CommandContext): () => Promise<string> {
   requireOneStdin(options.passphraseFile, options.backupPassphraseFile)
   return homePassphrase(options, context)
 }
 
-async function placeOf(out: string, options: HomeOptions, context: Context): Promise<BackupPlace> {
+async function placeOf(out: string, options: HomeOptions, context: CommandContext): Promise<BackupTarget> {
   const file = options.backupPassphraseFile
   return { out, protection: await newPassphrase(file, 'the backup', context, '--backup-passphrase-file') }
 }
@@ -168,7 +168,7 @@ function planJson({ from, before, latest, ...rest }: ForgetPlan): object {
   return { ok: true, forgotten: false, ...months, ...rest }
 }
 
-function tell(record: ForgettingRecord | undefined, first: number, home: string, context: Context): void {
+function tell(record: ForgettingRecord | undefined, first: number, home: string, context: CommandContext): void {
   const firstMonth = monthText(first)
   const path = record && forgettingPath(home, record.before)
   if (record === undefined)

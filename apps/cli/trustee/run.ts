@@ -11,7 +11,7 @@ import { OfficeError } from '../../office/error.ts'
 import { knownPeers, trustOf } from '../../office/network.ts'
 import { startTrustee } from '../../office/plans/trustee/alone.ts'
 import { oneLine } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { type DaemonOptions, prepareDaemon } from '../operating/start.ts'
 
 /**
@@ -20,7 +20,7 @@ import { type DaemonOptions, prepareDaemon } from '../operating/start.ts'
  */
 export async function runTrustee(
   options: DaemonOptions & { readonly poll: number },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const { home, logger, signal } = await prepareDaemon(options, context)
   const { settings } = home
@@ -42,7 +42,7 @@ export async function runTrustee(
 export async function runAllow(
   election: string | undefined,
   { home }: { readonly home: string },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   await readAnyHome(home)
   const decryptions = openDecryptions(home)

@@ -2,7 +2,7 @@
 import { shell, toHex } from '../../../core/base/index.ts'
 import type { TrusteeCard } from '../../../node/home/card.ts'
 import { openHome } from '../../../node/home/home.ts'
-import type { Protection } from '../../../node/keys/keystore.ts'
+import type { KeyProtection } from '../../../node/keys/keystore.ts'
 import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
 import { decodeBackup, openBackup, type TrusteeBackup } from '../../../node/keys/trustee-backup.ts'
 import { monthText, splitTrusteeKeys } from '../../../node/keys/trustee-months.ts'
@@ -15,12 +15,12 @@ import {
   backupTrustee,
   createTrusteeHome,
   planRestore,
-  type RestorePlace,
+  type RestoreTarget,
   requirePassphraseOf,
   restoreTrustee,
 } from '../../office/plans/trustee/trustee-home.ts'
-import type { Answers, Context } from '../context.ts'
-import type { Passage } from '../layout/layout.ts'
+import type { PromptOptions, CommandContext } from '../context.ts'
+import type { OutputPassage } from '../layout/layout.ts'
 import {
   chosenProtection,
   newPassphrase,
@@ -32,7 +32,7 @@ import { homePassphrase } from '../setup/stored-passphrase.ts'
 
 const FILE_OPTION = '--backup-passphrase-file'
 
-export interface InitOptions extends ProtectionOptions {
+export interface TrusteeInitOptions extends ProtectionOptions {
   readonly home: string
   readonly name: string
   readonly genesis: string
@@ -40,7 +40,7 @@ export interface InitOptions extends ProtectionOptions {
   readonly peer?: readonly string[]
 }
 
-export async function runInit(options: InitOptions, context: Context): Promise<void> {
+export async function runInit(options: TrusteeInitOptions, context: CommandContext): Promise<void> {
   const { name, home: directory, peer: peers = [] } = options
   const genesisFile = await readInput(options.genesis, GENESIS_BYTES_MAX)
   const trust = await readTrust(options.genesis, options.checkpoint)
@@ -64,20 +64,20 @@ export async function runInit(options: InitOptions, context: Context): Promise<v
   context.end({ ok: true, home: directory, network, card, encrypted: protection !== undefined })
 }
 
-function cardLines(card: TrusteeCard): readonly Passage[] {
+function cardLines(card: TrusteeCard): readonly OutputPassage[] {
   return [
     'Its card, which the administrator puts into the "trustees" of a draft (also in card.json):',
     { verbatim: `  ${JSON.stringify(card)}` },
   ]
 }
 
-export interface BackupOptions extends Answers {
+export interface BackupOptions extends PromptOptions {
   readonly home: string
   readonly out: string
   readonly backupPassphraseFile?: string
 }
 
-export async function runBackup(options: BackupOptions, context: Context): Promise<void> {
+export async function runBackup(options: BackupOptions, context: CommandContext): Promise<void> {
   const { passphraseFile, backupPassphraseFile, out } = options
   requireOneStdin(passphraseFile, backupPassphraseFile)
   const home = await openHome(options.home, homePassphrase(options, context))
@@ -117,18 +117,18 @@ export interface RestoreOptions extends ProtectionOptions {
  * Restores a trustee from a backup, into a new home directory or into one that has no trustee yet. All checks
  * that are possible without a passphrase are done before the first prompt.
  */
-export async function runRestore(file: string, options: RestoreOptions, context: Context): Promise<void> {
+export async function runRestore(file: string, options: RestoreOptions, context: CommandContext): Promise<void> {
   const { home, genesis, peer: peers = [], passphraseFile, backupPassphraseFile } = options
   requireOneStdin(passphraseFile, backupPassphraseFile)
   const backup = ofFile(file, decodeBackup(await readInput(file, MAX_KEY_FILE_BYTES)))
   const genesisFile = genesis === undefined ? undefined : await readInput(genesis, GENESIS_BYTES_MAX)
-  const place = await planRestore(home, backup, genesisFile)
+  const target = await planRestore(home, backup, genesisFile)
   const trust = genesis === undefined ? undefined : await readTrust(genesis, options.checkpoint)
   await requireOldIsStopped(backup, options, context)
   const passphrase = await presentPassphrase(backupPassphraseFile, `the backup ${file}`, context, FILE_OPTION)
   const keys = splitTrusteeKeys(ofFile(file, await openBackup(backup, passphrase)))
-  const protection = await protectionAt(place, options, context)
-  const card = await restoreTrustee(place, { name: backup.name, ...keys, peers }, protection)
+  const protection = await protectionAt(target, options, context)
+  const card = await restoreTrustee(target, { name: backup.name, ...keys, peers }, protection)
   if (trust !== undefined) await giveCheckpoint(home, trust)
   const { network, firstMonth } = backup
   context.say(
@@ -146,7 +146,7 @@ export async function runRestore(file: string, options: RestoreOptions, context:
 async function requireOldIsStopped(
   { name, publicKey }: TrusteeBackup,
   { oldIsStopped }: RestoreOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   context.warn(
     'STOP THE TRUSTEE ON ITS OLD MACHINE FOR GOOD before it starts here: ' +
@@ -166,12 +166,12 @@ async function requireOldIsStopped(
  * as those keys.
  */
 async function protectionAt(
-  place: RestorePlace,
+  target: RestoreTarget,
   options: RestoreOptions,
-  context: Context,
-): Promise<Protection | undefined> {
-  const { directory } = place
-  if (place.kind === 'new' || !place.isEncrypted) return chosenProtection(options, context, directory)
+  context: CommandContext,
+): Promise<KeyProtection | undefined> {
+  const { directory } = target
+  if (target.kind === 'new' || !target.isEncrypted) return chosenProtection(options, context, directory)
   if (options.unencrypted === true)
     throw usageError(`the keys in ${directory} are encrypted, so the seed must be too: drop --unencrypted`)
   const passphrase = await homePassphrase(options, context)()

@@ -3,18 +3,18 @@
  * anything is encrypted.
  */
 
-import { chosenIn, methodOf, type QuestionMethod, shownQuestion } from '../../../client/index.ts'
+import { chosenIn, methodOf, type QuestionMethod, toApiQuestion } from '../../../client/index.ts'
 import { amountText, ENGLISH_RULES } from '../../../client/rules/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
-import { type BudgetRule, costOf, type QuestionRule, type Rules } from '../../../core/election/rules/index.ts'
+import { type BudgetRule, costOf, type QuestionRule, type ElectionRules } from '../../../core/election/rules/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { rulePreview, ruleText, tieLines, withCosts } from '../../office/plans/drafts/preview.ts'
 import { profileLines } from '../../office/reading/drafts/appearance/text.ts'
 import { oneLine } from '../../office/text.ts'
-import type { Context, Terminal } from '../context.ts'
+import type { CommandContext, PromptTerminal } from '../context.ts'
 import {
   answerLabels,
-  type Choice,
+  type TypedChoice,
   isBlank,
   labelNoun,
   readCandidates,
@@ -24,31 +24,31 @@ import {
   typedGradeLabels,
 } from './typed-answers.ts'
 
-type Progress = Pick<Context, 'progress'>
+type Progress = Pick<CommandContext, 'progress'>
 
 /** An answer as the voter sees it. `answer` is its index in the draft; a list comes before its candidates. */
-export interface Row {
+export interface AnswerRow {
   readonly answer: number
   readonly statement?: string | undefined
 }
 
 /** A question's answers in the voter's order, and lines to show above them. */
-export interface Layout {
+export interface QuestionLayout {
   readonly notes: readonly string[]
-  readonly rows: readonly Row[]
+  readonly rows: readonly AnswerRow[]
 }
 
 /**
- * Asks all questions. Returns the answers in the format that `psephos/client` expects in `Choice.answers`.
+ * Asks all questions. Returns the answers in the format that `psephos/client` expects in `TypedChoice.answers`.
  */
-export async function askAnswers(
+export async function promptAnswers(
   questions: readonly AnyQuestion[],
-  terminal: Terminal,
+  terminal: PromptTerminal,
   context: Progress,
-  rules?: Rules,
-  layouts: readonly Layout[] = [],
-): Promise<readonly Choice[]> {
-  const answers: Choice[] = []
+  rules?: ElectionRules,
+  layouts: readonly QuestionLayout[] = [],
+): Promise<readonly TypedChoice[]> {
+  const answers: TypedChoice[] = []
   for (const [i, question] of questions.entries()) {
     const place = questions.length > 1 ? `Question ${i + 1} of ${questions.length}: ` : ''
     context.progress(`\n${place}${oneLine(question.question)}`)
@@ -71,7 +71,7 @@ export async function askAnswers(
 }
 
 /** Says what the chosen projects cost together. */
-function sumText(rule: BudgetRule, choice: Choice): string {
+function sumText(rule: BudgetRule, choice: TypedChoice): string {
   const projects = choice.slice(-rule.costs.length).flatMap((mark, k) => (mark === 0 ? [] : [k]))
   const sum = costOf(rule, projects)
   const [chosen, budget] = [sum, rule.amount].map((amount) => amountText(amount, rule, ENGLISH_RULES))
@@ -82,10 +82,10 @@ function sumText(rule: BudgetRule, choice: Choice): string {
 function askOne(
   question: AnyQuestion,
   rule: QuestionRule | undefined,
-  rows: readonly Row[],
-  terminal: Terminal,
+  rows: readonly AnswerRow[],
+  terminal: PromptTerminal,
   context: Progress,
-): Promise<Choice> {
+): Promise<TypedChoice> {
   if (isNumbers(question)) return askNumbers(question, rows, terminal, context)
   if (isLists(question)) {
     const names = question.answers.flatMap((list) => list.slice(1))
@@ -110,12 +110,12 @@ function askOne(
 
 function askNumbers(
   question: NumbersQuestion,
-  rows: readonly Row[],
-  terminal: Terminal,
+  rows: readonly AnswerRow[],
+  terminal: PromptTerminal,
   context: Progress,
-): Promise<Choice> {
+): Promise<TypedChoice> {
   const { answers } = question
-  const method = methodOf(shownQuestion(question))
+  const method = methodOf(toApiQuestion(question))
   context.progress(`  (${ruleText(question)})`)
   for (const line of tieLines(question)) context.progress(line)
   const orBlank = method?.isBlankAllowed ? '; or type blank' : ''
@@ -129,7 +129,7 @@ function askNumbers(
   if (method?.method === 'approval') {
     showAnswers(answers, rows, context)
     const marks = { ...question, min: 1, max: answers.length, blank: method.isBlankAllowed }
-    const read = (text: string): Choice | string => {
+    const read = (text: string): TypedChoice | string => {
       const choice = readChoice(marks, text)
       return typeof choice === 'string' ? choice : choice.slice(-answers.length)
     }
@@ -148,11 +148,11 @@ const UNKNOWN: Pick<QuestionMethod, 'grades' | 'most' | 'isBlankAllowed'> = {
 /** Asks for the grade or the points of each answer. */
 async function askEach(
   answers: readonly string[],
-  rows: readonly Row[],
+  rows: readonly AnswerRow[],
   method: Pick<QuestionMethod, 'grades' | 'most' | 'isBlankAllowed'>,
-  terminal: Terminal,
+  terminal: PromptTerminal,
   context: Progress,
-): Promise<Choice> {
+): Promise<TypedChoice> {
   const { grades, most, isBlankAllowed } = method
   for (const [i, label] of typedGradeLabels(grades).entries())
     context.progress(`  ${label}  ${oneLine(grades[i]!)}`)
@@ -162,7 +162,7 @@ async function askEach(
     const answer = answers[row.answer]!
     if (row.statement !== undefined) showRow(`  ${oneLine(answer)}`, row, context)
     const rule = row === rows[0] && isBlankAllowed ? `${what}; or type blank for all` : what
-    const read = (text: string): Choice | string => {
+    const read = (text: string): TypedChoice | string => {
       if (isBlankAllowed && isBlank(grades, text)) return []
       const grade = readGrade(method, text)
       return typeof grade === 'string' ? grade : [grade]
@@ -176,7 +176,7 @@ async function askEach(
   return askEach(answers, rows, method, terminal, context)
 }
 
-function rowsOf(answers: readonly string[]): readonly Row[] {
+function rowsOf(answers: readonly string[]): readonly AnswerRow[] {
   return answers.map((_, answer) => ({ answer }))
 }
 
@@ -187,7 +187,7 @@ function whatToType(answers: readonly string[]): string {
 /** Shows the answers. Their labels follow the draft's order, so a label means the same to every voter. */
 function showAnswers(
   answers: readonly string[],
-  rows: readonly Row[],
+  rows: readonly AnswerRow[],
   context: Progress,
   rule?: QuestionRule,
 ): void {
@@ -195,16 +195,16 @@ function showAnswers(
   for (const row of rows) showRow(`  ${labels[row.answer]}  ${oneLine(texts[row.answer]!)}`, row, context)
 }
 
-function showRow(heading: string, { statement = '' }: Row, context: Progress): void {
+function showRow(heading: string, { statement = '' }: AnswerRow, context: Progress): void {
   for (const line of [heading, ...profileLines({ statement })]) context.progress(line)
 }
 
 async function askUntil(
   prompt: string,
-  read: (text: string) => Choice | string,
-  terminal: Terminal,
+  read: (text: string) => TypedChoice | string,
+  terminal: PromptTerminal,
   context: Progress,
-): Promise<Choice> {
+): Promise<TypedChoice> {
   for (;;) {
     const choice = read(await terminal.ask(prompt, 'shown'))
     if (typeof choice !== 'string') return choice
@@ -212,8 +212,8 @@ async function askUntil(
   }
 }
 
-function choiceText(question: AnyQuestion, choice: Choice): string {
-  const chosen = chosenIn(shownQuestion(question), choice)
+function choiceText(question: AnyQuestion, choice: TypedChoice): string {
+  const chosen = chosenIn(toApiQuestion(question), choice)
   if (isLists(question)) return `${chosen[0]}: ${chosen.slice(1).join(', ')}`
   return chosen.length === 0 ? 'none of the answers' : chosen.join(', ').replace(/^\(blank\)$/, 'blank')
 }

@@ -6,7 +6,7 @@
 import { readdir, readFile, unlink } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
-import type { BallotShelf } from '../../../client/index.ts'
+import type { BallotStore } from '../../../client/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
 
@@ -30,7 +30,7 @@ function ballotDirectory(): string {
  * Opens the store for ballots that are not final yet. It uses the directory `given`, or by default the user's
  * state directory. The directory is created when the first ballot is stored.
  */
-export function ballotFiles(given?: string): BallotShelf {
+export function ballotFiles(given?: string): BallotStore {
   const directoryOf = (): string => given ?? ballotDirectory()
   const pathOf = (name: string): string => join(directoryOf(), `${name}${ENDING}`)
   return {

@@ -6,18 +6,18 @@
  * If the network is available, the command uses the certified election and key. It then also checks that the
  * ballot is not on the bulletin board.
  */
-import { type ChallengeContent, type Trust, trustedStart, verifyChallenge } from '../../../client/index.ts'
+import { type ChallengeContent, type TrustRoot, trustedStart, verifyChallenge } from '../../../client/index.ts'
 import { type AnyElection, shareRandomness } from '../../../core/election/index.ts'
 import { electionOf } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
-import { type Connection, type NetworkOptions, readTrust } from '../../office/network.ts'
+import { type NetworkConnection, type ConnectionOptions, readTrust } from '../../office/network.ts'
 import { indent, oneLine } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { CHALLENGE_BYTES_MAX, CHALLENGES_MAX } from '../limits.ts'
 
-export interface ChallengeCheckOptions extends NetworkOptions {
+export interface ChallengeCheckOptions extends ConnectionOptions {
   /** The commitment that the voting device showed before the ballot was challenged. */
   readonly commitment?: string
 }
@@ -31,7 +31,7 @@ interface Opened extends ChallengeContent {
 export async function runChallengeCheck(
   files: readonly string[],
   options: ChallengeCheckOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   if (files.length > 1 && options.commitment !== undefined)
     throw usageError('--commitment belongs to one ballot; give only the file of that ballot')
@@ -92,7 +92,7 @@ async function checkOffline(
 async function checkOnline(
   texts: readonly ChallengeText[],
   { commitment }: ChallengeCheckOptions,
-  { client, trust }: Connection,
+  { client, trust }: NetworkConnection,
 ): Promise<readonly Opened[]> {
   const all: Opened[] = []
   for (const one of texts) {
@@ -118,7 +118,7 @@ async function checkOnline(
 function open(
   { file, text }: ChallengeText,
   checks: {
-    readonly trust: Trust | undefined
+    readonly trust: TrustRoot | undefined
     readonly commitment: string | undefined
     readonly election?: AnyElection
   },
@@ -149,7 +149,7 @@ function requireFresh(opened: readonly Opened[]): void {
         )
 }
 
-function sayChallenge({ file, name, uuid, commitment, choices }: Opened, context: Context): void {
+function sayChallenge({ file, name, uuid, commitment, choices }: Opened, context: CommandContext): void {
   const questions = choices.map(({ question, chosen }) => {
     const answers = chosen.length === 0 ? ['(nothing)'] : chosen
     return `${oneLine(question)}\n${indent(answers.map(oneLine).join('\n'))}`

@@ -4,17 +4,17 @@
  * encrypts it with a key from the voting code.
  */
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
-import { asResult, type BallotShelf, type Client, type Trust, verifyReceipt } from '../../../client/index.ts'
+import { asResult, type BallotStore, type Client, type TrustRoot, verifyReceipt } from '../../../client/index.ts'
 import { fromBase64, reasonOf, shell } from '../../../core/base/index.ts'
 import { parseCredential } from '../../../core/election/index.ts'
 import { isFailure, OfficeError, orFail } from '../../office/error.ts'
 import { readText, writeNewFile } from '../../office/files.ts'
 import { oneLine } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { RECEIPT_BYTES_MAX } from '../limits.ts'
 
 /** The openings of one voter's ballots in one election. Several can wait, although only one can arrive. */
-export interface KeptOpenings {
+export interface StoredOpenings {
   /** Keeps an opening in memory at once, and on the disk soon. Warns if the disk fails. */
   add(tracker: string, opening: string): void
   /** Returns the openings by tracker. */
@@ -33,11 +33,11 @@ const CALL_THE_OFFICE =
   'Call the office before the vote ends, at the telephone number in your letter'
 
 /** Returns the openings that this machine keeps for a voting code. */
-export function keptOpenings(
-  shelf: BallotShelf,
+export function storedOpenings(
+  shelf: BallotStore,
   { uuid, credential }: { readonly uuid: string; readonly credential: string },
-  { warn }: Pick<Context, 'warn'>,
-): KeptOpenings {
+  { warn }: Pick<CommandContext, 'warn'>,
+): StoredOpenings {
   const code = parseCredential(credential)
   const derive = (use: string): Buffer =>
     createHmac('sha256', code.ok ? code.value : credential)
@@ -47,7 +47,7 @@ export function keptOpenings(
   const prefix = `opening-${derive('name of openings').toString('hex', 0, 16)}-`
   const added = new Map<string, string>()
   let saving: Promise<unknown> = Promise.resolve()
-  const stored = async (): ReturnType<BallotShelf['entries']> => {
+  const stored = async (): ReturnType<BallotStore['entries']> => {
     await saving
     // `add` warns of a disk that fails, and the opening in memory is enough.
     return shelf.entries(prefix, OPENINGS_MAX).catch(() => [])
@@ -91,19 +91,19 @@ function decrypt(key: Uint8Array, bytes: Uint8Array): readonly KeptOpening[] {
 /** What the command needs to get a voter's check numbers in one election. */
 interface Check {
   readonly client: Client
-  readonly trust: Trust
+  readonly trust: TrustRoot
   /** The file of `--receipt`. */
   readonly receipt: string | undefined
   readonly uuid: string
   readonly timeoutMs: number
-  readonly openings: KeptOpenings
+  readonly openings: StoredOpenings
 }
 
 /**
  * Writes the receipt and shows the check numbers of a kept ballot that counts. Returns the fields for `--json`
  * if there is one.
  */
-export async function finishEarlier(check: Check, context: Context): Promise<object | undefined> {
+export async function finishEarlier(check: Check, context: CommandContext): Promise<object | undefined> {
   const { client, uuid, openings } = check
   for (const tracker of (await openings.all()).keys()) {
     if (!(await client.standing(uuid, fromBase64(tracker)!)).counts) continue
@@ -114,7 +114,7 @@ export async function finishEarlier(check: Check, context: Context): Promise<obj
       tracker,
       earlier: true,
       ...receipt,
-      ...(await tellDigits(check, tracker, context)),
+      ...(await printCheckNumbers(check, tracker, context)),
     }
   }
   return undefined
@@ -127,7 +127,7 @@ export async function finishEarlier(check: Check, context: Context): Promise<obj
 async function saveReceipt(
   { client, trust, receipt: path }: Check,
   tracker: string,
-  context: Context,
+  context: CommandContext,
 ): Promise<object> {
   if (path === undefined) return {}
   try {
@@ -147,10 +147,10 @@ async function saveReceipt(
  * Fetches and prints the check numbers of a final ballot, then deletes the openings. Returns the field for
  * `--json`. Does nothing for a ballot without an opening, as in elections without return codes.
  */
-export async function tellDigits(
+export async function printCheckNumbers(
   { client, uuid, timeoutMs, openings }: Check,
   tracker: string,
-  context: Context,
+  context: CommandContext,
 ): Promise<object> {
   const opening = (await openings.all()).get(tracker)
   if (opening === undefined) return {}

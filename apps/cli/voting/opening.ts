@@ -2,14 +2,14 @@
 import type { CertifiedElection, Client } from '../../../client/index.ts'
 import { isUpcoming, openingOf } from '../../../core/ledger/index.ts'
 import { count } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { FINALITY_TIMEOUT_S, OPENING_WAIT_MS } from '../limits.ts'
 
 /** Reads an election. Waits for the opening if the chain's time is at most {@link OPENING_WAIT_MS} before it. */
 export async function awaitOpening(
   client: Client,
   uuid: string,
-  context: Pick<Context, 'progress'>,
+  context: Pick<CommandContext, 'progress'>,
 ): Promise<CertifiedElection> {
   const read = await client.election(uuid)
   const { record, time } = read

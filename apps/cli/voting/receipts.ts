@@ -11,10 +11,10 @@ import {
   isBallotName,
   notOpenText,
   parseBallotName,
-  type ReceiptContent,
+  type VerifiedReceipt,
   type Standing,
   splitReceipts,
-  type Trust,
+  type TrustRoot,
   verifyReceipt,
 } from '../../../client/index.ts'
 import { fromBase64, isoTime, shell, toHex } from '../../../core/base/index.ts'
@@ -30,16 +30,16 @@ import { ENGLISH_CHANGES } from '../../office/english.ts'
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
-import { type Connection, type NetworkOptions, readTrust } from '../../office/network.ts'
+import { type NetworkConnection, type ConnectionOptions, readTrust } from '../../office/network.ts'
 import { oneLine } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 import { RECEIPT_BYTES_MAX } from '../limits.ts'
 
 export async function runReceiptCheck(
   fileOrText: string,
-  options: NetworkOptions,
-  context: Context,
+  options: ConnectionOptions,
+  context: CommandContext,
 ): Promise<void> {
   const texts = isBallotName(fileOrText)
     ? [undefined]
@@ -73,7 +73,7 @@ interface CheckedBallot {
 
 /** Reads the status of the ballot with the receipt `text`. Without one, `name` identifies it. */
 async function checkBallot(
-  connection: Connection,
+  connection: NetworkConnection,
   text: string | undefined,
   name: string,
 ): Promise<CheckedBallot> {
@@ -124,14 +124,14 @@ function checkFields({ standing, record, failure }: CheckedBallot): BallotFields
  */
 function isOfFormerValidators(
   text: string,
-  { client, trust }: Pick<Connection, 'client' | 'trust'>,
+  { client, trust }: Pick<NetworkConnection, 'client' | 'trust'>,
 ): boolean {
   const checkpoint = client.light.learnedCheckpoint()
   const verified = verifyReceipt(text, { ...trust, checkpoint })
   return !verified.ok || verified.value.isOld === true
 }
 
-function nameOf(text: string, { networkId }: Trust): BallotName {
+function nameOf(text: string, { networkId }: TrustRoot): BallotName {
   const name = orFail(parseBallotName(text))
   if (toHex(name.networkId) !== toHex(networkId))
     throw new OfficeError(
@@ -142,7 +142,7 @@ function nameOf(text: string, { networkId }: Trust): BallotName {
   return name
 }
 
-function ballotOf({ election, tracker }: ReceiptContent): Pick<BallotName, 'uuid' | 'ballotId'> {
+function ballotOf({ election, tracker }: VerifiedReceipt): Pick<BallotName, 'uuid' | 'ballotId'> {
   return { uuid: election, ballotId: fromBase64(tracker, 32) ?? new Uint8Array(32) }
 }
 
@@ -199,7 +199,7 @@ function failureOf(
   )
 }
 
-function sayStanding(standing: FullStanding, record: ElectionRecord, context: Context): void {
+function sayStanding(standing: FullStanding, record: ElectionRecord, context: CommandContext): void {
   const { tracker, height, time, counts, isOnBoard, isStruckOff } = standing
   const where = isOnBoard ? 'is on the board' : 'is not on the board'
   const counting = counts ? ' and is the one that counts for its credential' : ''
@@ -249,7 +249,7 @@ function statusText({ status, isStruckOff, whyInvalid }: FullStanding, record: E
 export async function runReceiptVerify(
   file: string,
   options: { readonly genesis: string; readonly checkpoint?: string },
-  context: Context,
+  context: CommandContext,
 ): Promise<void> {
   const trust = await readTrust(options.genesis, options.checkpoint)
   const texts = splitReceipts(await readText(file, RECEIPT_BYTES_MAX))
@@ -278,7 +278,7 @@ export async function runReceiptVerify(
   context.end(fileFields(receipts))
 }
 
-function verdictLines(isOld: boolean, { checkpoint }: Trust, check: string): readonly string[] {
+function verdictLines(isOld: boolean, { checkpoint }: TrustRoot, check: string): readonly string[] {
   if (isOld)
     return [
       'The receipt has valid signatures, but it is old: the validators have changed since.',

@@ -3,7 +3,7 @@ import { type Client, invalidText, type OwnPaper } from '../../../client/index.t
 import { isUpcoming, isVoid, takesBallots } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { oneLine } from '../../office/text.ts'
-import type { Context } from '../context.ts'
+import type { CommandContext } from '../context.ts'
 
 const DUE = 'open; no ballot yet'
 
@@ -15,7 +15,7 @@ export async function voteInSeries(
   client: Client,
   letter: Parameters<Client['papers']>[0],
   voteIn: ((uuid: string) => Promise<object>) | undefined,
-  context: Context,
+  context: CommandContext,
 ): Promise<object> {
   const { papers, unready, whyInvalid } = await client.papers(letter)
   if (whyInvalid !== undefined) throw new OfficeError('code-invalid', invalidText(whyInvalid))

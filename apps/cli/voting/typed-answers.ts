@@ -1,6 +1,6 @@
 /**
  * Parses the answers that a voter types at a terminal. Each parser returns either numbers, in the format that
- * `psephos/client` expects in `Choice.answers`, or an error message.
+ * `psephos/client` expects in `TypedChoice.answers`, or an error message.
  */
 import { arePositions, gradeLabels, labelled, letterAt } from '../../../client/counting/index.ts'
 import type { QuestionMethod } from '../../../client/index.ts'
@@ -9,7 +9,7 @@ import { ruleText } from '../../office/plans/drafts/preview.ts'
 import { namesOn } from '../../office/reading/drafts/labels.ts'
 import { nameKey } from '../../office/reading/voters/names.ts'
 
-export type Choice = readonly number[]
+export type TypedChoice = readonly number[]
 
 /**
  * Returns the label that a voter can type for each answer: its number, or letters if a name could be taken for
@@ -59,7 +59,7 @@ export function labelNoun(answers: readonly string[]): 'number' | 'letter' {
 }
 
 /** Parses a comma-separated list of answers, each given by its label or its name. */
-export function readChoice(question: Question, text: string): Choice | string {
+export function readChoice(question: Question, text: string): TypedChoice | string {
   const { answers, min, max, blank } = question
   if (blank && isBlank(answers, text)) return [1, ...answers.map(() => 0)]
   const chosen = new Set<number>()
@@ -76,7 +76,7 @@ export function readChoice(question: Question, text: string): Choice | string {
  * Parses the voter's choice for a question whose candidates are grouped in lists. Candidates are numbered
  * consecutively across all lists. Typing only a list's name chooses all its candidates.
  */
-export function readCandidates({ answers }: Pick<ListsQuestion, 'answers'>, text: string): Choice | string {
+export function readCandidates({ answers }: Pick<ListsQuestion, 'answers'>, text: string): TypedChoice | string {
   const places = answers.flatMap((list, i) => list.slice(1).map((name) => ({ list: i, name })))
   const names = places.map(({ name }) => name)
   const lists = answers.map(([name = '']) => name)
@@ -126,7 +126,7 @@ export function readRanking(
   answers: readonly string[],
   { hasEqualPlaces, isBlankAllowed }: Pick<QuestionMethod, 'hasEqualPlaces' | 'isBlankAllowed'>,
   text: string,
-): Choice | string {
+): TypedChoice | string {
   if (isBlankAllowed && isBlank(answers, text)) return answers.map(() => 0)
   const places = answers.map(() => 0)
   const parts = partsOf(answers, text)

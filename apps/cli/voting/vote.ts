@@ -24,7 +24,7 @@ import {
   notOpenText,
   noVoteText,
   type PreparedBallot,
-  shownQuestion,
+  toApiQuestion,
 } from '../../../client/index.ts'
 import { fromBase64, jsonOf, ok, type Result, shell } from '../../../core/base/index.ts'
 import {
@@ -42,26 +42,26 @@ import { systemRandom } from '../../../node/random.ts'
 import { ENGLISH_CHANGES } from '../../office/english.ts'
 import { isFailure, OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readText, requireFree, writeNewFile } from '../../office/files.ts'
-import type { Connection, NetworkOptions } from '../../office/network.ts'
-import { tellCustody } from '../../office/plans/drafts/custody.ts'
+import type { NetworkConnection, ConnectionOptions } from '../../office/network.ts'
+import { printCustody } from '../../office/plans/drafts/custody.ts'
 import { quorumPreview } from '../../office/plans/drafts/preview.ts'
 import { questionNotes } from '../../office/reading/drafts/appearance/text.ts'
 import { oneLine } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
-import type { Answers, Context } from '../context.ts'
+import type { PromptOptions, CommandContext } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { requireOneStdin } from '../passphrase.ts'
 import { peerName } from '../peer-names.ts'
-import { askAnswers, type Layout } from './ask.ts'
+import { promptAnswers, type QuestionLayout } from './ask.ts'
 import { ballotFiles } from './ballot-files.ts'
-import { finishEarlier, type KeptOpenings, keptOpenings, tellDigits } from './digits.ts'
+import { finishEarlier, type StoredOpenings, storedOpenings, printCheckNumbers } from './digits.ts'
 import { awaitOpening } from './opening.ts'
 import { optionToReplace, type ReplacesOption, replacesIn } from './replaces.ts'
 import { voteInSeries } from './series.ts'
-import type { Choice } from './typed-answers.ts'
+import type { TypedChoice } from './typed-answers.ts'
 
-export interface VoteOptions extends NetworkOptions, Answers, ReplacesOption {
+export interface VoteOptions extends ConnectionOptions, PromptOptions, ReplacesOption {
   /**
    * A file with the credential, or `-` for standard input. The credential itself is not accepted as an
    * argument, because other users of the machine can see arguments.
@@ -83,7 +83,7 @@ export interface VoteOptions extends NetworkOptions, Answers, ReplacesOption {
 /** Maximum size of the answers in JSON. The largest ballot needs 512 numbers. */
 const ANSWERS_BYTES_MAX = 16_384
 
-export async function runVote(uuid: string, options: VoteOptions, context: Context): Promise<void> {
+export async function runVote(uuid: string, options: VoteOptions, context: CommandContext): Promise<void> {
   requireOneStdin(options.credential, options.passphraseFile)
   const { terminal } = context
   const given = options.answers === undefined ? undefined : await readAnswers(options.answers)
@@ -100,7 +100,7 @@ export async function runVote(uuid: string, options: VoteOptions, context: Conte
   }
   const credential = await readCredential(options.credential, uuid, context, isCopyOf)
   const askedAt = firstReadAt ?? Date.now()
-  const vote = async (connection: Connection): Promise<void> => {
+  const vote = async (connection: NetworkConnection): Promise<void> => {
     const order = { uuid, credential, given, replaces, askedAt }
     const outcome = await (isSeriesId(uuid) ? voteOnPapers : voteOnce)(connection, order, options, context)
     context.end({ ok: true, ...outcome })
@@ -128,10 +128,10 @@ interface Vote {
 
 /** Votes on the papers of a series. One file gets the receipts, even if a later paper fails. */
 async function voteOnPapers(
-  connection: Connection,
+  connection: NetworkConnection,
   vote: Vote,
   { receipt, ...options }: VoteOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<object> {
   if (receipt !== undefined) await requireFree(receipt)
   const receipts: string[] = []
@@ -159,12 +159,12 @@ async function voteOnPapers(
  * the fields for `--json`.
  */
 async function voteOnce(
-  connection: Connection,
+  connection: NetworkConnection,
   vote: Vote,
   options: VoteOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<object> {
-  const openings = keptOpenings(ballotFiles(options.keep), vote, context)
+  const openings = storedOpenings(ballotFiles(options.keep), vote, context)
   const check = {
     ...connection,
     uuid: vote.uuid,
@@ -178,7 +178,7 @@ async function voteOnce(
   for (const path of [options.receipt, options.challenge]) if (path !== undefined) await requireFree(path)
   try {
     const outcome = await castOrChallenge(connection, vote, { ...options, openings }, context)
-    return { ...outcome, ...(outcome.tracker && (await tellDigits(check, outcome.tracker, context))) }
+    return { ...outcome, ...(outcome.tracker && (await printCheckNumbers(check, outcome.tracker, context))) }
   } catch (error) {
     // An earlier ballot of this machine may have become final in the meantime.
     const isTaken = isFailure(error, 'already-voted')
@@ -191,20 +191,20 @@ async function voteOnce(
 /** The fields for `--json`. Only a ballot that was cast has a tracker. */
 type VoteFields = Readonly<Record<string, unknown>> & { readonly tracker?: string }
 
-type CastingOptions = VoteOptions & { readonly openings: KeptOpenings }
+type CastingOptions = VoteOptions & { readonly openings: StoredOpenings }
 
 async function castOrChallenge(
-  { client, trust }: Connection,
+  { client, trust }: NetworkConnection,
   vote: Vote,
   options: CastingOptions,
-  context: Context,
+  context: CommandContext,
 ): Promise<VoteFields> {
   const { uuid, given } = vote
   // Keep this read, because a second one could come from a peer that has not yet seen the opening.
   const known = given === undefined ? await awaitOpening(client, uuid, context).catch(unsent) : undefined
   // Tell the voter who can decrypt the ballots, and what has changed. With `--answers`, these lookups run in
   // parallel with the encryption, which saves a round trip.
-  const telling = Promise.all([tellChanges(client, uuid, known, context), tellCustody(client, uuid, context)])
+  const telling = Promise.all([tellChanges(client, uuid, known, context), printCustody(client, uuid, context)])
   const { answers, replaces } =
     given === undefined
       ? await askVoter(client, vote, telling, context).catch(unsent)
@@ -240,8 +240,8 @@ async function askVoter(
   client: Client,
   { uuid, credential, replaces }: Vote,
   telling: Promise<readonly [Result<CertifiedElection, ClientError>, unknown]>,
-  context: Context,
-): Promise<Pick<Vote, 'replaces'> & { readonly answers: readonly Choice[] }> {
+  context: CommandContext,
+): Promise<Pick<Vote, 'replaces'> & { readonly answers: readonly TypedChoice[] }> {
   const readVoter = async () => client.voter(uuid, credentialOf(uuid, credential).credential)
   const [voter, [read]] = await Promise.all([readVoter().finally(() => telling), telling])
   const { record } = orFail(read)
@@ -255,7 +255,7 @@ async function askVoter(
   for (const line of quorumPreview(draft.uuid, rules)) context.progress(line)
   const layouts = await layoutsOf(client, record, context)
   return {
-    answers: await askAnswers(draft.questions, context.terminal!, context, rules, layouts),
+    answers: await promptAnswers(draft.questions, context.terminal!, context, rules, layouts),
     replaces: replaces === undefined ? (voter.tracker ?? null) : replaces,
   }
 }
@@ -269,7 +269,7 @@ async function castIt(
   record: ElectionRecord,
   replaces: CastOptions['replaces'],
   { timeout, ignoreEarlier = false, openings, nameOf }: CastingOptions & { nameOf(peer: string): string },
-  context: Context,
+  context: CommandContext,
 ): Promise<CastBallot> {
   let tracker: string | undefined
   const onProgress = (progress: CastProgress): void => {
@@ -311,7 +311,7 @@ function adviceAfterStop(record: ElectionRecord): string {
 async function prepare(
   client: Client,
   vote: Vote & { readonly answers: readonly (readonly number[])[] },
-  context: Context,
+  context: CommandContext,
 ): Promise<PreparedBallot> {
   context.progress('reading the election, and encrypting the ballot on this machine')
   const prepared = await client.prepare(
@@ -328,7 +328,7 @@ async function prepare(
  * Asks the voter whether to cast or challenge the ballot, whose commitment has already been printed. If there
  * is no terminal, the ballot is always challenged.
  */
-async function isChallenged({ commitment }: PreparedBallot, { terminal }: Context): Promise<boolean> {
+async function isChallenged({ commitment }: PreparedBallot, { terminal }: CommandContext): Promise<boolean> {
   if (terminal === undefined) return true
   for (let question = `Write the commitment ${commitment} down. Then type cast or challenge: `; ; ) {
     const answer = (await terminal.ask(question, 'shown')).trim().toLowerCase()
@@ -341,7 +341,7 @@ async function endChallenged(
   uuid: string,
   prepared: PreparedBallot,
   file: string,
-  context: Context,
+  context: CommandContext,
 ): Promise<VoteFields> {
   await writeNewFile(file, prepared.challenge(), 0o600)
   const { commitment } = prepared
@@ -364,7 +364,7 @@ async function endCast(
   uuid: string,
   cast: CastBallot,
   options: Ending,
-  context: Context,
+  context: CommandContext,
 ): Promise<VoteFields> {
   const { tracker, height } = cast
   context.say(`Your ballot is final (height ${height}). Its tracker:\n\n  ${tracker}\n`)
@@ -420,7 +420,7 @@ function wordsOf(progress: CastProgress, nameOf: (peer: string) => string): stri
 async function writeReceipt(
   json: string,
   { receipt: path, onReceipt, isOnly, hasDigits }: Omit<Ending, 'networkId'>,
-  context: Context,
+  context: CommandContext,
 ): Promise<object> {
   if (path === undefined) {
     if (onReceipt !== undefined) onReceipt(json)
@@ -468,15 +468,15 @@ function isAnswer(value: unknown): value is readonly number[] {
 async function layoutsOf(
   client: Client,
   record: ElectionRecord,
-  context: Pick<Context, 'warn' | 'given'>,
-): Promise<readonly Layout[]> {
+  context: Pick<CommandContext, 'warn' | 'given'>,
+): Promise<readonly QuestionLayout[]> {
   const booklet = await asResult(client.booklet(record))
   if (!booklet.ok) context.warn(`the statements are not shown: ${oneLine(booklet.error.detail)}`)
   const profiles = booklet.ok ? booklet.value?.profiles : undefined
   const advice =
     '   To see pictures and documents: ' +
     shell`psephos election files ${record.draft.uuid} --out DIRECTORY ${context.given.network}`
-  return record.draft.questions.map(shownQuestion).map((question, i) => {
+  return record.draft.questions.map(toApiQuestion).map((question, i) => {
     const own = companionOf(record).appearance?.questions?.[i] ?? {}
     const order = own.randomOrder ? shownOrder(question, systemRandom) : [...question.answers.keys()]
     const rows = order.map((answer) => ({ answer, statement: profiles?.[i]?.[answer]?.statement }))
@@ -489,7 +489,7 @@ async function tellChanges(
   client: Client,
   uuid: string,
   known: CertifiedElection | undefined,
-  context: Pick<Context, 'progress'>,
+  context: Pick<CommandContext, 'progress'>,
 ): Promise<Result<CertifiedElection, ClientError>> {
   const read = known ? ok(known) : await asResult(client.election(uuid))
   if (!read.ok || !takesBallots(read.value.record)) return read

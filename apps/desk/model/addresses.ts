@@ -3,7 +3,7 @@
  * such as an observer's, stay. Former addresses go: a validator could otherwise pose as several peers, and
  * the next owner of a domain would get voters' codes.
  */
-import { type CertifiedGenesis, knownValidators, type Trust, validatorPages } from '../../../client/index.ts'
+import { type CertifiedGenesis, knownValidators, type TrustRoot, validatorPages } from '../../../client/index.ts'
 import type { GenesisValidator } from '../../../core/ledger/index.ts'
 import { isWebAddress } from '../../../network/index.ts'
 import { genesisPeers } from '../../office/network.ts'
@@ -15,7 +15,7 @@ function addressesOf(validators: readonly Pick<GenesisValidator, 'addresses'>[])
   return [...genesisPeers({ validators }), ...validatorPages(validators)]
 }
 
-export class Addresses {
+export class PeerAddresses {
   #peers: readonly string[]
   /** The peers without former addresses, until the desk has tried and taken them. */
   #proposed: readonly string[] | undefined
@@ -26,7 +26,7 @@ export class Addresses {
   isUnsaved = false
 
   /** If `peers` is empty, the desk asks the validators of the checkpoint or the genesis file. */
-  constructor(trust: Trust, { peers, page = [], followed = [] }: StoredAddresses) {
+  constructor(trust: TrustRoot, { peers, page = [], followed = [] }: StoredAddresses) {
     const known = peers.length === 0 ? genesisPeers({ validators: knownValidators(trust) }) : []
     const founders = addressesOf(trust.genesis.validators)
     this.#peers = [...peers, ...known]

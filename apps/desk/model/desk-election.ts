@@ -1,14 +1,14 @@
 /** The type of a loaded election. The steps of `situation.ts`, which loads it, import it from here. */
-import type { Journal } from '../store/election.ts'
+import type { ElectionProgress } from '../store/election.ts'
 import type { KnownVoter } from '../store/paper.ts'
-import type { Published } from './members.ts'
-import type { Situation } from './tasks/task.ts'
+import type { PublishedElection } from './members.ts'
+import type { ElectionSnapshot } from './tasks/task.ts'
 
 /** An election with its files and its certified record. */
-export interface DeskElection extends Published {
+export interface DeskElection extends PublishedElection {
   readonly uuid: string
-  readonly journal: Journal
-  readonly situation: Situation
+  readonly journal: ElectionProgress
+  readonly situation: ElectionSnapshot
   /** The id of the poll, if this draft has several groups and was published as a poll. */
   readonly poll?: string | undefined
   /** The election's name; empty if the draft has none yet. */

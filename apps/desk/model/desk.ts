@@ -2,14 +2,14 @@
 import type { DeskFolder, DeskSettings } from '../store/folder.ts'
 import type { Keyring } from './keyring.ts'
 import type { NetworkCache } from './network-cache.ts'
-import type { Work } from './work.ts'
+import type { BackgroundWork } from './work.ts'
 
 /** A running desk at one moment. */
 export interface Desk {
   readonly folder: DeskFolder
   /** The network of this desk; undefined until the clerk has chosen it. */
   readonly network: NetworkCache | undefined
-  readonly work: Work
+  readonly work: BackgroundWork
   readonly keyring: Keyring
   /** The current time, in milliseconds since 1970. */
   readonly now: number

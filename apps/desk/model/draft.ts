@@ -17,12 +17,12 @@ import type { Problem } from '../../office/problem.ts'
 import { contentIn } from '../../office/reading/drafts/draft-file.ts'
 import { readTrustees } from '../../office/reading/drafts/draft-trustees.ts'
 import { repeatedIn } from '../../office/reading/drafts/labels.ts'
-import { collected, type DraftField } from '../../office/reading/drafts/problems.ts'
+import { collectProblems, type DraftField } from '../../office/reading/drafts/problems.ts'
 import { checkWithoutLetters } from '../../office/reading/drafts/provisions.ts'
-import { faultOfQuestions, trusteesFault } from '../../office/reading/drafts/return-codes.ts'
+import { questionsError, trusteesError } from '../../office/reading/drafts/return-codes.ts'
 import { isVacancy } from '../../office/reading/drafts/vacancy.ts'
 import { nameKey } from '../../office/reading/voters/names.ts'
-import { LEAST_BALLOTS } from '../limits.ts'
+import { BALLOTS_MIN } from '../limits.ts'
 import {
   accessOf,
   answersOf,
@@ -31,7 +31,7 @@ import {
   fieldsIn,
   finishedQuestions,
   groupNames,
-  paperAnswer,
+  paperSetting,
   paperStarts,
   profileOf,
   profilesOf,
@@ -40,7 +40,7 @@ import {
 
 /** Returns what the clerk must correct before publishing. With `genesis`, also checks the trustees. */
 export function draftProblems(draft: DraftContent, now: number, genesis?: Genesis): readonly Problem[] {
-  const read = collected((root) => {
+  const read = collectProblems((root) => {
     const content = contentIn({ ...draft, questions: draft.questions.map(withoutLook) }, now, root)
     for (const [i, question] of draft.questions.entries()) {
       const field = root.at('questions', i)
@@ -56,7 +56,7 @@ export function draftProblems(draft: DraftContent, now: number, genesis?: Genesi
       root.at('latestClosing').note('latest-invalid')
     if (draft.spares === 0) root.at('spares').note('spares-invalid', { most: MAX_SPARES })
     // A corrected copy can stay as silent as its original.
-    if (paperAnswer(draft) === undefined && draft.corrects === undefined)
+    if (paperSetting(draft) === undefined && draft.corrects === undefined)
       root.at('paper').note('paper-missing')
     if (content === undefined) return
     if (accessOf(draft) !== 'letters') checkWithoutLetters(content.provisions, root)
@@ -76,8 +76,8 @@ export function lacksEligible(draft: DraftContent): boolean {
 }
 
 /** Returns the minimum of ballots with which a draft is published. A copy has only that of its original. */
-export function leastBallotsOf({ leastBallots, corrects }: DraftContent): unknown {
-  return leastBallots ?? (corrects === undefined ? LEAST_BALLOTS : undefined)
+export function minBallotsOf({ leastBallots, corrects }: DraftContent): unknown {
+  return leastBallots ?? (corrects === undefined ? BALLOTS_MIN : undefined)
 }
 
 /** Checks the name of an organiser or a document. */
@@ -134,14 +134,14 @@ function checkReturnCodes(
 ): void {
   const starts = paperStarts(draft)
   for (const [i, start] of starts.entries()) {
-    const fault = faultOfQuestions(questions.slice(start, starts[i + 1]))
+    const fault = questionsError(questions.slice(start, starts[i + 1]))
     if (fault)
       root.at('questions', start + fault.question).add({ code: 'question-unfit', message: fault.words })
   }
   // If the draft's file names its own trustees, they are checked at publishing.
   if (!genesis || ['trustees', 'trusteeThreshold', 'mandatoryTrustees'].some((key) => key in draft)) return
   const trustees = readTrustees({}, genesis)
-  const message = trustees.ok && trusteesFault(trustees.value, genesis.trustees)
+  const message = trustees.ok && trusteesError(trustees.value, genesis.trustees)
   if (message) root.at('returnCodes').add({ code: 'trustees-unfit', message })
 }
 

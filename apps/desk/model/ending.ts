@@ -1,16 +1,16 @@
 /** Reads what the last tasks of an election depend on: its poll, its ties, and the seats that lack a holder. */
 import { haveSameQuestions } from '../../../client/index.ts'
 import { type ElectionRecord, pollIdIn, seriesIdIn, statusOf } from '../../../core/ledger/index.ts'
-import { type Family, readFamily } from '../../office/plans/changes/scope.ts'
+import { type ElectionFamily, readFamily } from '../../office/plans/changes/scope.ts'
 import { contestsOf } from '../../office/plans/ending/declaration.ts'
-import type { Decisions } from '../../office/plans/ending/succession.ts'
+import type { ValidatorDecisions } from '../../office/plans/ending/succession.ts'
 import { versionIn } from '../../office/risks.ts'
 import type { Desk } from './desk.ts'
-import { originalsOf, type Published } from './members.ts'
+import { originalsOf, type PublishedElection } from './members.ts'
 import type { NetworkCache } from './network-cache.ts'
 
 /** Reads all elections that one request can name with this one. Throws if one cannot be read. */
-export async function familyAt({ network }: Desk, { uuid }: { readonly uuid: string }): Promise<Family> {
+export async function familyAt({ network }: Desk, { uuid }: { readonly uuid: string }): Promise<ElectionFamily> {
   return readFamily((await network!.connection()).client, uuid)
 }
 
@@ -25,12 +25,12 @@ export async function pollOfMember(
 }
 
 /** Returns the id under which the declaration of an election is printed: that of its poll or series, if any. */
-export async function declarationId(network: NetworkCache, { folder, slowest }: Published): Promise<string> {
+export async function declarationId(network: NetworkCache, { folder, slowest }: PublishedElection): Promise<string> {
   return (await pollOfMember(network, slowest!.record)) ?? seriesIdIn(folder.uuid) ?? folder.uuid
 }
 
 /** Whether a provisional result has a tie that only a lot can decide. */
-export function hasOpenTie({ all, isPoll }: Family): boolean {
+export function hasOpenTie({ all, isPoll }: ElectionFamily): boolean {
   const canTie = (one: ElectionRecord): boolean => one.ending !== undefined && statusOf(one) === 'tallied'
   if (!all.some(canTie) || (isPoll && !haveSameQuestions(all))) return false
   return contestsOf({ all: isPoll ? all : all.filter(canTie), isPoll }).some(({ ties }) => ties.length > 0)
@@ -42,7 +42,7 @@ export function declaredAt(records: readonly ElectionRecord[]): number {
 }
 
 /** Reads the validators' decisions; undefined if the network has never answered. */
-export async function decisionsOf(network: NetworkCache): Promise<Decisions | undefined> {
+export async function decisionsOf(network: NetworkCache): Promise<ValidatorDecisions | undefined> {
   const { value } = await network.governance()
   const { genesis } = network.trust
   return value && { genesis, inside: { amendments: value.amendments }, version: versionIn(value) }

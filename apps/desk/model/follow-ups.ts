@@ -6,14 +6,14 @@ import { keepsCodes } from '../../office/register/codes/changes/copy.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { followUpsFile } from '../store/follow-ups.ts'
 import type { Desk } from './desk.ts'
-import { originalsOf, ownRecord, type Published, recordsOf, resolveElection } from './members.ts'
+import { originalsOf, ownRecord, type PublishedElection, recordsOf, resolveElection } from './members.ts'
 import { type SpareLetter, spareLettersOf } from './spares.ts'
 import { groupOf } from './tasks/requests.ts'
-import { type DeskFiles, requestsIn, type Situation } from './tasks/task.ts'
+import { type DeskFiles, requestsIn, type ElectionSnapshot } from './tasks/task.ts'
 
 export async function readFollowUps(
   desk: Desk,
-  election: Published,
+  election: PublishedElection,
 ): Promise<Pick<DeskFiles, 'followedUp' | 'spareLetters' | 'inherited'>> {
   const { folder, network, now } = desk
   const originals = await originalsWithSameCodes(desk, ownRecord(election))
@@ -49,7 +49,7 @@ async function originalsWithSameCodes(
 }
 
 /** Marks a follow-up as done at this desk. Ignores an act that is not made yet. */
-export async function finishFollowUp({ folder }: Desk, situation: Situation, group: string): Promise<void> {
+export async function finishFollowUp({ folder }: Desk, situation: ElectionSnapshot, group: string): Promise<void> {
   const made = requestsIn(situation).filter((one) => one.missing === 0 && groupOf(one, situation) === group)
   for (const { id, record } of made)
     await followUpsFile(folder, record.draft.uuid).change((file) => ({ ...file, done: [...file.done, id] }))

@@ -6,7 +6,7 @@
 
 import { isSeriesId } from '../../../core/ledger/index.ts'
 import type { PublicationPlan } from '../../office/plans/drafts/plan.ts'
-import { keepProofreader, proofreaderOf } from '../store/checks.ts'
+import { saveProofreader, proofreaderOf } from '../store/checks.ts'
 import type { DraftContent } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
@@ -42,7 +42,7 @@ export async function sentGroups(folder: ElectionFolder): Promise<readonly strin
  * Creates the folder of each group, or the one folder of all ballot papers. Call it before sending the first
  * election, so that the folders exist even if the desk is killed while sending.
  */
-export async function keepGroups(
+export async function createGroupFolders(
   desk: DeskFolder,
   folder: ElectionFolder,
   draft: DraftContent,
@@ -63,7 +63,7 @@ export async function keepGroups(
     const group = new ElectionFolder(desk, uuid)
     await group.journal.change((journal) => ({ ...journal, publisher }))
     await group.draft.change(() => ({ ...common, uuid, name }))
-    await keepProofreader(group, proofreader)
+    await saveProofreader(group, proofreader)
   }
   await groupsFile(folder).change((groups) => ({ ...groups, poll: poll.id, elections: [...elections] }))
 }

@@ -19,7 +19,7 @@ export function recordFiles({ path }: ElectionFolder): { readonly report: string
   return { report: fileIn(path, 'report.html'), archive: fileIn(path, 'election.bel') }
 }
 
-export const KEPT = [
+export const PUBLIC_FILES = [
   'declaration',
   'record',
   'proofs',
@@ -29,10 +29,10 @@ export const KEPT = [
   'roll',
   'network',
 ] as const
-export type KeptId = (typeof KEPT)[number]
+export type PublicFileId = (typeof PUBLIC_FILES)[number]
 
-export interface KeptFile extends ZippedFile {
-  readonly id: KeptId
+export interface PublicFile extends ZippedFile {
+  readonly id: PublicFileId
   readonly bytes: number
 }
 
@@ -40,14 +40,14 @@ export interface KeptFile extends ZippedFile {
  * Returns the existing files that belong in the town's archive. The record and the report exist only after a
  * recount. `table` is the result as a spreadsheet.
  */
-export async function keptFiles(
+export async function publicFiles(
   { folder: desk }: Desk,
   { folder, acceptedRoll }: DeskElection,
   table: Uint8Array,
-): Promise<readonly KeptFile[]> {
+): Promise<readonly PublicFile[]> {
   const { report, archive } = recordFiles(folder)
   const roll = acceptedRoll && (await rollFile(folder, acceptedRoll))
-  const files: readonly (KeptFile | undefined)[] = await Promise.all([
+  const files: readonly (PublicFile | undefined)[] = await Promise.all([
     onDisk('declaration', 'declaration.html', fileIn(folder.path, 'declaration.html')),
     onDisk('record', 'election.bel', archive),
     onDisk('proofs', 'election.proofs', proofsPath(archive)),
@@ -70,7 +70,7 @@ async function rollFile({ path }: ElectionFolder, hash: string): Promise<string 
   return undefined
 }
 
-async function onDisk(id: KeptId, name: string, path: string): Promise<KeptFile | undefined> {
+async function onDisk(id: PublicFileId, name: string, path: string): Promise<PublicFile | undefined> {
   const about = await stat(path).catch(() => undefined)
   // The file is opened only when its content is read.
   const content = { [Symbol.asyncIterator]: () => createReadStream(path)[Symbol.asyncIterator]() }
@@ -81,12 +81,12 @@ async function onDisk(id: KeptId, name: string, path: string): Promise<KeptFile 
  * Returns the files that go into the zip. Leaves out the public record if the total size would exceed the
  * limit for a zip file.
  */
-export function zippedFiles(files: readonly KeptFile[]): readonly KeptFile[] {
+export function zippedFiles(files: readonly PublicFile[]): readonly PublicFile[] {
   const bytes = files.reduce((sum, file) => sum + file.bytes, 0)
   return bytes <= ZIP_BYTES_MAX ? files : files.filter(({ id }) => id !== 'record')
 }
 
 /** Packs the files into a zip, and adds `story` as `README.txt`. */
-export function zipWith(story: string, files: readonly KeptFile[]): AsyncIterable<Uint8Array> {
+export function zipWith(story: string, files: readonly PublicFile[]): AsyncIterable<Uint8Array> {
   return zipOf([{ name: 'README.txt', content: [utf8(story)] }, ...zippedFiles(files)])
 }

@@ -4,7 +4,7 @@
  */
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { deriveFileKey, type SecretKind } from '../../office/encryption.ts'
-import { forgetReads } from '../../office/last-read.ts'
+import { clearReadCaches } from '../../office/last-read.ts'
 import type { SigningKey } from '../../office/offices.ts'
 import { KEYS_OPEN_MS } from '../limits.ts'
 import type { DeskFolder } from '../store/folder.ts'
@@ -77,7 +77,7 @@ export class Keyring {
   lock(): void {
     this.#open.clear()
     this.#registerKey = undefined
-    forgetReads()
+    clearReadCaches()
     for (const keyring of this.#separate) keyring.lock()
   }
 

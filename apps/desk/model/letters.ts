@@ -3,18 +3,18 @@
  * seconds to read. The letters contain all the voting codes, so the cache is cleared soon after its last use.
  */
 import { join } from 'node:path'
-import { lastRead } from '../../office/last-read.ts'
+import { createReadCache } from '../../office/last-read.ts'
 import { type LettersOptions, type ReadyLetters, readLetters } from '../../office/output/letters/letters.ts'
 import { credentialsIn } from '../../office/register/codes/credentials-file.ts'
 
 /** How long the letters stay in memory after their last use. This is enough time to print one batch. */
 const KEPT_MS = 60_000
 
-const last = lastRead<ReadyLetters>()
+const last = createReadCache<ReadyLetters>()
 let leaving: NodeJS.Timeout | undefined
 
 /** Calls `readLetters`, or returns its last result if no file has changed. */
-export async function keptLetters(
+export async function cachedLetters(
   directory: string,
   options: Omit<LettersOptions, 'out'>,
 ): Promise<ReadyLetters> {

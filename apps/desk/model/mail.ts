@@ -5,12 +5,12 @@ import { isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
 import { isFailure } from '../../office/error.ts'
 import { areBallotsFinal } from '../../office/output/mail/cast.ts'
 import { COMPLAINT_DAYS } from '../../office/output/mail/limits.ts'
-import { type Recipient, readRecipients, recipientsIn } from '../../office/output/mail/recipients.ts'
+import { type MailRecipient, readRecipients, recipientsIn } from '../../office/output/mail/recipients.ts'
 import type { MailRecord } from '../../office/output/mail/record.ts'
 import { MAILINGS, type Mailing, type RiskyMailing } from '../../office/output/mail/text.ts'
 import type { Problem } from '../../office/problem.ts'
 import { oneLine } from '../../office/text.ts'
-import { bookOf, type MailSettings, mailFile, type ServerSettings, serverFile } from '../store/mail.ts'
+import { mailLogOf, type DeskMailSettings, mailFile, type ServerSettings, serverFile } from '../store/mail.ts'
 import { type Desk, presentSettings } from './desk.ts'
 import { recordsOf } from './members.ts'
 import type { DeskElection } from './situation.ts'
@@ -18,8 +18,8 @@ import { changedRegisterOf } from './spares.ts'
 import { hasDigits } from './tasks/digits.ts'
 import { findTask } from './tasks/index.ts'
 import { cast } from './tasks/mail.ts'
-import type { Obstacle } from './tasks/task.ts'
-import { keptRegister } from './voters/kept-register.ts'
+import type { TaskObstacle } from './tasks/task.ts'
+import { storedRegister } from './voters/kept-register.ts'
 
 /** The data that the e-mail pages need about one election. */
 export interface ElectionMail {
@@ -28,11 +28,11 @@ export interface ElectionMail {
    * The reason why no e-mail can be sent, if any. `others` means that another desk sends the letters and
    * e-mails.
    */
-  readonly obstacle?: Obstacle | 'others' | undefined
+  readonly obstacle?: TaskObstacle | 'others' | undefined
   /** The voters, in the order of the register. Their e-mail addresses include the clerk's corrections. */
-  readonly recipients: readonly Recipient[]
+  readonly recipients: readonly MailRecipient[]
   readonly record: MailRecord
-  readonly settings: MailSettings
+  readonly settings: DeskMailSettings
   readonly server: ServerSettings
   /**
    * The address of the voters' page, as printed in the letters. `contact` holds the election office's contact
@@ -45,13 +45,13 @@ export interface ElectionMail {
 
 export async function loadMail(desk: Desk, election: DeskElection): Promise<ElectionMail> {
   const { folder, journal, situation } = election
-  const record = await bookOf(folder).read()
+  const record = await mailLogOf(folder).read()
   const server = await serverFile(desk.folder).read()
   const common = { election, record, server, settings: await mailFile(folder).read() }
   if (checksMaker(election)) {
     // The kept register has the names and addresses of this desk's own list.
     const { added } = (await changedRegisterOf(election)) ?? {}
-    const recipients = await recipientsIn((await keptRegister(election)) ?? '', record.addresses, added)
+    const recipients = await recipientsIn((await storedRegister(election)) ?? '', record.addresses, added)
     return { ...common, recipients, page: '', contact: server.replyTo || server.from }
   }
   // E-mails announce or contain the voting codes, so whatever blocks the letters also blocks e-mails.
@@ -76,7 +76,7 @@ export function checksMaker({ situation }: DeskElection): boolean {
  * Warns before a declaration if this desk could send the mailing `cast` and has not, or has only just. Each
  * electorate of a poll has its own mailing, so the warning then names one. An unsent mailing comes first.
  */
-export async function doubtAboutCast(
+export async function castMailWarning(
   desk: Desk,
   elections: readonly DeskElection[],
 ): Promise<Problem | undefined> {
@@ -86,7 +86,7 @@ export async function doubtAboutCast(
     const where = elections.length > 1 ? `${oneLine(election.name)}: ` : ''
     if (!election.situation.files.mails?.isCastTold)
       return { code: 'cast-unsent', message: (t) => where + t.cast.unsent }
-    const handedAt = (await bookOf(election.folder).read()).handedAt('cast')
+    const handedAt = (await mailLogOf(election.folder).read()).handedAt('cast')
     if (desk.now < handedAt + COMPLAINT_DAYS * 86_400_000)
       recent ??= { code: 'cast-recent', message: (t) => where + t.cast.recent({ days: COMPLAINT_DAYS }) }
   }
@@ -106,8 +106,8 @@ async function hasAddresses(desk: Desk, election: DeskElection): Promise<boolean
 /** Leaves out voters whose code is revoked, because e-mails contain that code or refer to it. */
 async function withValidCodes(
   election: DeskElection,
-  all: readonly Recipient[],
-): Promise<readonly Recipient[]> {
+  all: readonly MailRecipient[],
+): Promise<readonly MailRecipient[]> {
   const register = await changedRegisterOf(election)
   if (register === undefined) return all
   const changed = register.changes.flatMap(({ person }) => (person && register.find(person)) ?? [])

@@ -3,13 +3,13 @@
  * stay in memory for this one meeting, until the clerk locks them, their time ends or the desk closes.
  */
 
-import type { Motion, Proceedings } from '../../../client/index.ts'
+import type { MeetingMotion, MeetingProceedings } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { administratorOf, registrarsOf } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { readText } from '../../office/files.ts'
 import type { SigningKey } from '../../office/offices.ts'
-import type { Wording } from '../../office/plans/meeting/drafts.ts'
+import type { MotionWording } from '../../office/plans/meeting/drafts.ts'
 import { MOTIONS_BYTES_MAX } from '../../office/plans/meeting/limits.ts'
 import {
   acceptedRoll,
@@ -33,12 +33,12 @@ interface Seat {
   readonly keyring: Keyring
   motions?: { readonly text: string; readonly rolls: MotionRolls }
   /** The last wording, for rewording. */
-  worded?: Wording
+  worded?: MotionWording
 }
 
 const SEATS = new WeakMap<DeskFolder, Map<string, Seat>>()
 
-export function seatIn({ folder, keyring }: Desk, { id }: Proceedings): Seat {
+export function seatIn({ folder, keyring }: Desk, { id }: MeetingProceedings): Seat {
   const all = SEATS.get(folder) ?? new Map<string, Seat>()
   const seat = all.get(id) ?? { keyring: keyring.separate(UNLOCKED_MS) }
   SEATS.set(folder, all.set(id, seat))
@@ -48,7 +48,7 @@ export function seatIn({ folder, keyring }: Desk, { id }: Proceedings): Seat {
 /** Returns the offices that this desk holds in a meeting. */
 export async function officesIn(
   { folder }: Desk,
-  { roster: { record } }: Proceedings,
+  { roster: { record } }: MeetingProceedings,
 ): Promise<readonly DeskOffice[]> {
   const holders = { administrator: [administratorOf(record)], registrar: registrarsOf(record) }
   return (await heldOffices(folder))
@@ -59,7 +59,7 @@ export async function officesIn(
 /** Returns the unlocked keys of those offices, after trying `passphrase` on the locked ones. */
 export async function meetingKeys(
   desk: Desk,
-  meeting: Proceedings,
+  meeting: MeetingProceedings,
   passphrase = '',
 ): Promise<Partial<Record<DeskOffice, SigningKey>>> {
   const keys: Partial<Record<DeskOffice, SigningKey>> = {}
@@ -70,7 +70,7 @@ export async function meetingKeys(
   return keys
 }
 
-export function rosterFolder({ folder }: Desk, { roster }: Proceedings): ElectionFolder {
+export function rosterFolder({ folder }: Desk, { roster }: MeetingProceedings): ElectionFolder {
   return new ElectionFolder(folder, roster.record.draft.uuid)
 }
 
@@ -78,7 +78,7 @@ export function rosterFolder({ folder }: Desk, { roster }: Proceedings): Electio
  * Returns the rolls of the motions, from their file or from the accepted voting codes. Returns undefined if the
  * clerk has yet to bring the file.
  */
-export async function motionsOf(desk: Desk, meeting: Proceedings): Promise<Seat['motions']> {
+export async function motionsOf(desk: Desk, meeting: MeetingProceedings): Promise<Seat['motions']> {
   const seat = seatIn(desk, meeting)
   const { record } = meeting.roster
   const path = await findMotions(rosterFolder(desk, meeting), acceptedRoll(record).hash)
@@ -91,7 +91,7 @@ export async function motionsOf(desk: Desk, meeting: Proceedings): Promise<Seat[
 }
 
 /** Returns the directory with the codes of the accepted roll, if this desk has them. */
-async function acceptedCodes(desk: Desk, { roster: { record } }: Proceedings): Promise<string | undefined> {
+async function acceptedCodes(desk: Desk, { roster: { record } }: MeetingProceedings): Promise<string | undefined> {
   const election = await loadElection(desk, record.draft.uuid)
   if (election?.situation.files.roll !== toHex(acceptedRoll(record).hash)) return undefined
   const { credentials } = election.folder
@@ -101,8 +101,8 @@ async function acceptedCodes(desk: Desk, { roster: { record } }: Proceedings): P
 /** Returns the roll of a motion; undefined without the file of the motions. */
 export async function rollOfMotion(
   desk: Desk,
-  meeting: Proceedings,
-  { number }: Motion,
+  meeting: MeetingProceedings,
+  { number }: MeetingMotion,
 ): Promise<RollFile | undefined> {
   const motions = await motionsOf(desk, meeting)
   return motions && motionRoll(motions.rolls, meeting.roster.record, number)

@@ -23,7 +23,7 @@ import { type CertifiedPapers, papersIn } from '../../office/reading/chain/paper
 import type { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import { JsonFile } from '../store/json-file.ts'
-import type { NetworkCache, Reading } from './network-cache.ts'
+import type { NetworkCache, CachedRead } from './network-cache.ts'
 
 /** A roll that registrars sign. For ballot papers, it stands for one roll of each paper. */
 export interface SignedRoll {
@@ -35,7 +35,7 @@ export interface SignedRoll {
 }
 
 /** What an id stands for. A meeting goes by the uuid of its roster. */
-export interface Members<E = ElectionWithCeremony> {
+export interface VoteMembers<E = ElectionWithCeremony> {
   readonly kind: 'election' | 'papers' | 'meeting'
   /** The ballot papers, or a list of the one election. Empty until the network shows them. */
   readonly members: readonly E[]
@@ -48,15 +48,15 @@ export interface Members<E = ElectionWithCeremony> {
 }
 
 /** An election on the network, with its folder at this desk. */
-export interface Published extends Members<CertifiedElection> {
+export interface PublishedElection extends VoteMembers<CertifiedElection> {
   /** The first id of the vote to which this election belongs: that of its series, or of its first original. */
   readonly voteId: string
   readonly folder: ElectionFolder
-  readonly reading: Omit<Reading<unknown>, 'value'>
+  readonly reading: Omit<CachedRead<unknown>, 'value'>
   readonly papers?: CertifiedPapers | undefined
 }
 
-export async function resolveElection(network: NetworkCache, folder: ElectionFolder): Promise<Published> {
+export async function resolveElection(network: NetworkCache, folder: ElectionFolder): Promise<PublishedElection> {
   const { value: papers, ...ofPapers } = await papersAt(network, folder.uuid)
   if (papers !== undefined) {
     const { sets } = await rollSetsFile(folder).read()
@@ -93,13 +93,13 @@ export async function latestUuid(network: NetworkCache, id: string): Promise<str
 }
 
 /** Returns the ids under which a vote can have files: its first id, its members and their originals. */
-export async function voteUuids(network: NetworkCache, election: Published): Promise<readonly string[]> {
+export async function voteUuids(network: NetworkCache, election: PublishedElection): Promise<readonly string[]> {
   const records = recordsOf(election)
   const originals = await Promise.all(records.map((record) => originalsOf(network, record)))
   return [...new Set([election.voteId, ...[...originals.flat(), ...records].map(({ draft }) => draft.uuid)])]
 }
 
-export function singleMember<E extends ElectionWithCeremony>(election?: E): Members<E> {
+export function singleMember<E extends ElectionWithCeremony>(election?: E): VoteMembers<E> {
   const { roll, rolls = [] } = election?.record ?? {}
   return {
     kind: election && isRoster(election.record) ? 'meeting' : 'election',
@@ -111,11 +111,11 @@ export function singleMember<E extends ElectionWithCeremony>(election?: E): Memb
 }
 
 /** Returns the record of exactly this id. Ballot papers have no common record, and so no common result. */
-export function ownRecord({ kind, slowest }: Members): ElectionRecord | undefined {
+export function ownRecord({ kind, slowest }: VoteMembers): ElectionRecord | undefined {
   return kind === 'papers' ? undefined : slowest?.record
 }
 
-export function recordsOf({ members }: Members): readonly ElectionRecord[] {
+export function recordsOf({ members }: VoteMembers): readonly ElectionRecord[] {
   return members.map(({ record }) => record)
 }
 
@@ -130,7 +130,7 @@ export async function originalsOf(
 }
 
 /** Reads the ballot papers with this id. The reading has no value unless all of them are drafted. */
-export async function papersAt(network: NetworkCache, id: string): Promise<Reading<CertifiedPapers>> {
+export async function papersAt(network: NetworkCache, id: string): Promise<CachedRead<CertifiedPapers>> {
   if (!isSeriesId(id)) return {}
   let { value: _, ...state } = await network.election(memberUuid(id, 0))
   const read = async (uuid: string): Promise<CertifiedElection> => {
@@ -194,7 +194,7 @@ export function paperMembers<E extends ElectionWithCeremony>(
   papers: readonly E[],
   sets: RollSets,
   originals: readonly ElectionRecord[] = [],
-): Members<E> {
+): VoteMembers<E> {
   const rank = ({ record, ceremony }: E): number =>
     2 * PROGRESS[statusOf(record)] + Number(ceremony.step === 'done')
   const [slowest] = papers.toSorted((a, b) => rank(a) - rank(b) || closingOf(b.record) - closingOf(a.record))
@@ -219,7 +219,7 @@ function signedRoll(roll: NonNullable<ElectionRecord['roll']> | ElectionRecord['
 function jointRolls(
   records: readonly ElectionRecord[],
   sets: RollSets,
-): Pick<Members, 'rolls' | 'acceptedRoll'> {
+): Pick<VoteMembers, 'rolls' | 'acceptedRoll'> {
   const registrars = registrarsOf(records[0]!)
   const pendingOf = ({ rolls }: ElectionRecord, key: Uint8Array) =>
     rolls.find((one) => equalBytes(one.registrar, key))

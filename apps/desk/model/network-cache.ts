@@ -13,58 +13,58 @@ import {
   type Checkpoint,
   type Client,
   followMeeting,
-  type Proceedings,
-  type Trust,
+  type MeetingProceedings,
+  type TrustRoot,
   unlessUnknown,
-  type VoterStanding,
+  type CertifiedVoter,
 } from '../../../client/index.ts'
-import { type Refusal, reasonOf, toHex } from '../../../core/base/index.ts'
+import { type CodedError, reasonOf, toHex } from '../../../core/base/index.ts'
 import type { ElectionRecord, ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
 import { foundersOf } from '../../office/names.ts'
-import { type Connection, openClient, withClient } from '../../office/network.ts'
+import { type NetworkConnection, openClient, withClient } from '../../office/network.ts'
 import { electionsOf } from '../../office/plans/changes/scope.ts'
 import { hasOtherValidators, newerCheckpoint } from '../../office/plans/founding/checkpoint.ts'
 import type { Reporter } from '../../office/reporter.ts'
 import {
   MEETING_FRESH_MS,
-  PEERS_KEPT_MS,
+  PEERS_RETAINED_MS,
   READING_FRESH_MS,
   READING_WAIT_MS,
   SILENT_WAIT_MS,
 } from '../limits.ts'
-import { Addresses, type StoredAddresses } from './addresses.ts'
+import { PeerAddresses, type StoredAddresses } from './addresses.ts'
 
 /** An answer from the network, with the time at which it was read. */
-export interface Reading<T> {
+export interface CachedRead<T> {
   /** Undefined if nothing was read yet, or if the network certifies that the item does not exist. */
   readonly value?: T
   /** When the value was read, in milliseconds since 1970. Undefined if nothing was read yet. */
   readonly readAt?: number
   /** The reason why the last attempt to refresh the value failed. */
-  readonly problem?: Refusal
+  readonly problem?: CodedError
 }
 
 /**
  * An entry in the network's list of elections, with the key of the election's administrator in hexadecimal.
  */
-export type Listed = ElectionSummary & { readonly administrator: string; readonly hasSafeguards: boolean }
+export type ElectionListEntry = ElectionSummary & { readonly administrator: string; readonly hasSafeguards: boolean }
 
 type Question<T> = (client: Client) => Promise<T>
-type CachedReading = Reading<unknown> & {
+type CachedReading = CachedRead<unknown> & {
   readonly running?: Promise<void> | undefined
   /** Whether the next read must ask the network, for example because the desk has sent a transaction. */
   readonly isOutdated?: boolean
 }
 
 export class NetworkCache {
-  #trust: Trust
+  #trust: TrustRoot
   /** The trust with an extended checkpoint, until the desk has stored it. */
-  unsavedTrust: Trust | undefined
+  unsavedTrust: TrustRoot | undefined
   /** The running search for a newer checkpoint. */
   #extending: Promise<void> | undefined
   /** The network's members when they were last read; at first those of the genesis file. */
   members: Genesis
-  readonly addresses: Addresses
+  readonly addresses: PeerAddresses
   /** The running trial of a list of peers without former addresses, and when the last such list was taken. */
   #moving: Promise<void> | undefined
   #movedAt = 0
@@ -77,13 +77,13 @@ export class NetworkCache {
   #answeredAt = 0
   #isSilent = false
 
-  constructor(trust: Trust, stored: StoredAddresses) {
+  constructor(trust: TrustRoot, stored: StoredAddresses) {
     this.members = trust.genesis
     this.#trust = trust
-    this.addresses = new Addresses(trust, stored)
+    this.addresses = new PeerAddresses(trust, stored)
   }
 
-  get trust(): Trust {
+  get trust(): TrustRoot {
     return this.#trust
   }
 
@@ -108,7 +108,7 @@ export class NetworkCache {
   #extend({ validators }: Genesis): void {
     const keys = validators.map(({ publicKey }) => publicKey)
     if (this.#stop.signal.aborted || !hasOtherValidators(this.#trust, keys)) return
-    const extend = async (before: Trust): Promise<void> => {
+    const extend = async (before: TrustRoot): Promise<void> => {
       const checkpoint = await newerCheckpoint(await this.connection())
       if (checkpoint !== undefined && this.#trust === before) this.#startFrom(checkpoint)
     }
@@ -131,7 +131,7 @@ export class NetworkCache {
   }
 
   /** Lists the live and recent elections, and the `newest` ones however long ago they ended. */
-  async elections(newest = 1): Promise<Reading<readonly Listed[]> & { readonly omitted: number }> {
+  async elections(newest = 1): Promise<CachedRead<readonly ElectionListEntry[]> & { readonly omitted: number }> {
     const { value: list, ...reading } = await this.#read(`elections ${newest}`, (client) =>
       client.currentElections(newest),
     )
@@ -141,48 +141,48 @@ export class NetworkCache {
     return { ...reading, value, omitted }
   }
 
-  election(uuid: string): Promise<Reading<CertifiedElection>> {
+  election(uuid: string): Promise<CachedRead<CertifiedElection>> {
     return this.#read(`election ${uuid}`, (client) => unlessUnknown(client.election(uuid)))
   }
 
   /** Reads the exchanges in which voters get credentials for an election. */
-  exchanges(election: CertifiedElection): Promise<Reading<readonly CertifiedExchange[]>> {
+  exchanges(election: CertifiedElection): Promise<CachedRead<readonly CertifiedExchange[]>> {
     return this.#read(`exchanges ${election.record.draft.uuid}`, (client) => client.exchanges(election))
   }
 
   /**
    * Reads whether a voter is on the roll, has voted, or is struck off. `credential` is the public credential.
    */
-  voter(uuid: string, credential: Uint8Array): Promise<Reading<VoterStanding>> {
+  voter(uuid: string, credential: Uint8Array): Promise<CachedRead<CertifiedVoter>> {
     return this.#read(`voter ${uuid} ${toHex(credential)}`, (client) => client.voter(uuid, credential))
   }
 
   /** Reads a poll, in which several electorates vote on the same questions. */
-  poll(id: string): Promise<Reading<CertifiedPoll>> {
+  poll(id: string): Promise<CachedRead<CertifiedPoll>> {
     return this.#read(`poll ${id}`, (client) => client.poll(id))
   }
 
   /** Reads the electorates of a poll. A corrected copy stands in the place of its original. */
-  electorates(id: string): Promise<Reading<readonly ElectionRecord[]>> {
+  electorates(id: string): Promise<CachedRead<readonly ElectionRecord[]>> {
     return this.#read(`electorates ${id}`, (client) => electionsOf(client, id))
   }
 
   /** Reads how far a meeting has come. */
-  meeting(id: string): Promise<Reading<Proceedings>> {
+  meeting(id: string): Promise<CachedRead<MeetingProceedings>> {
     const key = `meeting ${id}`
-    const before = this.#entries.get(key)?.value as Proceedings | undefined
+    const before = this.#entries.get(key)?.value as MeetingProceedings | undefined
     return this.#read(key, (client) => followMeeting(client, id, before), MEETING_FRESH_MS)
   }
 
   /** Reads the network's current validators, administrators and registrars. */
-  offices(): Promise<Reading<CertifiedGenesis>> {
+  offices(): Promise<CachedRead<CertifiedGenesis>> {
     // A validator publishes before it moves, so its new address may answer only when the old one is silent.
     if (this.#isSilent) this.#move()
     return this.#read('offices', async (client) => {
       const offices = await client.genesis()
       this.members = offices.next
       if (!this.#stop.signal.aborted && this.addresses.follow(offices)) this.#reconnect()
-      if (Date.now() - this.#movedAt >= PEERS_KEPT_MS) this.#move()
+      if (Date.now() - this.#movedAt >= PEERS_RETAINED_MS) this.#move()
       this.#extend(offices.next)
       return offices
     })
@@ -210,7 +210,7 @@ export class NetworkCache {
   }
 
   /** Reads the validators' decisions, such as the protocol version. */
-  governance(): Promise<Reading<CertifiedGovernance>> {
+  governance(): Promise<CachedRead<CertifiedGovernance>> {
     return this.#read('governance', (client) => client.governance())
   }
 
@@ -233,7 +233,7 @@ export class NetworkCache {
   }
 
   /** Runs work that sends transactions, on a connection of its own. Later reads ask the network again. */
-  whileSending<T>(reporter: Reporter, send: (connection: Connection) => Promise<T>): Promise<T> {
+  whileSending<T>(reporter: Reporter, send: (connection: NetworkConnection) => Promise<T>): Promise<T> {
     return withClient(this.trust, this.peers, reporter, send).finally(() => this.forgetAll())
   }
 
@@ -250,20 +250,20 @@ export class NetworkCache {
     key: string,
     question: Question<T | undefined>,
     freshMs = READING_FRESH_MS,
-  ): Promise<Reading<T>> {
+  ): Promise<CachedRead<T>> {
     const { running, readAt = 0, ...before } = this.#entries.get(key) ?? {}
     const isFresh = Date.now() - readAt < freshMs && before.isOutdated !== true
     if (running === undefined && isFresh && before.problem === undefined)
-      return this.#entries.get(key) as Reading<T>
+      return this.#entries.get(key) as CachedRead<T>
     const begun = Date.now()
     const patience = this.#isSilent ? SILENT_WAIT_MS : READING_WAIT_MS
     const asked = running ?? this.#ask(key, question)
     await Promise.race([asked, wait(patience, undefined, { ref: false })])
     const now = this.#entries.get(key)
-    if (now?.running === undefined) return now as Reading<T>
+    if (now?.running === undefined) return now as CachedRead<T>
     this.#isSilent ||= this.#answeredAt < begun
     const silent = { code: 'no-peer', detail: 'the network has not answered yet' }
-    return { ...(now as Reading<T>), problem: now.problem ?? silent }
+    return { ...(now as CachedRead<T>), problem: now.problem ?? silent }
   }
 
   #ask(key: string, question: Question<unknown>): Promise<void> {
@@ -285,7 +285,7 @@ export class NetworkCache {
   }
 
   /** Returns the desk's open connection. */
-  connection(): Promise<Connection> {
+  connection(): Promise<NetworkConnection> {
     this.#connection ??= openClient(this.trust, this.peers, this.#quiet)
     const connection = this.#connection
     return connection.catch((error: unknown) => {
@@ -295,7 +295,7 @@ export class NetworkCache {
   }
 }
 
-function refusalOf(error: unknown): Refusal {
+function refusalOf(error: unknown): CodedError {
   const code = error instanceof Error && 'code' in error ? String(error.code) : 'no-peer'
   return { code, detail: reasonOf(error) }
 }

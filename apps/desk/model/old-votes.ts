@@ -1,7 +1,7 @@
 /** Finds the desk's folders of votes that ended too long ago to be in the network's first list. */
-import { remembered } from '../../../core/base/index.ts'
+import { memoize } from '../../../core/base/index.ts'
 import { electorateUuid, hasEnded, isSeriesId, membershipOf, memberUuid } from '../../../core/ledger/index.ts'
-import { afterwardsFile, placesLeft } from '../store/afterwards.ts'
+import { afterwardsFile, fileGroupsLeft } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { groupsFile } from '../store/groups.ts'
@@ -15,7 +15,7 @@ export interface OldVote {
 }
 
 /** The names of ended votes, by the uuid of their first election. They never change. */
-const namesIn = remembered((_: NetworkCache) => new Map<string, string>())
+const namesIn = memoize((_: NetworkCache) => new Map<string, string>())
 
 /** Returns the old votes among the folders `ids`. `listed` has the uuids in the network's list. */
 export async function oldVotes(
@@ -31,7 +31,7 @@ export async function oldVotes(
     const first = isSeriesId(sent) ? memberUuid(sent, 0) : poll ? electorateUuid(poll, 0) : id
     if (listed.has(first)) return undefined
     // The draft of several papers or groups has no tasks. They have folders of their own.
-    const hasTasks = poll === '' && (await placesLeft(folder)).length > 0
+    const hasTasks = poll === '' && (await fileGroupsLeft(folder)).length > 0
     const mayBeDraft =
       (await folder.hasDraft()) && (await afterwardsFile(folder).read()).archivedAt === undefined
     if (!hasTasks && !mayBeDraft) return { id }

@@ -11,7 +11,7 @@ import {
   pollIdIn,
   verifyPoll,
 } from '../../../core/ledger/index.ts'
-import type { Listed, NetworkCache } from './network-cache.ts'
+import type { ElectionListEntry, NetworkCache } from './network-cache.ts'
 
 const READ_AT_ONCE = 8
 
@@ -36,7 +36,7 @@ export async function membersOf(network: NetworkCache, id: string): Promise<read
 }
 
 /** Returns a list that has the elections of a poll. Only an old poll needs the whole list. */
-export async function listWithPoll(network: NetworkCache, id: string): Promise<readonly Listed[]> {
+export async function listWithPoll(network: NetworkCache, id: string): Promise<readonly ElectionListEntry[]> {
   const { value = [], omitted } = await network.elections()
   const first = electorateUuid(id, 0)
   const isOld =

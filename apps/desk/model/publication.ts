@@ -7,10 +7,10 @@ import { asResult } from '../../../client/index.ts'
 import { present, toHex, utf8 } from '../../../core/base/index.ts'
 import { applies, isSeriesId } from '../../../core/ledger/index.ts'
 import { isFailure } from '../../office/error.ts'
-import type { Session } from '../../office/offices.ts'
-import type { Approved } from '../../office/plan.ts'
+import type { SigningSession } from '../../office/offices.ts'
+import type { ApprovedPlan } from '../../office/plan.ts'
 import { type PublicationPlan, planPublication } from '../../office/plans/drafts/plan.ts'
-import { keepTranslations, signPublication } from '../../office/plans/drafts/publish.ts'
+import { storeTranslations, signPublication } from '../../office/plans/drafts/publish.ts'
 import { isYes } from '../../office/reading/drafts/provisions.ts'
 import { wholeIn, writtenVotes } from '../../office/reading/drafts/shares.ts'
 import { readStructured } from '../../office/reading/tables/structured.ts'
@@ -20,17 +20,17 @@ import {
   accessOf,
   type DraftContent,
   draftContent,
-  paperAnswer,
+  paperSetting,
   papersFile,
   withLots,
 } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { groupsFile } from '../store/groups.ts'
 import type { Desk } from './desk.ts'
-import { lacksEligible, leastBallotsOf } from './draft.ts'
-import { keepGroups } from './groups.ts'
+import { lacksEligible, minBallotsOf } from './draft.ts'
+import { createGroupFolders } from './groups.ts'
 import type { DeskElection } from './situation.ts'
-import { planContext, surroundingsOf, takesEndings, takesLots } from './surroundings.ts'
+import { planContext, draftContextOf, takesEndings, takesLots } from './surroundings.ts'
 import { hasList, viewList } from './voters/list.ts'
 import { deleteLists, moveVoters } from './voters/move-list.ts'
 
@@ -74,7 +74,7 @@ export async function planDraft(
   }
   const context = { ...(await planContext(desk, draft, folder.path)), listed, listedScale }
   if (!journal.isPublishing && (await takesEndings(desk)))
-    draft = withEnding(draft, applies('reconciliation', (await surroundingsOf(desk)).version))
+    draft = withEnding(draft, applies('reconciliation', (await draftContextOf(desk)).version))
   if (!journal.isPublishing && (await takesLots(desk))) draft = withLots(draft)
   const file = draft.paperHeads
     ? papersFile(draft)
@@ -86,7 +86,7 @@ export async function planDraft(
 
 /** Adds the desk's terms for the count, unless the draft has its own. */
 function withEnding(draft: DraftContent, canReconcile: boolean): DraftContent {
-  const paper = paperAnswer(draft)
+  const paper = paperSetting(draft)
   // A correction keeps the terms of its original. A new election drops the deadline of its template.
   const hasOwnTerms =
     draft.corrects === undefined
@@ -96,7 +96,7 @@ function withEnding(draft: DraftContent, canReconcile: boolean): DraftContent {
   const usual = {
     paper,
     releaseWithin: paper ? RELEASE_WITHIN : undefined,
-    leastBallots: leastBallotsOf(draft),
+    leastBallots: minBallotsOf(draft),
   }
   // Ids depend on the order of the fields, which must be the same when the stored draft is read again.
   return draftContent.parse(present({ ...present(usual), ...draft, ...terms }))
@@ -107,8 +107,8 @@ export async function sendDraft(
   desk: Desk,
   folder: ElectionFolder,
   draft: DraftContent,
-  plan: Approved<PublicationPlan>,
-  session: Session,
+  plan: ApprovedPlan<PublicationPlan>,
+  session: SigningSession,
 ): Promise<void> {
   const publisher = toHex(session.key.publicKey)
   const setPublishing = (isPublishing: boolean): Promise<unknown> =>
@@ -117,12 +117,12 @@ export async function sendDraft(
   const series = plan.papers && new ElectionFolder(desk.folder, plan.papers.id)
   if (isSeriesId(earlier) && earlier !== series?.uuid)
     await deleteLists(new ElectionFolder(desk.folder, earlier))
-  await keepGroups(desk.folder, folder, draft, plan, publisher)
+  await createGroupFolders(desk.folder, folder, draft, plan, publisher)
   await setPublishing(true)
   // Another window could edit the draft until now. The folder must keep the draft that is published.
   await folder.draft.change(() => draft)
   // A desk that stops after sending does not come back here.
-  await keepTranslations(plan, desk.folder.path)
+  await storeTranslations(plan, desk.folder.path)
   if (series) await moveVoters(folder, series)
   if (plan.poll) await deleteLists(folder)
   try {

@@ -5,8 +5,8 @@ import { stat } from 'node:fs/promises'
 import { seriesIdIn, statusOf } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
-import type { Connection } from '../../office/network.ts'
-import { type CertifiedContent, keepRecord, seriesReport } from '../../office/output/report/certified.ts'
+import type { NetworkConnection } from '../../office/network.ts'
+import { type CertifiedContent, savePublicRecord, seriesReport } from '../../office/output/report/certified.ts'
 import { declarationPage } from '../../office/output/report/declaration.ts'
 import { auditFailure } from '../../office/reading/archives/verify.ts'
 import { wholeSeries } from '../../office/reading/chain/series.ts'
@@ -29,12 +29,12 @@ interface Recount {
 
 export async function recountElection(
   { folder, language, calls, poll }: Recount,
-  connection: Connection,
+  connection: NetworkConnection,
   reporter: Reporter,
 ): Promise<CertifiedContent> {
   // The election's folder does not exist yet if this desk was not involved in the election.
   await makePrivateDirectory(folder.path)
-  const kept = await keepRecord(folder.uuid, recordFiles(folder), connection, reporter, language, calls)
+  const kept = await savePublicRecord(folder.uuid, recordFiles(folder), connection, reporter, language, calls)
   const { chain, board, problem } = kept
   const { record } = chain.records.read
   if (statusOf(record) === 'declared') {
@@ -53,7 +53,7 @@ export async function recountElection(
 /** Recounts all ballot papers or motions, and writes their one report. Then throws if it has found a fault. */
 export async function recountSeries(
   { desk, folder, language, calls }: Recount,
-  connection: Connection,
+  connection: NetworkConnection,
   reporter: Reporter,
 ): Promise<void> {
   const series = await wholeSeries(connection.client, seriesIdIn(folder.uuid) ?? folder.uuid)

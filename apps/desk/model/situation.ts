@@ -4,7 +4,7 @@
  */
 
 import type { CertifiedElection } from '../../../client/index.ts'
-import { type Refusal, toHex } from '../../../core/base/index.ts'
+import { type CodedError, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
 import {
   administratorOf,
@@ -18,11 +18,11 @@ import { LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
 import { canShowTimesIn, machineTimeZone } from '../../office/local-time.ts'
 import { vacanciesOf } from '../../office/plans/ending/succession.ts'
 import { readTime } from '../../office/reading/tables/times.ts'
-import { afterwardsFile, isPutAway, isRecounted, placesLeft } from '../store/afterwards.ts'
+import { afterwardsFile, isArchived, isRecounted, fileGroupsLeft } from '../store/afterwards.ts'
 import { attendanceUntil } from '../store/attendance.ts'
 import { isTried } from '../store/checks.ts'
-import { accessOf, paperAnswer } from '../store/draft.ts'
-import { ElectionFolder, type Journal } from '../store/election.ts'
+import { accessOf, paperSetting } from '../store/draft.ts'
+import { ElectionFolder, type ElectionProgress } from '../store/election.ts'
 import { countedIn, exchangesWithVoters } from '../store/enrolment.ts'
 import { heldOffices, isRemoved } from '../store/keys.ts'
 import { mailsSent } from '../store/mail.ts'
@@ -34,12 +34,12 @@ import { draftProblems } from './draft.ts'
 import { decisionsOf, hasOpenTie, pollOfMember } from './ending.ts'
 import { readFollowUps } from './follow-ups.ts'
 import { publishedPoll, sentGroups } from './groups.ts'
-import { ownRecord, type Published, recordsOf, resolveElection, singleMember } from './members.ts'
+import { ownRecord, type PublishedElection, recordsOf, resolveElection, singleMember } from './members.ts'
 import { paperStatus } from './paper/status.ts'
 import { takenBackTicks } from './paper/unstrike.ts'
 import { safekeepingOf } from './safekeeping/status.ts'
-import { type DeskFiles, familyIn, type Situation } from './tasks/task.ts'
-import { keptRegister } from './voters/kept-register.ts'
+import { type DeskFiles, familyIn, type ElectionSnapshot } from './tasks/task.ts'
+import { storedRegister } from './voters/kept-register.ts'
 import { settledFiles } from './voters/settled.ts'
 
 export type { DeskElection }
@@ -62,7 +62,7 @@ export async function loadElection(
   if (found.members.length === 0 && !hasDraft) return undefined
   const { folder, journal, originalMaker } = await settledFiles(desk, found, settles)
   // Hide an election that another administrator has published under the uuid of this desk's draft.
-  const published: Published = isTaken(found.slowest, journal)
+  const published: PublishedElection = isTaken(found.slowest, journal)
     ? { ...singleMember<CertifiedElection>(), voteId: uuid, folder, reading: found.reading }
     : { ...found, folder }
   const { kind, members, slowest, acceptedRoll, papers } = published
@@ -86,7 +86,7 @@ export async function loadElection(
     voters: journal.voters?.voters,
     roll: roll && (await rollHash(roll, acceptedRoll)),
     hasKeptRegister:
-      (await keptRegister(published)) !== undefined &&
+      (await storedRegister(published)) !== undefined &&
       (!journal.isHandedBack || journal.comparedLists?.[acceptedRoll!] !== undefined),
     safekeeping: await safekeepingOf(desk, published, keyOf('registrar'), settles),
     mails: await mailsSent(folder),
@@ -94,11 +94,11 @@ export async function loadElection(
       journal.isDelivered === true ||
       (journal.voters !== undefined &&
         journal.printed.length >= Math.ceil(journal.voters.voters / LETTERS_IN_FILE_MAX)),
-    isPutAway: papers ? (await placesLeft(folder)).length === 0 : await isPutAway(folder),
+    isPutAway: papers ? (await fileGroupsLeft(folder)).length === 0 : await isArchived(folder),
     paper: await paperStatus(desk, uuid, recordsOf(published), slowest?.time),
     allowsPaper:
       (slowest && provisionsOf(slowest.record).paper) ??
-      (journal.votingOnPaper || Boolean(journal.letters?.paperPlace) || paperAnswer(draft)),
+      (journal.votingOnPaper || Boolean(journal.letters?.paperPlace) || paperSetting(draft)),
     printedDeclaration: (await afterwardsFile(folder).read()).printedDeclaration,
     codeSets: Object.keys(journal.codeSets ?? {}),
     ...(await readFollowUps(desk, published)),
@@ -111,7 +111,7 @@ export async function loadElection(
   const family = familyIn({ ...published, motions, electorates })
   const decisions = slowest && (await decisionsOf(network!))
   const registrar = keyOf('registrar')
-  const situation: Situation = {
+  const situation: ElectionSnapshot = {
     ...published,
     now,
     motions,
@@ -140,7 +140,7 @@ export async function loadElection(
   }
 }
 
-function isTaken(election: CertifiedElection | undefined, { publisher }: Journal): boolean {
+function isTaken(election: CertifiedElection | undefined, { publisher }: ElectionProgress): boolean {
   return (
     election !== undefined && publisher !== undefined && toHex(election.record.administrator) !== publisher
   )
@@ -153,7 +153,7 @@ function isTaken(election: CertifiedElection | undefined, { publisher }: Journal
 export async function takenId(
   { network }: Desk,
   { uuid, folder, journal, slowest }: DeskElection,
-): Promise<Refusal<'id-taken'> | undefined> {
+): Promise<CodedError<'id-taken'> | undefined> {
   if (slowest !== undefined || journal.publisher === undefined) return undefined
   const listed = new Set((await network!.elections()).value?.map((one) => one.uuid))
   for (const sent of [uuid, ...(await sentGroups(folder))].filter((one) => listed.has(one))) {

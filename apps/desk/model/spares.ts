@@ -13,11 +13,11 @@ import {
 } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
-import { lastRead } from '../../office/last-read.ts'
+import { createReadCache } from '../../office/last-read.ts'
 import { paperOf } from '../../office/reading/chain/papers.ts'
 import { requestId } from '../../office/reading/chain/standing.ts'
 import { changesMaker } from '../../office/reading/drafts/copy.ts'
-import type { Paper, Registers } from '../../office/register/codes/changes/added.ts'
+import type { PaperRegister, SharedRegisters } from '../../office/register/codes/changes/added.ts'
 import { ADDED_FILE } from '../../office/register/codes/changes/added.ts'
 import { type CopyOptions, keepsCodes } from '../../office/register/codes/changes/copy.ts'
 import { labelOf } from '../../office/register/codes/compare.ts'
@@ -27,15 +27,15 @@ import {
   type VoterChangeRow,
   type VoterRegister,
 } from '../../office/register/codes/voter-register.ts'
-import { ElectionFolder, keptPath } from '../store/election.ts'
+import { ElectionFolder, storedRegisterPath } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
-import { ownRecord, type Published, recordsOf } from './members.ts'
+import { ownRecord, type PublishedElection, recordsOf } from './members.ts'
 
 /** Returns the path of the register of a record's accepted roll, if this desk has it. */
-export function registerFor({ folder }: Published, record: ElectionRecord): Promise<string | undefined> {
+export function registerFor({ folder }: PublishedElection, record: ElectionRecord): Promise<string | undefined> {
   const { uuid } = record.draft
   const member = membershipOf(record)
   const [home, part] = member?.series.kind === 'papers' ? [member.id, uuid] : [uuid, '']
@@ -48,7 +48,7 @@ export function registerFor({ folder }: Published, record: ElectionRecord): Prom
 }
 
 /** Returns the path of the register of all voters, whether this desk has made or kept it. */
-export function wholeRegister({ folder, acceptedRoll }: Published): Promise<string | undefined> {
+export function wholeRegister({ folder, acceptedRoll }: PublishedElection): Promise<string | undefined> {
   return registerIn(folder, acceptedRoll)
 }
 
@@ -60,13 +60,13 @@ async function registerIn(
   if (hash === undefined) return undefined
   const [own] = await registersIn(join(credentials, part))
   if (own !== undefined && (await rollHash(join(own, '../roll.json'), hash)) === hash) return own
-  const kept = keptPath({ path }, fromHex(hash)!)
+  const kept = storedRegisterPath({ path }, fromHex(hash)!)
   return (await exists(kept)) ? kept : undefined
 }
 
 /** Pairs each of these records with its register. `all` is the register of all voters. */
-export async function knownRegisters(election: Published, all: string): Promise<Registers> {
-  const paired = async (record: ElectionRecord): Promise<readonly Paper[]> => {
+export async function knownRegisters(election: PublishedElection, all: string): Promise<SharedRegisters> {
+  const paired = async (record: ElectionRecord): Promise<readonly PaperRegister[]> => {
     const register = election.papers === undefined ? all : await registerFor(election, record)
     return register === undefined ? [] : [{ read: { record }, register }]
   }
@@ -78,7 +78,7 @@ export async function knownRegisters(election: Published, all: string): Promise<
 /** Returns this desk's files of the election that the visited one corrects. */
 export async function oldFilesOf(
   { network, folder: desk }: Pick<Desk, 'network' | 'folder'>,
-  election: Published,
+  election: PublishedElection,
   copy: Parameters<typeof keepsCodes>[1] | undefined = ownRecord(election),
 ): Promise<Pick<CopyOptions, 'oldRegister' | 'oldCodes' | 'registerOf'> | undefined> {
   const corrects = copy && companionOf(copy).corrects
@@ -105,7 +105,7 @@ async function codesFor(desk: DeskFolder, record: ElectionRecord, register: stri
 /** Whether a copy can keep its original's letters. This desk cannot see whether another one still has the codes. */
 export async function mayKeepLetters(
   desk: Desk,
-  election: Published,
+  election: PublishedElection,
   registrar: Uint8Array | undefined,
   original: ElectionRecord,
   copy: Parameters<typeof keepsCodes>[1],
@@ -116,10 +116,10 @@ export async function mayKeepLetters(
 }
 
 /** A long register takes seconds to read, and a mailing's page asks for it every second. */
-const last = lastRead<VoterRegister>()
+const last = createReadCache<VoterRegister>()
 
 /** Loads an election's register of voters. Undefined if no voter has changed, or this desk has no register. */
-export async function changedRegisterOf(election: Published): Promise<VoterRegister | undefined> {
+export async function changedRegisterOf(election: PublishedElection): Promise<VoterRegister | undefined> {
   const records = [...recordsOf(election), ...(election.papers?.cancelled.map(({ record }) => record) ?? [])]
   if (!records.flatMap(madeChanges).some(({ request }) => isVoterChange(request.change))) return undefined
   const all = await wholeRegister(election)
@@ -144,7 +144,7 @@ export interface SpareLetter extends Pick<VoterChangeRow, 'state' | 'requests'> 
 }
 
 /** Returns the spare letter of each change of a voter, by `requestId`. Empty if this desk has no register. */
-export async function spareLettersOf(election: Published): Promise<ReadonlyMap<string, SpareLetter>> {
+export async function spareLettersOf(election: PublishedElection): Promise<ReadonlyMap<string, SpareLetter>> {
   const letters = new Map<string, SpareLetter>()
   for (const { person, spare, state, requests } of (await changedRegisterOf(election))?.changes ?? []) {
     const letter = {

@@ -6,14 +6,14 @@ import { systemRandom } from '../../../node/random.ts'
 import { isChangeable } from '../../office/plans/changes/scope.ts'
 import type { PlanContext } from '../../office/plans/drafts/plan.ts'
 import { loadDraftFiles } from '../../office/reading/drafts/appearance/load.ts'
-import type { DraftSurroundings } from '../../office/reading/drafts/draft-file.ts'
+import type { DraftFileContext } from '../../office/reading/drafts/draft-file.ts'
 import { versionIn } from '../../office/risks.ts'
 import { fieldsIn } from '../store/draft.ts'
 import { heldKey } from '../store/keys.ts'
 import type { Desk } from './desk.ts'
 
 /** Returns what the desk needs to read a draft as `psephos election draft` does. */
-export async function surroundingsOf(desk: Desk): Promise<DraftSurroundings & { readonly version: number }> {
+export async function draftContextOf(desk: Desk): Promise<DraftFileContext & { readonly version: number }> {
   const { network, now } = desk
   const [offices, version] = await Promise.all([network!.offices(), protocolVersion(desk)])
   const genesis = offices.value?.next ?? network!.trust.genesis
@@ -53,7 +53,7 @@ export async function planContext(desk: Desk, file: unknown, directory: string):
   const network = desk.network!
   const held = await heldKey(desk.folder, 'administrator')
   return {
-    ...(await surroundingsOf(desk)),
+    ...(await draftContextOf(desk)),
     networkId: network.trust.networkId,
     administrator: held ?? network.members.administrators[0]!.publicKey,
     offices: await network.knownOffices(),

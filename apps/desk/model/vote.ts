@@ -6,7 +6,7 @@ import { ownCopies, pendingCopies } from './changes/copies.ts'
 import type { Desk } from './desk.ts'
 import { latestUuid, recordsOf, resolveElection } from './members.ts'
 import { type DeskElection, loadElection } from './situation.ts'
-import { type Correction, isUnfinished } from './tasks/correction.ts'
+import { type PendingCorrection, isUnfinished } from './tasks/correction.ts'
 import { hasDigits } from './tasks/digits.ts'
 import type { DeskVote } from './tasks/vote.ts'
 
@@ -29,7 +29,7 @@ export async function loadVote(desk: Desk, anyId: string): Promise<DeskVote<Desk
 async function correctionsIn(
   desk: Desk,
   election: DeskElection,
-): Promise<readonly Correction<DeskElection>[]> {
+): Promise<readonly PendingCorrection<DeskElection>[]> {
   const records = election.kind === 'meeting' ? [] : recordsOf(election)
   if (records.length === 0) return []
   const all = await ownCopies(desk, [election.uuid, ...records.map(({ draft }) => draft.uuid)])

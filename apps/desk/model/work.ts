@@ -3,12 +3,12 @@
  * on the chain, so it can be run again after an interruption.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Message } from '../../office/message.ts'
+import type { TranslatableMessage } from '../../office/message.ts'
 import type { Reporter } from '../../office/reporter.ts'
 import { QUICK_WORK_MS } from '../limits.ts'
 
 /** A warning for the clerk: a translatable message, or a string that exists only in English. */
-type Warning = Message | string
+type Warning = TranslatableMessage | string
 
 /** The state of a page's background work. */
 export interface WorkState {
@@ -24,20 +24,20 @@ export interface WorkState {
   readonly warnings: readonly Warning[]
 }
 
-export class Work {
+export class BackgroundWork {
   readonly #standings = new Map<string, WorkState>()
   readonly #running = new Set<Promise<void>>()
   readonly #stop = new AbortController()
 
   /**
-   * Starts the background work for the page whose address is `place`, unless that work is already running.
+   * Starts the background work for the page whose address is `pageUrl`, unless that work is already running.
    * Then waits briefly for the work to finish.
    */
-  async begin(place: string, run: (reporter: Reporter) => Promise<unknown>, plan?: string): Promise<void> {
-    if (this.at(place)?.state === 'running') return
+  async begin(pageUrl: string, run: (reporter: Reporter) => Promise<unknown>, plan?: string): Promise<void> {
+    if (this.at(pageUrl)?.state === 'running') return
     const warnings: Warning[] = []
     const set = (standing: Omit<WorkState, 'since' | 'warnings'>): void => {
-      this.#standings.set(place, { ...standing, since: Date.now(), warnings, plan })
+      this.#standings.set(pageUrl, { ...standing, since: Date.now(), warnings, plan })
     }
     set({ state: 'running' })
     const reporter: Reporter = {
@@ -57,8 +57,8 @@ export class Work {
    * Returns the state of a page's most recent background work, or undefined if the page has run none since
    * the desk started.
    */
-  at(place: string): WorkState | undefined {
-    return this.#standings.get(place)
+  at(pageUrl: string): WorkState | undefined {
+    return this.#standings.get(pageUrl)
   }
 
   get isRunning(): boolean {

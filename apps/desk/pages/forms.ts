@@ -2,13 +2,13 @@
 
 import { versionOf } from '../store/json-file.ts'
 
-export interface Upload {
+export interface UploadedFile {
   readonly name: string
   readonly bytes: Uint8Array
 }
 
 /** A submitted form. */
-export interface Form {
+export interface SubmittedForm {
   /** Returns a field's text without surrounding white space; empty if the form has no such field. */
   text(name: string): string
   /** Returns a field's text including surrounding white space, for passphrases. */
@@ -16,15 +16,15 @@ export interface Form {
   /** The names of all fields, in the order of the form. */
   readonly names: readonly string[]
   /** Returns the file that was chosen in a field; undefined if there is none. */
-  file(name: string): Promise<Upload | undefined>
+  file(name: string): Promise<UploadedFile | undefined>
   /** Returns all files that were chosen in a field, including empty ones. */
-  files(name: string): Promise<readonly Upload[]>
+  files(name: string): Promise<readonly UploadedFile[]>
 }
 
 /**
  * Parses the body of a request. `type` is its `Content-Type` header, which includes the multipart boundary.
  */
-export async function readForm(body: Uint8Array, type: string): Promise<Form> {
+export async function readForm(body: Uint8Array, type: string): Promise<SubmittedForm> {
   return formOf(await new Response(Buffer.from(body), { headers: { 'content-type': type } }).formData())
 }
 
@@ -32,20 +32,20 @@ export async function readForm(body: Uint8Array, type: string): Promise<Form> {
  * Whether another browser window has saved different content since the form was drawn. The form's `before`
  * field holds the version ({@link versionOf}) that the stored content had when the form was drawn.
  */
-export function isOutdated(form: Form, stored: unknown, wanted: unknown): boolean {
+export function isOutdated(form: SubmittedForm, stored: unknown, wanted: unknown): boolean {
   const before = form.text('before')
   const version = versionOf(stored)
   return before !== '' && before !== version && versionOf(wanted) !== version
 }
 
 /** Creates a form from its fields. */
-export function formOf(data: FormData): Form {
+export function formOf(data: FormData): SubmittedForm {
   const exact = (name: string): string => {
     const value = data.get(name)
     // Browsers send line ends as CR LF.
     return typeof value === 'string' ? value.replace(/\r\n?/g, '\n') : ''
   }
-  const files = (name: string): Promise<readonly Upload[]> => {
+  const files = (name: string): Promise<readonly UploadedFile[]> => {
     const chosen = data
       .getAll(name)
       .flatMap((one) => (typeof one === 'string' || one.name === '' ? [] : [one]))
@@ -63,7 +63,7 @@ export function formOf(data: FormData): Form {
 }
 
 /** Returns a form in which these fields are replaced or added. */
-export function withFields(form: Form, fields: Readonly<Record<string, string>>): Form {
+export function withFields(form: SubmittedForm, fields: Readonly<Record<string, string>>): SubmittedForm {
   const exact = (name: string): string => (Object.hasOwn(fields, name) ? fields[name]! : form.exact(name))
   const names = [...new Set([...form.names, ...Object.keys(fields)])]
   return { ...form, names, exact, text: (name) => exact(name).trim() }

@@ -1,8 +1,8 @@
 /** All pages of the desk. */
 
-import { draftLookPage, lookPage } from './appearance/page.ts'
+import { draftAppearancePage, appearancePage } from './appearance/page.ts'
 import { documentPage } from './appearance/shown.ts'
-import { askPage } from './changes/ask.ts'
+import { newRequestPage } from './changes/ask.ts'
 import { copyPage } from './changes/copy.ts'
 import { correctionPage } from './changes/correction.ts'
 import { changesPage } from './changes/page.ts'
@@ -41,7 +41,7 @@ import { newMeetingPage } from './meeting/new.ts'
 import { chairPage } from './meeting/page.ts'
 import { motionPage } from './meeting/word.ts'
 import { networkPage } from './network/page.ts'
-import type { Page } from './page.ts'
+import type { DeskPage } from './page.ts'
 import { attendanceFilePage, attendancePage } from './polling/attendance.ts'
 import { paperFilePage } from './polling/others.ts'
 import { paperPage } from './polling/paper.ts'
@@ -53,7 +53,7 @@ import { votingPage } from './polling/voting.ts'
 import { entrancePage } from './practice/entrance.ts'
 import { operatorPage } from './practice/operator.ts'
 import { pollResultPage } from './results/poll-result.ts'
-import { destroyPage, keptPage, putAwayPage } from './results/put-away.ts'
+import { destroyPage, publicFilePage, archivingPage } from './results/put-away.ts'
 import { resultPage } from './results/result.ts'
 import { totalsPage } from './results/totals.ts'
 import { callsPage } from './return-codes/calls.ts'
@@ -73,7 +73,7 @@ import { comparePage } from './voters/compare.ts'
 import { votersPage } from './voters/page.ts'
 import { voterTablePage } from './voters/table.ts'
 
-export const PAGES: readonly Page[] = [
+export const PAGES: readonly DeskPage[] = [
   electionsPage,
   newElectionPage,
   tasksPage,
@@ -82,11 +82,11 @@ export const PAGES: readonly Page[] = [
   publishPage,
   rulesPage,
   resumePage,
-  lookPage,
-  draftLookPage,
+  appearancePage,
+  draftAppearancePage,
   documentPage,
   changesPage,
-  askPage,
+  newRequestPage,
   requestPage,
   copyPage,
   correctionPage,
@@ -123,9 +123,9 @@ export const PAGES: readonly Page[] = [
   pollResultPage,
   papersResultPage,
   seriesReportPage,
-  putAwayPage,
+  archivingPage,
   destroyPage,
-  keptPage,
+  publicFilePage,
   mailPage,
   withNextTask(mailingPage),
   mailVoterPage,

@@ -3,15 +3,15 @@
  * wraps their content in an HTML document.
  */
 
-import type { Notice } from '../../../client/format/index.ts'
+import type { PageNotice } from '../../../client/format/index.ts'
 import type { Desk } from '../model/desk.ts'
 import type { Practice } from '../model/practice/practice.ts'
-import type { Form } from './forms.ts'
-import type { Content } from './frame/components.ts'
+import type { SubmittedForm } from './forms.ts'
+import type { PageContent } from './frame/components.ts'
 import type { LocalTexts } from './frame/format.ts'
 
 /** One request for a page, with everything that the page needs to answer it. */
-export interface PageRequest extends Desk {
+export interface DeskPageRequest extends Desk {
   readonly texts: LocalTexts
   readonly practice: Practice
   /** The base address of the desk's pages, such as `http://127.0.0.1:4711/Xm3q/`. */
@@ -23,22 +23,22 @@ export interface PageRequest extends Desk {
 }
 
 /** The election, poll or meeting that a page is about. */
-export interface Subject {
+export interface PageSubject {
   /** Empty if the draft has no name yet. */
   readonly name: string
   readonly timeZone: string
 }
 
-export type DeskNotice = Notice<Content>
+export type ScreenNotice = PageNotice<PageContent>
 
 /** A page to show. */
-export interface Screen {
+export interface DeskScreen {
   /** The text for both the document's title and the page's heading. */
   readonly title: string
-  readonly body: Content
+  readonly body: PageContent
   /** The frame puts the most urgent notice above the body, and the others below it. */
-  readonly notices?: readonly DeskNotice[]
-  readonly subject?: Subject | undefined
+  readonly notices?: readonly ScreenNotice[]
+  readonly subject?: PageSubject | undefined
   /** The errors in the submitted form. */
   readonly errors?: FieldErrors
   /** The URL and the text of the back link at the top of the page. */
@@ -53,7 +53,7 @@ export interface Screen {
 export type FieldErrors = Readonly<Record<string, string>>
 
 /** A file that the browser shows or saves. */
-export interface Download {
+export interface DownloadResponse {
   readonly content: Uint8Array | string | AsyncIterable<Uint8Array>
   readonly type: string
   /** The file name under which the browser saves the content; undefined to show the content instead. */
@@ -63,24 +63,24 @@ export interface Download {
 }
 
 /** A redirection to another page. */
-export interface Redirect {
+export interface RedirectResponse {
   readonly goTo: string
 }
 
-export type PageResponse = Screen | Redirect | Download
+export type PageResponse = DeskScreen | RedirectResponse | DownloadResponse
 
-export interface Page {
+export interface DeskPage {
   /** The page's path below the desk's base address, such as `draft` or `vote/drafts.json`. */
   readonly path: string
   /** Whether the page works before the clerk has chosen a network. */
   readonly needsNoNetwork?: boolean
   /** Draws the page, without changing any data. */
-  readonly show: (request: PageRequest) => Promise<PageResponse>
+  readonly show: (request: DeskPageRequest) => Promise<PageResponse>
   /**
    * Handles a submitted form. Redirects on success, so that reloading the page does not submit the form
    * again.
    */
-  readonly submit?: (request: PageRequest, form: Form) => Promise<PageResponse>
+  readonly submit?: (request: DeskPageRequest, form: SubmittedForm) => Promise<PageResponse>
 }
 
 /** Returns the relative address of a page of the desk. */

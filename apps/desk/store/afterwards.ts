@@ -1,17 +1,17 @@
 /** Uses `afterwards.json` to record which steps the clerk has completed after the election. */
 
 import * as z from 'zod'
-import { type Figures, shownFigures } from '../../../client/index.ts'
+import { type ElectionFigures, shownFigures } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { agreedTotals, closingOf, type ElectionRecord, statusOf } from '../../../core/ledger/index.ts'
 import { deletePrivate } from '../../office/register/codes/forget.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { ElectionFolder } from './election.ts'
-import { fileIn, type PlaceId } from './files.ts'
+import { fileIn, type FileGroupId } from './files.ts'
 import type { DeskFolder } from './folder.ts'
 import { JsonFile } from './json-file.ts'
-import { PLACES } from './places.ts'
+import { FILE_GROUPS } from './places.ts'
 
 const RECOUNT = z.object({
   /** The state of the election when the desk fetched the record ({@link stateOf}). */
@@ -44,9 +44,9 @@ const AFTERWARDS = z.looseObject({
   /** When the clerk deleted each group of private files. The keys are those of {@link PLACES}. */
   destroyed: z.record(z.string(), z.int()).default({}),
 })
-export type Afterwards = z.infer<typeof AFTERWARDS>
+export type ClosingSteps = z.infer<typeof AFTERWARDS>
 
-export function afterwardsFile({ path }: ElectionFolder): JsonFile<Afterwards> {
+export function afterwardsFile({ path }: ElectionFolder): JsonFile<ClosingSteps> {
   return new JsonFile(fileIn(path, 'afterwards.json'), AFTERWARDS, { version: 1 })
 }
 
@@ -65,7 +65,7 @@ export function stateOf(record: ElectionRecord): string {
 }
 
 /** Whether the last recount and its report are up to date. */
-export function isCurrent({ record: kept, calls = 0 }: Afterwards, record: ElectionRecord): boolean {
+export function isCurrent({ record: kept, calls = 0 }: ClosingSteps, record: ElectionRecord): boolean {
   return kept?.state === stateOf(record) && (kept.calls ?? 0) === calls
 }
 
@@ -83,7 +83,7 @@ export async function isRecounted(
 }
 
 /** Returns an election's figures. They give no verdict if the desk's last recount has found a fault. */
-export async function checkedFigures(folder: ElectionFolder, record: ElectionRecord): Promise<Figures> {
+export async function checkedFigures(folder: ElectionFolder, record: ElectionRecord): Promise<ElectionFigures> {
   const after = await afterwardsFile(folder).read()
   return { ...shownFigures(record), ...(after.record?.problem !== undefined && { gap: 'unverified' }) }
 }
@@ -92,30 +92,30 @@ export async function checkedFigures(folder: ElectionFolder, record: ElectionRec
  * Returns the last day on which the election can be contested. Unless the clerk has set that day, it is
  * `CONTEST_MS` after voting closes.
  */
-export function contestDay({ contestUntil }: Partial<Afterwards>, record: ElectionRecord): string {
+export function contestDay({ contestUntil }: Partial<ClosingSteps>, record: ElectionRecord): string {
   return contestUntil ?? isoTime((record.course?.cancelledAt ?? closingOf(record)) + CONTEST_MS).slice(0, 10)
 }
 
 /** Returns the groups of private files ({@link PLACES}) that are not deleted yet. */
-export async function placesLeft({ path }: ElectionFolder): Promise<readonly PlaceId[]> {
-  const ids = Object.keys(PLACES) as readonly PlaceId[]
-  const found = await Promise.all(ids.map((id) => PLACES[id].find(path)))
+export async function fileGroupsLeft({ path }: ElectionFolder): Promise<readonly FileGroupId[]> {
+  const ids = Object.keys(FILE_GROUPS) as readonly FileGroupId[]
+  const found = await Promise.all(ids.map((id) => FILE_GROUPS[id].find(path)))
   return ids.filter((_, i) => found[i]!.length > 0)
 }
 
 /** Whether the clerk has archived the public files and deleted all private ones. */
-export async function isPutAway(folder: ElectionFolder): Promise<boolean> {
+export async function isArchived(folder: ElectionFolder): Promise<boolean> {
   const { archivedAt } = await afterwardsFile(folder).read()
-  return archivedAt !== undefined && (await placesLeft(folder)).length === 0
+  return archivedAt !== undefined && (await fileGroupsLeft(folder)).length === 0
 }
 
 /** Deletes a group of private files. After an interruption, {@link placesLeft} still lists the group. */
-export async function destroyPlace(folder: ElectionFolder, id: PlaceId, now: number): Promise<void> {
+export async function destroyFileGroup(folder: ElectionFolder, id: FileGroupId, now: number): Promise<void> {
   const note = (): Promise<unknown> =>
     afterwardsFile(folder).change((after) => ({ ...after, destroyed: { ...after.destroyed, [id]: now } }))
   // Record the time first, because the desk may be killed. If the disk is full, try again after deleting.
   const noted = await note().catch(() => undefined)
-  await PLACES[id].destroy?.(folder, now)
-  await deletePrivate(await PLACES[id].find(folder.path))
+  await FILE_GROUPS[id].destroy?.(folder, now)
+  await deletePrivate(await FILE_GROUPS[id].find(folder.path))
   if (noted === undefined) await note()
 }

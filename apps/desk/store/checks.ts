@@ -40,6 +40,6 @@ export async function proofreaderOf(folder: ElectionFolder): Promise<string> {
   return (await checksOf(folder).read()).proofreader
 }
 
-export async function keepProofreader(folder: ElectionFolder, proofreader: string): Promise<void> {
+export async function saveProofreader(folder: ElectionFolder, proofreader: string): Promise<void> {
   await checksOf(folder).change((checks) => ({ ...checks, proofreader }))
 }

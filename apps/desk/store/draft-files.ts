@@ -19,7 +19,7 @@ import {
 export const FILES = 'files'
 
 /** Stores a file, and returns its path from `directory`. */
-export async function keepFile(directory: string, bytes: Uint8Array, ending: string): Promise<string> {
+export async function storeFile(directory: string, bytes: Uint8Array, ending: string): Promise<string> {
   const path = `${FILES}/${sha256Hex(bytes).slice(0, 24)}${ending}`
   await makePrivateDirectory(join(directory, FILES))
   await replaceFile(join(directory, path), bytes, 0o600)
@@ -38,7 +38,7 @@ interface Route {
 }
 
 async function carried(path: string, { from, to }: Route): Promise<string> {
-  return keepFile(to, await readInput(resolve(from, path), PICTURE_FILE_BYTES_MAX), extname(path))
+  return storeFile(to, await readInput(resolve(from, path), PICTURE_FILE_BYTES_MAX), extname(path))
 }
 
 /** Copies the logo, and returns the organiser with its new path. */

@@ -70,14 +70,14 @@ export interface DraftProfile {
 export type DraftAnswer = string | DraftProfile
 
 /** How a question presents its answers. */
-export interface Presentation {
+export interface DraftPresentation {
   readonly answers: readonly DraftAnswer[]
   readonly document?: { readonly file: string; readonly name: string }
   readonly randomOrder?: boolean
 }
 
 /** A question in which voters choose a party list, and then candidates from it. */
-interface ListsQuestion extends RuleFields, Omit<Presentation, 'answers'> {
+interface ListsQuestion extends RuleFields, Omit<DraftPresentation, 'answers'> {
   readonly question: string
   readonly lists: readonly DraftProfile[]
   readonly answers?: never
@@ -85,7 +85,7 @@ interface ListsQuestion extends RuleFields, Omit<Presentation, 'answers'> {
 
 /** A question as `draft.json` stores it. */
 export type DraftQuestion =
-  | ((Omit<PlainQuestion, 'answers'> | Omit<CountedQuestion, 'answers'>) & Presentation)
+  | ((Omit<PlainQuestion, 'answers'> | Omit<CountedQuestion, 'answers'>) & DraftPresentation)
   | ListsQuestion
 
 /** Returns a question's answers, or its party lists. */
@@ -150,15 +150,15 @@ export type TypedFields = {
  * logging in and taking part in an exchange that hides who votes (`hidden`).
  */
 export const ACCESSES = ['letters', 'log-in', 'hidden'] as const
-export type Access = (typeof ACCESSES)[number]
+export type VoterAccess = (typeof ACCESSES)[number]
 
-export function accessOf({ exchange }: Pick<DraftContent, 'exchange'>): Access {
+export function accessOf({ exchange }: Pick<DraftContent, 'exchange'>): VoterAccess {
   if (exchange === undefined) return 'letters'
   return exchange === false ? 'log-in' : 'hidden'
 }
 
 /** Says whether people can also vote on paper; undefined until the clerk has answered. */
-export function paperAnswer({ paper, votingOnPaper }: TypedFields): boolean | undefined {
+export function paperSetting({ paper, votingOnPaper }: TypedFields): boolean | undefined {
   // Earlier desks wrote `votingOnPaper`, and only for "yes".
   return paper === undefined ? isYes(votingOnPaper) || undefined : isYes(paper)
 }
@@ -259,10 +259,10 @@ export const NO_DRAFT: Omit<DraftContent, 'uuid' | 'timeZone'> = {
 
 /** The kinds of question that the clerk can choose. */
 export const TEMPLATES = ['yes-no', 'one', 'several', 'ranking', 'grades', 'budget', 'parties'] as const
-export type Template = (typeof TEMPLATES)[number]
+export type QuestionTemplate = (typeof TEMPLATES)[number]
 
 /** Returns the kinds that a network offers. Budgets and party lists need rules. */
-export function templatesFor(hasRules: boolean): readonly Template[] {
+export function templatesFor(hasRules: boolean): readonly QuestionTemplate[] {
   return TEMPLATES.filter((one) => hasRules || (one !== 'budget' && one !== 'parties'))
 }
 
@@ -274,7 +274,7 @@ export interface UsualTexts {
 
 /** Returns a new question from a template, with its usual rule if the network has rules. */
 export function questionOf(
-  template: Template,
+  template: QuestionTemplate,
   { yesNo, counted }: UsualTexts,
   hasRules: boolean,
 ): DraftQuestion {

@@ -59,7 +59,7 @@ const STORED_LIST: z.ZodType<StoredList> = z.object({
   voters: z.int(),
 })
 
-const JOURNAL = z.looseObject({
+const PROGRESS = z.looseObject({
   version: z.literal(1),
   /** Whether the draft might already have been sent to the network. If so, it must not be edited. */
   isPublishing: z.boolean().default(false),
@@ -112,14 +112,14 @@ const JOURNAL = z.looseObject({
   /** Which batches of letters the clerk has printed. Batches are numbered from 1. */
   printed: z.array(z.int()).readonly().default([]),
 })
-export type Journal = z.infer<typeof JOURNAL>
-export type LetterSettings = NonNullable<Journal['letters']>
+export type ElectionProgress = z.infer<typeof PROGRESS>
+export type LetterSettings = NonNullable<ElectionProgress['letters']>
 
 export class ElectionFolder {
   readonly uuid: string
   readonly path: string
   readonly draft: JsonFile<DraftContent>
-  readonly journal: JsonFile<Journal>
+  readonly journal: JsonFile<ElectionProgress>
 
   constructor(desk: DeskFolder, uuid: string) {
     if (!isUuid(uuid)) throw new OfficeError('unknown-election', `"${uuid}" is not the id of an election`)
@@ -127,7 +127,7 @@ export class ElectionFolder {
     this.path = join(desk.path, 'elections', uuid)
     requireOwnFolder(this.path, uuid)
     this.draft = new JsonFile(fileIn(this.path, 'draft.json'), draftContent, { ...NO_DRAFT, uuid })
-    this.journal = new JsonFile(fileIn(this.path, 'journal.json'), JOURNAL, { version: 1 })
+    this.journal = new JsonFile(fileIn(this.path, 'journal.json'), PROGRESS, { version: 1 })
   }
 
   /** Stores the election as `psephos election show --json` prints it, for letters without the network. */
@@ -187,7 +187,7 @@ export async function electionsIn(desk: DeskFolder): Promise<readonly string[]> 
 }
 
 /** Returns the path at which the register of a roll is kept. */
-export function keptPath({ path }: Pick<ElectionFolder, 'path'>, rollHash: Uint8Array): string {
+export function storedRegisterPath({ path }: Pick<ElectionFolder, 'path'>, rollHash: Uint8Array): string {
   return fileIn(path, `register-${toHex(rollHash)}.csv`)
 }
 

@@ -29,10 +29,10 @@ const STANDINGS = ['differing', 'few', 'doubtful', 'agreed'] as const
 export type EnrolmentStatus = (typeof STANDINGS)[number]
 
 /** A roll to sign, for the election itself or for one of its exchanges. */
-export type MadeRoll = Counted['rolls'][number]
+export type MadeRoll = CountedEvidence['rolls'][number]
 
-export type Counted = Readonly<z.infer<typeof COUNTED>>
-export type FaultValues = NonNullable<Counted['faultValues']>[number]
+export type CountedEvidence = Readonly<z.infer<typeof COUNTED>>
+export type WarningValues = NonNullable<CountedEvidence['faultValues']>[number]
 
 /** The result of counting the evidence, as stored in `enrolment.json`. */
 export const COUNTED = z.object({
@@ -95,13 +95,13 @@ export const COUNTED = z.object({
 
 // Returns the file `enrolment.json`. Its size limit is high, because earlier releases did not limit the
 // length of the `faults` that they stored.
-export const fileOf = ({ path }: ElectionFolder): JsonFile<Counted> =>
+export const fileOf = ({ path }: ElectionFolder): JsonFile<CountedEvidence> =>
   new JsonFile(fileIn(path, 'enrolment.json'), COUNTED, { version: 1 }, VOTERS_BYTES_MAX)
 
 export const folderOf = ({ path }: ElectionFolder): string => fileIn(path, 'enrolment')
 
 /** Returns the stored result of counting the evidence; undefined if no evidence was imported. */
-export async function countedIn(folder: ElectionFolder): Promise<Counted | undefined> {
+export async function countedIn(folder: ElectionFolder): Promise<CountedEvidence | undefined> {
   const file = fileOf(folder)
   return (await exists(file.path)) ? file.read() : undefined
 }
@@ -117,7 +117,7 @@ export function exchangesWithVoters({
   isExchange,
   rolls,
   standing = 'agreed',
-}: Counted): readonly string[] | undefined {
+}: CountedEvidence): readonly string[] | undefined {
   return isExchange && standing === 'agreed' && at >= closesAt
     ? rolls.map(({ election }) => election)
     : undefined
@@ -126,14 +126,14 @@ export function exchangesWithVoters({
 /** Returns the path of a roll to sign. */
 export function rollPath(
   folder: ElectionFolder,
-  { lists, isExchange }: Counted,
+  { lists, isExchange }: CountedEvidence,
   { election }: MadeRoll,
 ): string {
   return join(folderOf(folder), lists, ...(isExchange ? [election] : []), 'roll.json')
 }
 
 /** Returns the path of a roll's register, which names the person behind each entry. */
-export function registerPath(folder: ElectionFolder, counted: Counted, roll: MadeRoll): string {
+export function registerPath(folder: ElectionFolder, counted: CountedEvidence, roll: MadeRoll): string {
   return join(dirname(rollPath(folder, counted, roll)), 'register.csv')
 }
 
@@ -141,7 +141,7 @@ export function registerPath(folder: ElectionFolder, counted: Counted, roll: Mad
  * Returns the path of `missing.csv`, which lists the people who have not enrolled. The path is an array of
  * segments, relative to the desk's folder.
  */
-export function missingPath({ uuid, path }: ElectionFolder, { lists }: Counted): readonly string[] {
+export function missingPath({ uuid, path }: ElectionFolder, { lists }: CountedEvidence): readonly string[] {
   return ['elections', uuid, basename(folderOf({ path } as ElectionFolder)), lists, 'missing.csv']
 }
 
@@ -153,7 +153,7 @@ export function evidencePath(folder: ElectionFolder, name: string): string {
 /** Returns the hashes of this desk's rolls in hexadecimal, keyed by election uuid. */
 export async function rollHashes(
   folder: ElectionFolder,
-  counted: Counted,
+  counted: CountedEvidence,
 ): Promise<ReadonlyMap<string, string>> {
   const hashes = new Map<string, string>()
   for (const roll of counted.rolls) {
@@ -170,7 +170,7 @@ export async function rollHashes(
  */
 export async function matchingRolls(
   folder: ElectionFolder,
-  counted: Counted,
+  counted: CountedEvidence,
   accepted: ReadonlyMap<string, string>,
 ): Promise<readonly MadeRoll[]> {
   // A cheating enrolment server can attach false names to the keys on a roll. The only way to detect this is

@@ -1,7 +1,7 @@
 /** Declares each file of an election's folder, with the group in which the clerk deletes it. */
 import { join } from 'node:path'
 
-export type PlaceId = 'codes' | 'register' | 'lists' | 'mails' | 'paper' | 'attendance'
+export type FileGroupId = 'codes' | 'register' | 'lists' | 'mails' | 'paper' | 'attendance'
 
 /** A name that ends with `*` stands for all names that begin like it. `kept` files hold no voter's data. */
 const ELECTION_FILES = {
@@ -47,7 +47,7 @@ const ELECTION_FILES = {
   'report.html': 'kept',
   'series-report.html': 'kept',
   'afterwards.json': 'kept',
-} as const satisfies Record<string, PlaceId | 'kept' | 'mixed'>
+} as const satisfies Record<string, FileGroupId | 'kept' | 'mixed'>
 
 type Matching<Pattern> = Pattern extends `${infer Start}*` ? `${Start}${string}` : Pattern
 
@@ -57,7 +57,7 @@ export function fileIn(folder: string, name: Matching<keyof typeof ELECTION_FILE
 }
 
 /** Returns the group of a file in an election's folder; undefined if the file is not declared. */
-export function groupOfFile(name: string): PlaceId | 'kept' | 'mixed' | undefined {
+export function groupOfFile(name: string): FileGroupId | 'kept' | 'mixed' | undefined {
   const fits = (pattern: string): boolean =>
     pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern
   return Object.entries(ELECTION_FILES).find(([pattern]) => fits(pattern))?.[1]

@@ -13,7 +13,7 @@
 import { readdir, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import * as z from 'zod'
-import type { Trust } from '../../../client/index.ts'
+import type { TrustRoot } from '../../../client/index.ts'
 import { checkpointPath, saveCheckpoint } from '../../../node/home/checkpoint.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -75,7 +75,7 @@ export class DeskFolder {
   /**
    * Reads the genesis file and checkpoint of the desk's network; undefined until the clerk has chosen one.
    */
-  async trust(): Promise<Trust | undefined> {
+  async trust(): Promise<TrustRoot | undefined> {
     return (await exists(this.genesisPath)) ? readTrust(this.genesisPath) : undefined
   }
 
@@ -83,14 +83,14 @@ export class DeskFolder {
    * Stores the chosen network. The genesis file is written last, because its presence marks the choice as
    * complete.
    */
-  async setNetwork(genesis: Uint8Array, settings: Partial<DeskSettings>, trust?: Trust): Promise<void> {
+  async setNetwork(genesis: Uint8Array, settings: Partial<DeskSettings>, trust?: TrustRoot): Promise<void> {
     if (trust !== undefined) await this.saveCheckpoint(trust)
     await this.settings.change((before) => ({ ...before, ...settings }))
     await replaceFile(this.genesisPath, genesis)
   }
 
   /** Stores the checkpoint of `trust`, or removes the stored one if it has none. */
-  saveCheckpoint({ networkId, checkpoint }: Trust): Promise<void> {
+  saveCheckpoint({ networkId, checkpoint }: TrustRoot): Promise<void> {
     return checkpoint === undefined
       ? rm(checkpointPath(this.path), { force: true })
       : saveCheckpoint(this.path, networkId, checkpoint)

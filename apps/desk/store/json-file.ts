@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import { dirname } from 'node:path'
 import type * as z from 'zod'
-import { Turns, unicodeJson, utf8 } from '../../../core/base/index.ts'
+import { Mutex, unicodeJson, utf8 } from '../../../core/base/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../office/files.ts'
@@ -12,7 +12,7 @@ import { FORM_BYTES_MAX } from '../limits.ts'
  * The queue of changes for each path. The queues are global, because several `JsonFile` objects can refer to
  * one file.
  */
-const turns = new Map<string, Turns>()
+const turns = new Map<string, Mutex>()
 
 export class JsonFile<T extends object> {
   readonly path: string
@@ -43,9 +43,9 @@ export class JsonFile<T extends object> {
 
   /** Replaces the content with the result of `update`. Changes run one after the other, so none is lost. */
   change(update: (content: T) => T): Promise<T> {
-    const queue = turns.get(this.path) ?? new Turns()
+    const queue = turns.get(this.path) ?? new Mutex()
     turns.set(this.path, queue)
-    return queue.take(async () => {
+    return queue.runExclusive(async () => {
       const next = update(await this.read())
       const bytes = this.#readable(next)
       await makePrivateDirectory(dirname(this.path))

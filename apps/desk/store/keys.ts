@@ -11,7 +11,7 @@ import { decodeCard, type OfficeCard } from '../../../node/home/card.ts'
 import { exists } from '../../../node/home/home.ts'
 import { MAX_CARD_BYTES } from '../../../node/home/limits.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
-import { normalisePassphrase, type Protection } from '../../../node/keys/keystore.ts'
+import { normalisePassphrase, type KeyProtection } from '../../../node/keys/keystore.ts'
 import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
 import { ofFile } from '../../office/error.ts'
 import { readInput } from '../../office/files.ts'
@@ -53,7 +53,7 @@ export async function heldOffices(folder: DeskFolder): Promise<readonly HeldOffi
 }
 
 /** Creates the key of an office. Fails if there is one already. */
-export function createKey(folder: DeskFolder, card: KeyHolder, protection: Protection): Promise<void> {
+export function createKey(folder: DeskFolder, card: KeyHolder, protection: KeyProtection): Promise<void> {
   return inNewDirectory(folder, card.office, async (path) => {
     await createOfficeKey(path, card, protection)
   })
@@ -64,7 +64,7 @@ export function storeKey(
   folder: DeskFolder,
   holder: KeyHolder,
   key: Uint8Array,
-  protection: Protection,
+  protection: KeyProtection,
 ): Promise<void> {
   return inNewDirectory(folder, holder.office, async (path) => {
     await saveOfficeKey(path, key, holder, protection)

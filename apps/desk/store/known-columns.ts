@@ -1,7 +1,7 @@
 /** Remembers in `columns.json` what the columns of imported lists meant. The file has no text of any list. */
 import { join } from 'node:path'
 import * as z from 'zod'
-import type { Roles } from '../../office/reading/tables/mapping.ts'
+import type { RoleColumns } from '../../office/reading/tables/mapping.ts'
 import { VOTER_ROLES, type VoterRole } from '../../office/reading/voters/mapping.ts'
 import type { DeskFolder } from './folder.ts'
 import { JsonFile } from './json-file.ts'
@@ -12,7 +12,7 @@ export type ListKind = 'voters' | 'paper'
 export interface KnownColumns {
   /** A hash of the kind of list and its headings. */
   readonly key: string
-  readonly roles: Roles<VoterRole>
+  readonly roles: RoleColumns<VoterRole>
 }
 
 const FILE = z.looseObject({

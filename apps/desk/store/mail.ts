@@ -8,8 +8,8 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import { toHex } from '../../../core/base/index.ts'
 import { rollEntries } from '../../../core/election/index.ts'
-import { lastRead } from '../../office/last-read.ts'
-import { MailBook } from '../../office/output/mail/book.ts'
+import { createReadCache } from '../../office/last-read.ts'
+import { MailLog } from '../../office/output/mail/book.ts'
 import { OAUTH } from '../../office/output/mail/grants.ts'
 import { MAILS_PER_MINUTE } from '../../office/output/mail/limits.ts'
 import type { MailServer } from '../../office/output/mail/server.ts'
@@ -47,14 +47,14 @@ const SETTINGS = z.looseObject({
   /** The mailings whose warning the clerk has accepted. */
   agreed: z.array(z.enum(MAILINGS)).default([]),
 })
-export type MailSettings = z.infer<typeof SETTINGS>
+export type DeskMailSettings = z.infer<typeof SETTINGS>
 
-export function mailFile({ path }: ElectionFolder): JsonFile<MailSettings> {
+export function mailFile({ path }: ElectionFolder): JsonFile<DeskMailSettings> {
   return new JsonFile(fileIn(path, 'mail.json'), SETTINGS, { version: 1 })
 }
 
-export function bookOf({ path }: ElectionFolder): MailBook {
-  return MailBook.at(fileIn(path, 'mail.jsonl'))
+export function mailLogOf({ path }: ElectionFolder): MailLog {
+  return MailLog.at(fileIn(path, 'mail.jsonl'))
 }
 
 export interface MailsSent {
@@ -75,7 +75,7 @@ export interface MailsSent {
   readonly unreached: number
 }
 
-const last = lastRead<readonly string[]>()
+const last = createReadCache<readonly string[]>()
 
 /** Returns the voters' public credentials. Unlike the register, the roll needs no key. */
 function votersOn(roll: string): Promise<readonly string[]> {
@@ -86,7 +86,7 @@ function votersOn(roll: string): Promise<readonly string[]> {
 
 /** Summarises the sent e-mails for the list of tasks. */
 export async function mailsSent(folder: ElectionFolder): Promise<MailsSent> {
-  const record = await bookOf(folder).read()
+  const record = await mailLogOf(folder).read()
   const roll = record.isDone('codes') ? await folder.roll() : undefined
   return {
     hasReplacedLetters:

@@ -5,13 +5,13 @@
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { exists } from '../../../node/home/home.ts'
-import { codesIn, placesIn, registerFilesIn } from '../../office/register/codes/forget.ts'
+import { codesIn, codeDirectories, registerFilesIn } from '../../office/register/codes/forget.ts'
 import { attendanceUntil, deleteAttendance } from './attendance.ts'
 import type { ElectionFolder } from './election.ts'
-import { groupOfFile, type PlaceId } from './files.ts'
+import { groupOfFile, type FileGroupId } from './files.ts'
 
 /** Files that are destroyed together. */
-export interface Place {
+export interface FileGroup {
   /** Returns the paths of the existing files and folders. `folder` is the election's folder. */
   readonly find: (folder: string) => Promise<readonly string[]>
   /**
@@ -27,7 +27,7 @@ export interface Place {
   readonly destroy?: (folder: ElectionFolder, now: number) => Promise<void>
 }
 
-export const PLACES: Readonly<Record<PlaceId, Place>> = {
+export const FILE_GROUPS: Readonly<Record<FileGroupId, FileGroup>> = {
   codes: { find: finder('codes', inCredentials(codesIn)), isEvidence: false },
   register: { find: finder('register', inCredentials(registerFilesIn)), isEvidence: true },
   lists: { find: finder('lists', leftBehind), isEvidence: true },
@@ -47,7 +47,7 @@ export const PLACES: Readonly<Record<PlaceId, Place>> = {
 const LEFT_MS = 3_600_000
 
 /** Returns a function that finds the declared files of a group, after those that `findMore` finds. */
-function finder(id: PlaceId, findMore?: Place['find']): Place['find'] {
+function finder(id: FileGroupId, findMore?: FileGroup['find']): FileGroup['find'] {
   return async (folder) => [
     ...((await findMore?.(folder)) ?? []),
     ...(await pathsIn(folder, (name) => groupOfFile(name) === id)),
@@ -67,10 +67,10 @@ async function leftBehind(folder: string): Promise<readonly string[]> {
 }
 
 /** Searches the directory of the codes, and those of its ballot papers. */
-function inCredentials(find: Place['find']): Place['find'] {
+function inCredentials(find: FileGroup['find']): FileGroup['find'] {
   return async (folder) => {
     const directory = join(folder, 'credentials')
-    const places = (await exists(directory)) ? await placesIn(directory) : []
-    return (await Promise.all(places.map(find))).flat()
+    const folders = (await exists(directory)) ? await codeDirectories(directory) : []
+    return (await Promise.all(folders.map(find))).flat()
   }
 }

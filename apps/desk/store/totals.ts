@@ -31,11 +31,11 @@ const TYPED = z.looseObject({
 })
 
 /** The texts in the fields of the form, by `Row.key` or `Ranked.key`. */
-export type Fields = Readonly<z.infer<typeof FIELDS>>
+export type TotalsFields = Readonly<z.infer<typeof FIELDS>>
 /** Says how a ballot file was read. */
 export type BroughtFile = Readonly<z.infer<typeof BROUGHT>>
-export type Typed = Readonly<z.infer<typeof TYPED>>
+export type TypedTotals = Readonly<z.infer<typeof TYPED>>
 
-export function typedFile({ path }: ElectionFolder): JsonFile<Typed> {
+export function typedFile({ path }: ElectionFolder): JsonFile<TypedTotals> {
   return new JsonFile(fileIn(path, 'totals.json'), TYPED, { version: 1 })
 }

@@ -21,18 +21,18 @@ import type { JWK } from 'jose'
 import type { Entry, HandedTicket } from '../../../client/index.ts'
 import { concat, fromHex, fromJson, toHex, utf8 } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
-import type { Database, Operation } from '../../../storage/index.ts'
+import type { Database, BatchOperation } from '../../../storage/index.ts'
 import { REPLACED_NONCES_MAX } from '../limits.ts'
 import { keyId } from '../log-in/token.ts'
 
 /** The state of the e-mail that notifies a person of their entry. */
-export type Notice = 'waiting' | 'sent' | 'refused'
+export type NoticeState = 'waiting' | 'sent' | 'refused'
 
 /**
  * A stored entry. A ticket that is for a different weight than the person's is stored without its proof and
  * ballot.
  */
-export interface Kept {
+export interface StoredEntry {
   readonly entry: Entry
   /** When the person logged in, in seconds since 1970. */
   readonly at: number
@@ -45,7 +45,7 @@ export interface Kept {
 }
 
 /** A checked entry, with the nonce of its log-in and the person's index in the list of voters. */
-export interface NewEntry extends Kept {
+export interface CheckedEntry extends StoredEntry {
   readonly nonce: string
   readonly place: number
   /** Whether the person gets an e-mail about the entry. */
@@ -53,7 +53,7 @@ export interface NewEntry extends Kept {
 }
 
 /** The result of storing an entry: `new`, `same` if it was already stored, or the reason for refusing it. */
-export type Entered = 'new' | 'same' | 'newer-entry' | 'log-in-used' | 'log-in-early' | 'ticket-taken'
+export type StoreOutcome = 'new' | 'same' | 'newer-entry' | 'log-in-used' | 'log-in-early' | 'ticket-taken'
 
 /**
  * A summary of one person's stored entries. If there are two, they come from the same log-in and cancel each
@@ -77,8 +77,8 @@ interface Owner {
 }
 
 interface Waiting {
-  readonly entry: NewEntry
-  readonly done: (entered: Entered) => void
+  readonly entry: CheckedEntry
+  readonly done: (entered: StoreOutcome) => void
   readonly failed: (error: unknown) => void
 }
 
@@ -87,7 +87,7 @@ const KEYS = 2
 const NOTICES = 3
 const NONCE_DIGITS = 64
 
-export class Book {
+export class EntryStore {
   readonly #database: Database
   readonly #people = new Map<number, CurrentEntry>()
   /** Maps each ticket's public credential to the ticket's owner. */
@@ -107,13 +107,13 @@ export class Book {
   static async open(
     database: Database,
     placeOf: (entry: Entry) => number | undefined,
-  ): Promise<{ readonly book: Book; readonly strangers: number }> {
-    const book = new Book(database)
+  ): Promise<{ readonly book: EntryStore; readonly strangers: number }> {
+    const book = new EntryStore(database)
     let strangers = 0
     for await (const [id, kept] of book.entries()) {
-      const place = placeOf(kept.entry)
-      if (place === undefined) strangers++
-      else book.#place(place, id, kept)
+      const index = placeOf(kept.entry)
+      if (index === undefined) strangers++
+      else book.#place(index, id, kept)
     }
     return { book, strangers }
   }
@@ -131,53 +131,53 @@ export class Book {
   }
 
   /** Returns the nonce of the entry that counts for a person; undefined if no entry counts. */
-  standing(place: number): string | undefined {
-    const { ids } = this.#people.get(place) ?? { ids: [] }
+  standing(index: number): string | undefined {
+    const { ids } = this.#people.get(index) ?? { ids: [] }
     return ids.length === 1 ? nonceIn(ids[0]!) : undefined
   }
 
   /** Whether the person has had entries with different nonces. Release 0.5 did not store this. */
-  hasReplaced(place: number): boolean {
-    return this.#people.get(place)?.hasReplaced === true
+  hasReplaced(index: number): boolean {
+    return this.#people.get(index)?.hasReplaced === true
   }
 
   /**
    * Whether the person has a valid entry with this nonce, with proofs, and with a log-in time of `at` or
    * later.
    */
-  has(place: number, nonce: string, at: number): boolean {
-    const known = this.#people.get(place)
-    return this.standing(place) === nonce && known!.isProven && known!.at >= at
+  has(index: number, nonce: string, at: number): boolean {
+    const known = this.#people.get(index)
+    return this.standing(index) === nonce && known!.isProven && known!.at >= at
   }
 
   /** Stores an entry, or says why it is refused. */
-  enter(entry: NewEntry): Promise<Entered> {
+  enter(entry: CheckedEntry): Promise<StoreOutcome> {
     return new Promise((done, failed) => {
       this.#waiting.push({ entry, done, failed })
       if (!this.#isWriting) this.#written = this.#writeAll()
     })
   }
 
-  async *entries(): AsyncIterable<readonly [id: string, kept: Kept]> {
+  async *entries(): AsyncIterable<readonly [id: string, kept: StoredEntry]> {
     for await (const [key, value] of this.#database.entries(rangeOf(ENTRIES)))
-      yield [toHex(key.subarray(1)), fromJson(value) as Kept]
+      yield [toHex(key.subarray(1)), fromJson(value) as StoredEntry]
   }
 
-  async get(id: string): Promise<Kept | undefined> {
+  async get(id: string): Promise<StoredEntry | undefined> {
     const value = await this.#database.get(keyIn(ENTRIES, id))
-    return value && (fromJson(value) as Kept)
+    return value && (fromJson(value) as StoredEntry)
   }
 
   /** Saves the state of the e-mail about an entry. */
-  async note(id: string, notice: Notice): Promise<void> {
+  async note(id: string, notice: NoticeState): Promise<void> {
     await this.#database.write([put(NOTICES, id, notice)])
   }
 
   /** Returns the state of each e-mail, keyed by entry id. */
-  async notices(): Promise<ReadonlyMap<string, Notice>> {
-    const notices = new Map<string, Notice>()
+  async notices(): Promise<ReadonlyMap<string, NoticeState>> {
+    const notices = new Map<string, NoticeState>()
     for await (const [key, value] of this.#database.entries(rangeOf(NOTICES)))
-      notices.set(toHex(key.subarray(1)), fromJson(value) as Notice)
+      notices.set(toHex(key.subarray(1)), fromJson(value) as NoticeState)
     return notices
   }
 
@@ -241,38 +241,38 @@ export class Book {
    * Returns the id under which to store an entry. A resubmission of the person's current entry keeps the same
    * id.
    */
-  #idOf({ place, nonce, entry }: NewEntry): string {
-    return this.standing(place) === nonce ? this.#people.get(place)!.ids[0]! : entryId(nonce, entry)
+  #idOf({ place: index, nonce, entry }: CheckedEntry): string {
+    return this.standing(index) === nonce ? this.#people.get(index)!.ids[0]! : entryId(nonce, entry)
   }
 
   /**
    * Sets `hasReplaced` if the person has had an entry with another nonce. An entry that is sent again, for
    * example with its proofs, keeps the time at which it first arrived.
    */
-  #withHistory(entry: NewEntry): NewEntry {
-    const { place, nonce, at } = entry
-    const known = this.#people.get(place)
+  #withHistory(entry: CheckedEntry): CheckedEntry {
+    const { place: index, nonce, at } = entry
+    const known = this.#people.get(index)
     if (known === undefined) return { ...entry, hasReplaced: false }
     const hasReplaced = known.hasReplaced || known.ids.some((id) => nonceIn(id) !== nonce)
-    const isAgain = this.standing(place) === nonce && at <= known.at
+    const isAgain = this.standing(index) === nonce && at <= known.at
     const ended = at > known.at ? known.ids.map(nonceIn).filter((one) => one !== nonce) : []
     const replaced = [...known.replaced, ...ended].slice(-REPLACED_NONCES_MAX)
     return { ...entry, hasReplaced, replaced, ...(isAgain && { arrivedAt: known.arrivedAt }) }
   }
 
   #judge(
-    { place, nonce, at, arrivedAt, entry, isTold, hasReplaced, replaced = [] }: NewEntry,
+    { place: index, nonce, at, arrivedAt, entry, isTold, hasReplaced, replaced = [] }: CheckedEntry,
     id: string,
   ): {
-    readonly result: Entered
-    readonly changes: readonly Operation[]
+    readonly result: StoreOutcome
+    readonly changes: readonly BatchOperation[]
   } {
-    const refuse = (result: Entered): { result: Entered; changes: readonly Operation[] } => ({
+    const refuse = (result: StoreOutcome): { result: StoreOutcome; changes: readonly BatchOperation[] } => ({
       result,
       changes: [],
     })
-    const known = this.#people.get(place)
-    const isAgain = this.standing(place) === nonce
+    const known = this.#people.get(index)
+    const isAgain = this.standing(index) === nonce
     if (isAgain) {
       const isBetter = isProven(entry) === known!.isProven ? at > known!.at : isProven(entry)
       if (!isBetter) return refuse('same')
@@ -281,8 +281,8 @@ export class Book {
       // An entry that was cancelled becomes valid again only if it comes with a later log-in.
       if (at === known.at && known.ids.map(nonceIn).includes(nonce)) return refuse('log-in-used')
     }
-    if (countingIn(entry).some((ticket) => this.#isTaken(ticket, place, nonce))) return refuse('ticket-taken')
-    const kept: Kept = {
+    if (countingIn(entry).some((ticket) => this.#isTaken(ticket, index, nonce))) return refuse('ticket-taken')
+    const kept: StoredEntry = {
       entry,
       at,
       ...(arrivedAt !== undefined && { arrivedAt }),
@@ -295,14 +295,14 @@ export class Book {
     if (isSecond && known!.ids.length > 1) return refuse('log-in-used')
     const old = isSecond ? [] : (known?.ids ?? [])
     const removed = old.flatMap((one) =>
-      [ENTRIES, NOTICES].map((bucket): Operation => ({ type: 'remove', key: keyIn(bucket, one) })),
+      [ENTRIES, NOTICES].map((bucket): BatchOperation => ({ type: 'remove', key: keyIn(bucket, one) })),
     )
     return {
       result: isSecond ? 'log-in-used' : 'new',
       changes: [
         ...removed,
         put(ENTRIES, id, kept),
-        ...(isTold && !isSecond ? [put(NOTICES, id, 'waiting' satisfies Notice)] : []),
+        ...(isTold && !isSecond ? [put(NOTICES, id, 'waiting' satisfies NoticeState)] : []),
       ],
     }
   }
@@ -311,32 +311,32 @@ export class Book {
    * Whether the ticket belongs to another person and cannot be claimed. A new entry with a proof can claim
    * the ticket if the current owner has no proof, or has a proof for the same nonce.
    */
-  #isTaken({ credential, proof }: HandedTicket, place: number, nonce: string): boolean {
+  #isTaken({ credential, proof }: HandedTicket, index: number, nonce: string): boolean {
     const owner = this.#owners.get(credential)
-    if (owner === undefined || owner.place === place) return false
+    if (owner === undefined || owner.place === index) return false
     return proof === undefined || (owner.provenFor ?? nonce) !== nonce
   }
 
   /** Adds a stored entry to the indexes in memory. */
   #place(
-    place: number,
+    index: number,
     id: string,
-    { entry, at, arrivedAt = at, hasReplaced = false, replaced = [] }: Kept,
+    { entry, at, arrivedAt = at, hasReplaced = false, replaced = [] }: StoredEntry,
   ): void {
-    const known = this.#people.get(place)
+    const known = this.#people.get(index)
     const isRival = known !== undefined && !known.ids.includes(id)
     if (isRival && known.at > at) return
     const isSecond = isRival && known.at === at
     const credentials = credentialsIn(entry)
     for (const one of isSecond ? [] : (known?.credentials ?? []))
-      if (this.#owners.get(one)?.place === place) this.#owners.delete(one)
+      if (this.#owners.get(one)?.place === index) this.#owners.delete(one)
     const provenFor = isProven(entry) ? nonceIn(id) : undefined
     for (const one of credentials) {
       const owner = this.#owners.get(one)
       if (owner === undefined || (owner.provenFor === undefined && provenFor !== undefined))
-        this.#owners.set(one, { place, provenFor })
+        this.#owners.set(one, { place: index, provenFor })
     }
-    this.#people.set(place, {
+    this.#people.set(index, {
       at,
       arrivedAt,
       hasReplaced,
@@ -378,7 +378,7 @@ function keyIn(bucket: number, id: string): Uint8Array {
   return concat(Uint8Array.of(bucket), fromHex(id)!)
 }
 
-function put(bucket: number, id: string, value: unknown): Operation {
+function put(bucket: number, id: string, value: unknown): BatchOperation {
   return { type: 'put', key: keyIn(bucket, id), value: utf8(JSON.stringify(value)) }
 }
 

@@ -5,7 +5,7 @@
  */
 import * as z from 'zod'
 import type { DeskRefusalCode, Entry, HandedTicket } from '../../../client/index.ts'
-import { equalBytes, fromHex, ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { equalBytes, fromHex, ok, type CodedError, type Result, refuse } from '../../../core/base/index.ts'
 import {
   logInNonce,
   MAX_TICKETS,
@@ -13,19 +13,19 @@ import {
   SALT_BYTES,
   verifyEnrolment,
 } from '../../../core/election/index.ts'
-import { anyBallotProblems, groupOf, parseAnyBallot } from '../../../core/election/internal.ts'
+import { anyBallotRejections, groupOf, parseAnyBallot } from '../../../core/election/internal.ts'
 import { TOKEN_LENGTH_MAX } from '../limits.ts'
 import { type ProviderKeys, verifyToken } from '../log-in/token.ts'
-import type { Claims, Listed, People } from './people.ts'
-import { exchangesOf, type KnownExchange, type Terms } from './terms.ts'
+import type { IdentityClaims, IndexedVoter, VoterIndex } from './people.ts'
+import { exchangesOf, type KnownExchange, type EnrolmentTerms } from './terms.ts'
 
-export type EntryRefusal = Refusal<DeskRefusalCode>
+export type EntryRejection = CodedError<DeskRefusalCode>
 
 /** An entry whose log-in was checked. */
-export interface Identified {
+export interface IdentifiedEntry {
   readonly entry: Entry
   readonly nonce: string
-  readonly person: Listed
+  readonly person: IndexedVoter
   /** Set if the log-in fits the person only as release 0.5 read the list. */
   readonly isMisread?: true
   /** When the person logged in, in seconds since 1970. */
@@ -58,7 +58,7 @@ const ENTRY: z.ZodType<Entry> = z.object({
 })
 
 /** Reads an entry from JSON, and drops unknown fields. */
-export function readEntry(value: unknown): Result<Entry, EntryRefusal> {
+export function readEntry(value: unknown): Result<Entry, EntryRejection> {
   const read = ENTRY.safeParse(value)
   if (read.success) return ok(read.data)
   const [issue] = read.error.issues
@@ -70,10 +70,10 @@ export function readEntry(value: unknown): Result<Entry, EntryRefusal> {
 
 /** Returns the one person on the list who fits the verified claims of a log-in. */
 export function personOf(
-  people: People,
-  claims: Claims,
+  people: VoterIndex,
+  claims: IdentityClaims,
   refusesMisread = false,
-): Result<Listed, EntryRefusal> {
+): Result<IndexedVoter, EntryRejection> {
   if (people.isUnverified(claims))
     return refuse('not-on-list', 'the provider does not say that it has verified the e-mail address')
   const person = people.find(claims)
@@ -87,13 +87,13 @@ export function personOf(
 
 /** Checks entries for one election and one list of voters. */
 export class EntryCheck {
-  readonly terms: Terms
-  readonly people: People
+  readonly terms: EnrolmentTerms
+  readonly people: VoterIndex
   readonly #keys: ProviderKeys
   readonly #exchanges: ReadonlyMap<string, KnownExchange>
   readonly #refusesMisread: boolean
 
-  constructor(terms: Terms, people: People, keys: ProviderKeys, refusesMisread = false) {
+  constructor(terms: EnrolmentTerms, people: VoterIndex, keys: ProviderKeys, refusesMisread = false) {
     this.#refusesMisread = refusesMisread
     this.terms = terms
     this.people = people
@@ -102,7 +102,7 @@ export class EntryCheck {
   }
 
   /** Verifies the log-in of an entry, and finds the person. */
-  async identify(entry: Entry): Promise<Result<Identified, EntryRefusal>> {
+  async identify(entry: Entry): Promise<Result<IdentifiedEntry, EntryRejection>> {
     const { terms } = this
     const isKnown = entry.tickets.every(({ election }) =>
       this.#exchanges.size === 0 ? election === terms.election : this.#exchanges.has(election),
@@ -135,7 +135,7 @@ export class EntryCheck {
    * without proofs. If the same entry is also submitted with proofs, that copy takes precedence (`book.ts`,
    * `standing.ts`).
    */
-  tickets({ entry, nonce, person }: Identified): Result<readonly HandedTicket[], EntryRefusal> {
+  tickets({ entry, nonce, person }: IdentifiedEntry): Result<readonly HandedTicket[], EntryRejection> {
     const own = entry.tickets.flatMap((ticket) => {
       const exchange = this.#exchanges.get(ticket.election)
       return exchange === undefined || exchange.weight === person.weight ? [{ ticket, exchange }] : []
@@ -192,5 +192,5 @@ function ballotProblem(
   const ballot = parseAnyBallot(json)
   if (!ballot.ok) return ballot.error.detail
   if (!equalBytes(ballot.value.credential, own)) return 'the ballot belongs to another ticket'
-  return anyBallotProblems(belenios, [ballot.value])[0]?.[0]?.detail
+  return anyBallotRejections(belenios, [ballot.value])[0]?.[0]?.detail
 }

@@ -9,13 +9,13 @@
  *
  * `assignsAddresses` also applies to stored entries, once the server has restarted and exported them again.
  */
-import type { Voter, VoterList } from '../../office/index.ts'
+import type { ListedVoter, VoterList } from '../../office/index.ts'
 import { headingKey } from '../../office/reading/tables/headings.ts'
 import { cleanName } from '../../office/reading/voters/names.ts'
 import { CLAIM_LENGTH_MAX } from '../limits.ts'
 
 /** The identity provider's statements about a person, such as `name` and `email`. */
-export type Claims = Readonly<Record<string, unknown>>
+export type IdentityClaims = Readonly<Record<string, unknown>>
 
 /**
  * Maps each claim to the column that it is compared with. A column is given by its heading, or as `name`,
@@ -24,22 +24,22 @@ export type Claims = Readonly<Record<string, unknown>>
 export type PersonRule = Readonly<Record<string, string>>
 
 /** A voter with their index in the list, from 0. */
-export interface Listed extends Voter {
+export interface IndexedVoter extends ListedVoter {
   readonly place: number
 }
 
-/** Returns the text in one column of the voter at index `place`. */
-type Reader = (voter: Omit<Voter, 'weight'>, place: number) => string
+/** Returns the text in one column of the voter at index `index`. */
+type Reader = (voter: Omit<ListedVoter, 'weight'>, index: number) => string
 
 /** People on the list who cannot be matched to a log-in, or cannot be told apart. */
-export interface Unfindable {
+export interface UnmatchedPeople {
   readonly lines: readonly number[]
   readonly names: readonly string[]
   readonly reason: 'same' | 'empty'
 }
 
-export class People {
-  readonly all: readonly Listed[]
+export class VoterIndex {
+  readonly all: readonly IndexedVoter[]
   /** The list's column headings, except those for the name, weight, voter number and e-mail address. */
   readonly headings: readonly string[]
   readonly #claims: readonly string[]
@@ -47,10 +47,10 @@ export class People {
   readonly #dateOf: (date: string) => string
   readonly #cells: readonly Reader[]
   readonly #lines: readonly number[]
-  readonly #found = new Map<string, Listed[]>()
+  readonly #found = new Map<string, IndexedVoter[]>()
   /** The people by their earlier texts. Texts that several people shared matched no log-in. */
-  readonly #earlier = new Map<string, Listed | undefined>()
-  readonly #empty: Listed[] = []
+  readonly #earlier = new Map<string, IndexedVoter | undefined>()
+  readonly #empty: IndexedVoter[] = []
 
   /**
    * `list` must have the columns that `rule` names; check this with {@link missingColumn}. Set
@@ -58,7 +58,7 @@ export class People {
    */
   constructor(list: VoterList, rule: PersonRule, assignsAddresses = false) {
     this.#assignsAddresses = assignsAddresses
-    this.all = list.voters.map((voter, place) => ({ ...voter, place }))
+    this.all = list.voters.map((voter, index) => ({ ...voter, place: index }))
     this.headings = list.otherColumns
     this.#lines = list.lines
     this.#claims = Object.keys(rule)
@@ -88,7 +88,7 @@ export class People {
   }
 
   /** Returns the person who matches all claims. */
-  find(claims: Claims): Listed | 'several' | undefined {
+  find(claims: IdentityClaims): IndexedVoter | 'several' | undefined {
     if (this.isUnverified(claims)) return undefined
     const key = this.#keyOf(this.#claims.map((claim) => claimText(claims, claim)))
     if (key === undefined) return undefined
@@ -100,7 +100,7 @@ export class People {
    * Whether `find` returned this person only because release 0.5 read other letters or digits than the list
    * shows. The account 00042 may not belong to M00042, but 1042 and 10-42 are one number.
    */
-  isMisread(claims: Claims, person: Listed): boolean {
+  isMisread(claims: IdentityClaims, person: IndexedVoter): boolean {
     if (this.#earlier.size === 0) return false
     const claimed = this.#keyOf(this.#claims.map((claim) => claimText(claims, claim)))
     const shown = this.#keyOf(this.#cells.map((cellOf) => cellOf(person, person.place)))
@@ -112,16 +112,16 @@ export class People {
    * Whether the log-in's e-mail address is needed for matching but has not been verified by the identity
    * provider.
    */
-  isUnverified({ email_verified: verified }: Claims): boolean {
+  isUnverified({ email_verified: verified }: IdentityClaims): boolean {
     if (this.#assignsAddresses || !this.#claims.includes('email')) return false
     // Some providers send `email_verified` as a string.
     return verified !== true && verified !== 'true'
   }
 
   /** Returns the people who can never be matched to a log-in. */
-  unfindable(): readonly Unfindable[] {
-    const tell = (voters: readonly Listed[], reason: Unfindable['reason']): Unfindable => ({
-      lines: voters.map(({ place }) => this.#lines[place]!),
+  unfindable(): readonly UnmatchedPeople[] {
+    const tell = (voters: readonly IndexedVoter[], reason: UnmatchedPeople['reason']): UnmatchedPeople => ({
+      lines: voters.map(({ place: index }) => this.#lines[index]!),
       names: voters.map(({ name }) => name),
       reason,
     })
@@ -153,7 +153,7 @@ export function linesWithOtherDates(list: VoterList, rule: PersonRule): readonly
   const dates = birthDatesIn(list, rule)
   return dates
     .map(dateWriter(dates))
-    .flatMap((date, place) => (date === '' || isClaimDate(date) ? [] : [list.lines[place]!]))
+    .flatMap((date, index) => (date === '' || isClaimDate(date) ? [] : [list.lines[index]!]))
 }
 
 function birthDatesIn(list: VoterList, { birthdate }: PersonRule): readonly string[] {
@@ -168,7 +168,7 @@ function namePartReader({ layout, lines }: VoterList, claim: string, column: str
   const at = columns.name.find((i) => headingKey(heading?.cells[i] ?? '') === headingKey(column))
   if (at === undefined) return undefined
   const parts = new Map(sheet.rows.map(({ number, cells }) => [number, cells[at]]))
-  return (_, place) => parts.get(lines[place]!) ?? ''
+  return (_, index) => parts.get(lines[index]!) ?? ''
 }
 
 function readerOf({ layout, otherColumns }: VoterList, column: string): Reader | undefined {
@@ -198,7 +198,7 @@ const NAME_CLAIMS: ReadonlySet<string> = new Set(['name', 'given_name', 'middle_
  */
 const FOLDED = /[\p{Cf}\u212a\u212b\u2126]/u
 
-function claimText(claims: Claims, claim: string): string {
+function claimText(claims: IdentityClaims, claim: string): string {
   const value = claims[claim]
   const single: unknown = Array.isArray(value) && value.length === 1 ? value[0] : value
   const text = typeof single === 'string' || typeof single === 'number' ? String(single) : ''
@@ -217,7 +217,7 @@ const MONTHS = 12
  */
 function dateWriter(dates: readonly string[]): (date: string) => string {
   const dotted = dates.map((date) => DOTTED.exec(cleanName(date)))
-  const daysAt = (place: number): number => dotted.filter((parts) => Number(parts?.[place]) > MONTHS).length
+  const daysAt = (index: number): number => dotted.filter((parts) => Number(parts?.[index]) > MONTHS).length
   const isDayFirst = daysAt(1) >= daysAt(2)
   return (date) => {
     const text = cleanName(date)

@@ -16,19 +16,19 @@ import { writeEvidence } from '../evidence/file.ts'
 import { readEnrolmentKey } from '../key.ts'
 import { readPeople, registrarOf } from '../open.ts'
 import { type CastStates, readCastStates } from '../serving/ballot-submitter.ts'
-import { keptFacts } from '../serving/facts.ts'
+import { loadFacts } from '../serving/facts.ts'
 import type { EnrolmentSettings } from '../settings.ts'
-import { placeOf } from '../start.ts'
-import { Book, type Notice } from './book.ts'
-import { type Listed, People } from './people.ts'
+import { voterIndexOf } from '../start.ts'
+import { EntryStore, type NoticeState } from './book.ts'
+import { type IndexedVoter, VoterIndex } from './people.ts'
 import { termsOf } from './terms.ts'
 
 /** Calls `use` with an enrolment server's list of voters and its stored entries. */
 export async function withRecords<T>(
   settings: EnrolmentSettings,
-  use: (people: People, book: Book) => Promise<T>,
+  use: (people: VoterIndex, book: EntryStore) => Promise<T>,
 ): Promise<T> {
-  const people = new People(await readPeople(settings), settings.person, settings.provider.assignsAddresses)
+  const people = new VoterIndex(await readPeople(settings), settings.person, settings.provider.assignsAddresses)
   const copy = join(settings.data, `copy-${randomUUID()}`)
   const [from, staging] = [join(settings.data, 'entries'), `${copy}-files`]
   try {
@@ -36,7 +36,7 @@ export async function withRecords<T>(
       if (!(error instanceof StorageError && error.code === 'missing')) throw error
       throw noEntries(settings.data, error)
     })
-    const { book } = await Book.open(await openLevelDatabase(copy), (entry) => placeOf(people, entry))
+    const { book } = await EntryStore.open(await openLevelDatabase(copy), (entry) => voterIndexOf(people, entry))
     try {
       return await use(people, book)
     } finally {
@@ -47,7 +47,7 @@ export async function withRecords<T>(
   }
 }
 
-export interface Enrolled {
+export interface EnrolmentCounts {
   readonly eligible: number
   readonly enrolled: number
   /** The number of people whose entries cancel each other. These people must log in again. */
@@ -73,11 +73,11 @@ export interface StatusOptions {
 export async function readStatus(
   settings: EnrolmentSettings,
   { missing, letters, unconfirmed }: StatusOptions,
-): Promise<Enrolled> {
+): Promise<EnrolmentCounts> {
   return withRecords(settings, async (people, book) => {
-    const isEnrolled = ({ place }: Listed): boolean => book.standing(place) !== undefined
-    const write = (path: string, listed: readonly Listed[]): Promise<void> =>
-      writePeople(path, people, listed, { replaced: ({ place }) => (book.hasReplaced(place) ? 'yes' : '') })
+    const isEnrolled = ({ place: index }: IndexedVoter): boolean => book.standing(index) !== undefined
+    const write = (path: string, listed: readonly IndexedVoter[]): Promise<void> =>
+      writePeople(path, people, listed, { replaced: ({ place: index }) => (book.hasReplaced(index) ? 'yes' : '') })
     if (missing !== undefined)
       await writePeople(
         missing,
@@ -100,21 +100,21 @@ export async function readStatus(
 }
 
 /** Returns the people on the list whose confirmation e-mail is in this state. */
-async function peopleWith(state: Notice, people: People, book: Book): Promise<readonly Listed[]> {
-  const places = new Set<number | undefined>()
+async function peopleWith(state: NoticeState, people: VoterIndex, book: EntryStore): Promise<readonly IndexedVoter[]> {
+  const indexes = new Set<number | undefined>()
   for (const [id, notice] of await book.notices()) {
     const kept = notice === state ? await book.get(id) : undefined
-    if (kept !== undefined) places.add(placeOf(people, kept.entry))
+    if (kept !== undefined) indexes.add(voterIndexOf(people, kept.entry))
   }
-  return people.all.filter(({ place }) => places.has(place))
+  return people.all.filter(({ place: index }) => indexes.has(index))
 }
 
 /** Writes people with the columns of the list. `more` has further columns, by their headings. */
 async function writePeople(
   path: string,
-  { headings }: People,
-  listed: readonly Listed[],
-  more: Readonly<Record<string, (person: Listed) => string>> = {},
+  { headings }: VoterIndex,
+  listed: readonly IndexedVoter[],
+  more: Readonly<Record<string, (person: IndexedVoter) => string>> = {},
 ): Promise<void> {
   const rows = listed.map((person) => {
     const { name, id = '', email = '', others = [] } = person
@@ -130,7 +130,7 @@ export async function exportEvidence(settings: EnrolmentSettings, out: string): 
   await requireFree(out)
   const network = toHex((await readTrust(genesis)).networkId)
   const key = await readEnrolmentKey(settings.key, { network, election })
-  const facts = await keptFacts(data, election)
+  const facts = await loadFacts(data, election)
   if (facts === undefined) throw noEntries(data)
   const { electionName, exchanges } = facts
   const terms = termsOf(settings, { network, exchanges })

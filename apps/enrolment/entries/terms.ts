@@ -7,7 +7,7 @@ import type { CertifiedExchange } from '../../../client/index.ts'
 import { assert } from '../../../core/base/index.ts'
 import {
   type AnyElection,
-  type Exchange,
+  type ExchangeTerms,
   exchangeIn,
   parseAnyElection,
 } from '../../../core/election/internal.ts'
@@ -16,7 +16,7 @@ import type { TokenRule } from '../log-in/token.ts'
 import type { EnrolmentSettings } from '../settings.ts'
 import type { PersonRule } from './people.ts'
 
-export interface Terms extends TokenRule {
+export interface EnrolmentTerms extends TokenRule {
   /** The network id in hexadecimal. */
   readonly network: string
   /** The id (UUID) of the election whose roll is being made. */
@@ -35,13 +35,13 @@ export interface Terms extends TokenRule {
 }
 
 /** An exchange with the key that is needed to verify its ballots. */
-export interface KnownExchange extends Exchange {
+export interface KnownExchange extends ExchangeTerms {
   readonly election: string
   readonly belenios: AnyElection
 }
 
 /** Parses the exchanges in the terms, and maps each exchange's id to the exchange. */
-export function exchangesOf({ exchanges }: Pick<Terms, 'exchanges'>): ReadonlyMap<string, KnownExchange> {
+export function exchangesOf({ exchanges }: Pick<EnrolmentTerms, 'exchanges'>): ReadonlyMap<string, KnownExchange> {
   return new Map(
     exchanges.map((json) => {
       const known = parseExchange(json)
@@ -80,7 +80,7 @@ export function preparedExchanges(exchanges: readonly CertifiedExchange[]): read
 /**
  * Serialises the terms in a canonical form, so that the terms of several enrolment servers can be compared.
  */
-export function termsText(terms: Terms): string {
+export function termsText(terms: EnrolmentTerms): string {
   const { person, audiences, acr, exchanges } = terms
   return JSON.stringify({
     network: terms.network,
@@ -106,7 +106,7 @@ export function termsOf(
     network,
     exchanges = [],
   }: { readonly network: string; readonly exchanges?: readonly string[] | undefined },
-): Terms {
+): EnrolmentTerms {
   const { issuer, clientId, acr } = provider
   return {
     network,

@@ -9,7 +9,7 @@ import type { EvidenceHead } from './file.ts'
 import { quoted } from './names.ts'
 
 /** A way in which one evidence file's first line differs from the first line of most other files. */
-export interface HeadFault {
+export interface HeadMismatch {
   readonly code: 'other-terms' | 'other-keys'
   readonly desk: string
   readonly detail: string
@@ -25,8 +25,8 @@ const KEY_FIELDS = ['kty', 'n', 'e', 'crv', 'x', 'y'] as const
  */
 export function agreeingFiles<T extends { readonly head: EvidenceHead }>(files: readonly T[]): readonly T[] {
   const texts = files.map(({ head }) => termsText(head.terms))
-  const most = texts.find((text) => 2 * texts.filter((other) => other === text).length > texts.length)
-  return files.filter((_, i) => texts[i] === most)
+  const majority = texts.find((text) => 2 * texts.filter((other) => other === text).length > texts.length)
+  return files.filter((_, i) => texts[i] === majority)
 }
 
 /** Creates the error to throw when no set of terms is shared by a majority of the evidence files. */
@@ -42,7 +42,7 @@ export function termsDiffer(heads: readonly EvidenceHead[]): OfficeError {
 }
 
 /** Returns the note about a file whose terms differ from the majority's. */
-export function otherTerms(usual: EvidenceHead, head: EvidenceHead): HeadFault {
+export function otherTerms(usual: EvidenceHead, head: EvidenceHead): HeadMismatch {
   const difference = differenceText(usual, head)
   const detail = `it has other settings than most servers, so its file does not count: ${difference}`
   return { code: 'other-terms', desk: head.registrar, people: [], detail }
@@ -60,7 +60,7 @@ function differenceText(one: EvidenceHead, other: EvidenceHead): string {
 /** Returns the identity provider's keys that more than half of the enrolment servers have seen. */
 export function commonKeys(heads: readonly EvidenceHead[]): {
   readonly keys: readonly JWK[]
-  readonly faults: readonly HeadFault[]
+  readonly faults: readonly HeadMismatch[]
 } {
   const own = heads.map(
     ({ providerKeys }) => new ProviderKeys(providerKeys.slice(0, FILE_KEYS_MAX).filter(isWellFormed)).all,
@@ -76,7 +76,7 @@ export function commonKeys(heads: readonly EvidenceHead[]): {
       const others = own[i]!.filter((key) => !isCommon(copies.get(keyId(key))!))
       const details = others.slice(0, FILE_NOTES_MAX).map(noteOn)
       if (others.length > details.length) details.push(`it has ${others.length} such keys in all`)
-      return details.map((detail): HeadFault => ({ code: 'other-keys', desk: registrar, people: [], detail }))
+      return details.map((detail): HeadMismatch => ({ code: 'other-keys', desk: registrar, people: [], detail }))
     }),
   }
 }

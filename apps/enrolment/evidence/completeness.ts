@@ -3,13 +3,13 @@
  * file has it.
  */
 import { isoTime, listText } from '../../../core/base/index.ts'
-import type { Terms } from '../entries/terms.ts'
+import type { EnrolmentTerms } from '../entries/terms.ts'
 import { LATE_ENTRY_MS } from '../limits.ts'
 import type { EvidenceHead } from './file.ts'
 import { quoted } from './names.ts'
 
 /** Returns the time from which enrolment servers no longer accept entries, in milliseconds since 1970. */
-export function finalFrom({ closesAt }: Pick<Terms, 'closesAt'>): number {
+export function finalFrom({ closesAt }: Pick<EnrolmentTerms, 'closesAt'>): number {
   return closesAt + LATE_ENTRY_MS + 1
 }
 
@@ -34,7 +34,7 @@ export function isOlder(one: EvidenceHead, other: EvidenceHead): boolean {
  */
 export function completenessWarnings(
   heads: readonly EvidenceHead[],
-  terms: Terms,
+  terms: EnrolmentTerms,
   now: number,
 ): readonly string[] {
   const namesOf = (some: readonly EvidenceHead[]): string => listText(some.map(({ registrar }) => registrar))

@@ -3,10 +3,10 @@
  * the registrars who signed an accepted roll may not have used the same files as this registrar. A cheating
  * enrolment server can sign several different files, and a file can be missing.
  */
-import { type Found, standingEntries } from './standing.ts'
+import { type VerifiedEntry, resolveConflicts } from './standing.ts'
 
 /** A signed evidence file. Other code refers to a file by its index in the list of sources. */
-export interface Source {
+export interface EvidenceSource {
   /** The registrar's public key in hexadecimal. */
   readonly registrar: string
   /**
@@ -19,10 +19,10 @@ export interface Source {
 }
 
 /** The entries that count for one selection of evidence files. */
-export interface Count {
-  readonly entries: readonly Found[]
+export interface SelectionCount {
+  readonly entries: readonly VerifiedEntry[]
   /** Returns all entries in the selected files, including the entries that do not count. */
-  readonly held: () => readonly Found[]
+  readonly held: () => readonly VerifiedEntry[]
   readonly hasEarlyFile: boolean
 }
 
@@ -32,10 +32,10 @@ export interface Count {
  * but keeps at least two files. The `fitting` callback drops the entries that do not fit on the rolls.
  */
 export function* countsOf(
-  valid: readonly Found[],
-  sources: readonly Source[],
-  fitting: (entries: readonly Found[]) => readonly Found[],
-): Iterable<Count> {
+  valid: readonly VerifiedEntry[],
+  sources: readonly EvidenceSource[],
+  fitting: (entries: readonly VerifiedEntry[]) => readonly VerifiedEntry[],
+): Iterable<SelectionCount> {
   const numbers = [...sources.keys()]
   const counting = numbers.filter((file) => sources[file]!.isCounting)
   const changes = numbers.map((file) => ({ registrar: sources[file]!.registrar, file }))
@@ -55,14 +55,14 @@ export function* countsOf(
   )
   for (const files of [counting, ...once, ...twice]) {
     if (files !== counting && files.length < 2) continue
-    const { standing } = standingEntries(heldIn(valid, files), files.length)
+    const { standing } = resolveConflicts(heldIn(valid, files), files.length)
     const hasEarlyFile = files.some((file) => sources[file]!.isEarly && !counting.includes(file))
     yield { entries: fitting(standing), held: () => heldIn(valid, files), hasEarlyFile }
   }
 }
 
 /** Returns the entries found in `files`, as if there were no other evidence files. */
-export function heldIn(valid: readonly Found[], files: readonly number[]): readonly Found[] {
+export function heldIn(valid: readonly VerifiedEntry[], files: readonly number[]): readonly VerifiedEntry[] {
   // Entries in the same files share one set, because a set takes more memory than the rest of the copy.
   const sets = new Map<string, Set<number>>()
   return valid.flatMap((entry) => {

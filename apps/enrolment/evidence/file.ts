@@ -14,13 +14,13 @@ import { sign } from '../../../core/crypto/index.ts'
 import { isFailure, OfficeError } from '../../office/error.ts'
 import { unreadable, writeNewFileOf } from '../../office/files.ts'
 import { listOf, recordOf } from '../../office/long-lists.ts'
-import type { Book, Kept } from '../entries/book.ts'
+import type { EntryStore, StoredEntry } from '../entries/book.ts'
 import { readEntry } from '../entries/entry.ts'
-import { parseExchange, type Terms } from '../entries/terms.ts'
+import { parseExchange, type EnrolmentTerms } from '../entries/terms.ts'
 import { EVIDENCE_LINE_MAX, MALFORMED_LINES_MAX } from '../limits.ts'
 import type { EnrolmentSigner } from '../serving/enrolment-server.ts'
 
-const TERMS: z.ZodType<Terms> = z.object({
+const TERMS: z.ZodType<EnrolmentTerms> = z.object({
   network: z.string().regex(/^[0-9a-f]{64}$/),
   election: z.string(),
   opensAt: z.number(),
@@ -74,7 +74,7 @@ const END = 'psephos/enrolment-evidence/1'
 export async function writeEvidence(
   path: string,
   head: Omit<EvidenceHead, 'kind' | 'version' | 'key' | 'providerKeys'>,
-  book: Book,
+  book: EntryStore,
   { privateKey, ...key }: EnrolmentSigner,
 ): Promise<number> {
   const first: EvidenceHead = {
@@ -119,7 +119,7 @@ export async function readHead(path: string): Promise<EvidenceHead> {
  * Yields the entries of an evidence file. Throws at the end of the file if the file is incomplete or was
  * altered.
  */
-export async function* readEntries(path: string): AsyncGenerator<Kept> {
+export async function* readEntries(path: string): AsyncGenerator<StoredEntry> {
   const hash = createHash('sha256')
   let head: EvidenceHead | undefined
   let waiting: string | undefined
@@ -184,8 +184,8 @@ export function parseHead(path: string, text: string): EvidenceHead {
 async function* linesOf(path: string): AsyncGenerator<string> {
   let line = ''
   try {
-    for await (const piece of createReadStream(path, 'utf8') as AsyncIterable<string>)
-      for (const [i, part] of piece.split(/[\r\n]+/).entries()) {
+    for await (const chunk of createReadStream(path, 'utf8') as AsyncIterable<string>)
+      for (const [i, part] of chunk.split(/[\r\n]+/).entries()) {
         if (i > 0 && line !== '') yield line
         line = i > 0 ? part : line + part
         if (line.length > EVIDENCE_LINE_MAX) throw invalid(path, 'has a line that is too long')
@@ -196,10 +196,10 @@ async function* linesOf(path: string): AsyncGenerator<string> {
   if (line !== '') yield line
 }
 
-function keptIn(path: string, text: string): Kept {
+function keptIn(path: string, text: string): StoredEntry {
   const kept = jsonOf(path, text)
   if (typeof kept !== 'object' || kept === null) throw invalid(path, 'has a line that is no entry')
-  return kept as Kept
+  return kept as StoredEntry
 }
 
 function jsonOf(path: string, text: string): unknown {

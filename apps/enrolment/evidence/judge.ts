@@ -1,29 +1,29 @@
 /** Verifies the entries in the evidence files. An entry that is in several files is verified once. */
 import { createHash } from 'node:crypto'
 import type { Entry } from '../../../client/index.ts'
-import { type EntryCheck, type Identified, readEntry } from '../entries/entry.ts'
-import type { Listed } from '../entries/people.ts'
+import { type EntryCheck, type IdentifiedEntry, readEntry } from '../entries/entry.ts'
+import type { IndexedVoter } from '../entries/people.ts'
 import { PERSON_ENTRIES_MAX, STRANGERS_MAX } from '../limits.ts'
 import { unverifiedClaims } from '../log-in/token.ts'
-import type { Found } from './standing.ts'
+import type { VerifiedEntry } from './standing.ts'
 
 /** An entry with a verified log-in, or the reason why its log-in is invalid. */
-export type Verdict = Found | string
+export type EntryValidation = VerifiedEntry | string
 
 const TOO_MANY = `the file has more than ${PERSON_ENTRIES_MAX} entries of one person`
 const STRANGERS = `the file has more than ${STRANGERS_MAX} entries that fit no single person on the list`
 
-export class Judge {
+export class EntryVerifier {
   readonly #check: EntryCheck
   /** Caches the verification results, keyed by the entry's hash. */
-  readonly #known = new Map<string, Verdict>()
+  readonly #known = new Map<string, EntryValidation>()
 
   constructor(check: EntryCheck) {
     this.#check = check
   }
 
   /** The entries whose log-ins have been verified, from all files read so far. */
-  get valid(): readonly Found[] {
+  get valid(): readonly VerifiedEntry[] {
     return [...this.#known.values()].filter((one) => typeof one !== 'string')
   }
 
@@ -36,8 +36,8 @@ export class Judge {
    * honest servers: many tokens in an honest file fail verification if they were signed with a provider key
    * that most enrolment servers have not seen.
    */
-  forFile(): (value: unknown) => Promise<Verdict> {
-    const counts = new Map<Listed | undefined, number>()
+  forFile(): (value: unknown) => Promise<EntryValidation> {
+    const counts = new Map<IndexedVoter | undefined, number>()
     return async (value) => {
       const entry = readEntry(value)
       if (!entry.ok) return entry.error.detail
@@ -51,21 +51,21 @@ export class Judge {
     }
   }
 
-  async #judge(entry: Entry, charged: Listed | undefined): Promise<Verdict> {
+  async #judge(entry: Entry, charged: IndexedVoter | undefined): Promise<EntryValidation> {
     const id = createHash('sha256').update(JSON.stringify(entry)).digest('base64')
-    const verdict = this.#known.get(id) ?? (await this.#verify(entry, charged))
-    this.#known.set(id, verdict)
-    return verdict
+    const validation = this.#known.get(id) ?? (await this.#verify(entry, charged))
+    this.#known.set(id, validation)
+    return validation
   }
 
-  async #verify(entry: Entry, charged: Listed | undefined): Promise<Verdict> {
+  async #verify(entry: Entry, charged: IndexedVoter | undefined): Promise<EntryValidation> {
     const identified = await this.#check.identify(entry)
     if (!identified.ok) return identified.error.detail
     if (identified.value.person !== charged) return 'the token can be read in two ways'
     return this.#withTickets(identified.value)
   }
 
-  #withTickets(identified: Identified): Verdict {
+  #withTickets(identified: IdentifiedEntry): EntryValidation {
     const tickets = this.#check.tickets(identified)
     const { entry, ...logIn } = identified
     const listed = entry.tickets.map(({ credential }) => credential)

@@ -18,14 +18,14 @@ import { readInput, writeNewFile } from '../../office/files.ts'
 import { readEntry, TICKET } from '../entries/entry.ts'
 import { LONE_BALLOTS_BYTES_MAX } from '../limits.ts'
 import { readEntries } from './file.ts'
-import type { Judge } from './judge.ts'
-import type { Found } from './standing.ts'
+import type { EntryVerifier } from './judge.ts'
+import type { VerifiedEntry } from './standing.ts'
 
 const FILE = z.array(TICKET.refine(({ ballot = '' }) => parseAnyBallot(ballot).ok))
 
 const fileIn = (directory: string): string => join(directory, 'ballots.json')
 
-const idOf = ({ person, nonce }: Found): string => `${person.place}/${nonce}`
+const idOf = ({ person, nonce }: VerifiedEntry): string => `${person.place}/${nonce}`
 
 /**
  * Returns the entries for which at most half of the enrolment servers hold a copy with usable tickets. Only
@@ -33,10 +33,10 @@ const idOf = ({ person, nonce }: Found): string => `${person.place}/${nonce}`
  * voters.
  */
 export function loneAmong(
-  entries: readonly Found[],
-  copies: readonly Found[],
+  entries: readonly VerifiedEntry[],
+  copies: readonly VerifiedEntry[],
   servers: number,
-): readonly Found[] {
+): readonly VerifiedEntry[] {
   const held = new Map(entries.map((entry) => [idOf(entry), { entry, holders: new Set<number>() }]))
   for (const copy of copies.filter(({ problem }) => problem === undefined))
     for (const file of copy.files) if (file < servers) held.get(idOf(copy))?.holders.add(file)
@@ -48,9 +48,9 @@ export function loneAmong(
 
 /** Returns the tickets of `entries` with their verified ballots. `judge` must already have read the files. */
 export async function ballotsOf(
-  entries: readonly Found[],
+  entries: readonly VerifiedEntry[],
   paths: readonly string[],
-  judge: Judge,
+  judge: EntryVerifier,
 ): Promise<readonly HandedTicket[]> {
   const wanted = new Map(entries.map((entry) => [idOf(entry), entry]))
   const ballots: HandedTicket[] = []

@@ -23,32 +23,32 @@ import { fromHex } from '../../../core/base/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import type { VoterList } from '../../office/index.ts'
 import { EntryCheck } from '../entries/entry.ts'
-import { type Listed, missingColumn, People } from '../entries/people.ts'
-import { exchangesOf, type Terms, termsText } from '../entries/terms.ts'
+import { type IndexedVoter, missingColumn, VoterIndex } from '../entries/people.ts'
+import { exchangesOf, type EnrolmentTerms, termsText } from '../entries/terms.ts'
 import { FILE_NOTES_MAX, LONE_FILE_TRIES_MAX } from '../limits.ts'
 import { SESSIONS_RISK } from '../log-in/kinds.ts'
 import { ProviderKeys } from '../log-in/token.ts'
-import { agreeingFiles, commonKeys, type HeadFault, otherTerms, termsDiffer } from './agreement.ts'
-import { type Count, countsOf, heldIn, type Source } from './counts.ts'
+import { agreeingFiles, commonKeys, type HeadMismatch, otherTerms, termsDiffer } from './agreement.ts'
+import { type SelectionCount, countsOf, heldIn, type EvidenceSource } from './counts.ts'
 import { type EvidenceHead, readEntries, readHead } from './file.ts'
-import { Judge } from './judge.ts'
+import { EntryVerifier } from './judge.ts'
 import { ballotsOf, loneAmong } from './lone-ballots.ts'
 import { quoted, withAgreedNames } from './names.ts'
 import { capGroups } from './overfull.ts'
-import { type ConflictFault, type Found, standingEntries } from './standing.ts'
+import { type EntryConflict, type VerifiedEntry, resolveConflicts } from './standing.ts'
 import { chooseFiles, type EvidenceFile as File, isFinal } from './versions.ts'
 
 /** A person on a roll, with their credential or ticket. */
 export interface Enrollee {
-  readonly person: Listed
+  readonly person: IndexedVoter
   readonly credential: Uint8Array
 }
 
 /** A problem or a remark, with the enrolment server or the people concerned. */
-export interface MergeFault {
+export interface MergeWarning {
   readonly code:
-    | HeadFault['code']
-    | ConflictFault['code']
+    | HeadMismatch['code']
+    | EntryConflict['code']
     | 'sessions-accepted'
     | 'files-differ'
     | 'entries-invalid'
@@ -64,19 +64,19 @@ export interface MergeFault {
   readonly people: readonly string[]
 }
 
-export interface Merged {
-  readonly terms: Terms
+export interface MergedEvidence {
+  readonly terms: EnrolmentTerms
   readonly electionName: string
   /** The names of the registrars whose evidence files were used. */
   readonly desks: readonly string[]
   /** The first line of each enrolment server's newest file, even if that file was left out. */
   readonly given: readonly EvidenceHead[]
-  readonly people: People
+  readonly people: VoterIndex
   /** The people on each roll, by the id (UUID) of the roll's election or exchange. */
   readonly rolls: ReadonlyMap<string, readonly Enrollee[]>
   /** The number of people who have enrolled. */
   readonly enrolled: number
-  readonly faults: readonly MergeFault[]
+  readonly faults: readonly MergeWarning[]
 }
 
 export interface MergeSteps {
@@ -95,20 +95,20 @@ export interface MergeSteps {
 
 /** The result of the merge, and the results that other selections of evidence files would give. */
 export interface MergedChoices {
-  readonly merged: Merged
+  readonly merged: MergedEvidence
   /** The entries that most enrolment servers hold, including entries that do not count. */
-  readonly common: readonly Found[]
+  readonly common: readonly VerifiedEntry[]
   /** All entries with a verified log-in, from every file. */
-  readonly verified: readonly Found[]
+  readonly verified: readonly VerifiedEntry[]
   /** Yields the entries that would count with each selection of files. See {@link countsOf}. */
-  counts(): Iterable<Count>
+  counts(): Iterable<SelectionCount>
   /**
    * Returns the entries whose ballots are held by at most half of the enrolment servers. Considers the
    * entries on the merged rolls and the entries in `accepted`.
    */
-  lone(accepted: readonly Found[]): readonly Found[]
+  lone(accepted: readonly VerifiedEntry[]): readonly VerifiedEntry[]
   /** Reads the exchange ballots of `entries` from the evidence files. */
-  ballots(entries: readonly Found[]): Promise<readonly HandedTicket[]>
+  ballots(entries: readonly VerifiedEntry[]): Promise<readonly HandedTicket[]>
 }
 
 const FILES_DIFFER = 'it has signed files with different entries after the end, so none of its files counts'
@@ -133,14 +133,14 @@ export async function mergeChoices(
       'column-missing',
       `the list of voters has no column "${quoted(missing)}", which the servers compare with log-ins`,
     )
-  const people = new People(voters, terms.person, terms.assignsAddresses)
+  const people = new VoterIndex(voters, terms.person, terms.assignsAddresses)
   const provider = new ProviderKeys(keys, files.length === 1 ? LONE_FILE_TRIES_MAX : undefined)
-  const judge = new Judge(new EntryCheck(terms, people, provider))
-  const faults: MergeFault[] = [...weaknessOf(terms), ...differing, ...unknownKeys]
+  const judge = new EntryVerifier(new EntryCheck(terms, people, provider))
+  const faults: MergeWarning[] = [...weaknessOf(terms), ...differing, ...unknownKeys]
   let done = 0
   for (const [file, { path }] of files.entries()) {
     const refused = new Map<string, number>()
-    const replaced = new Set<Listed>()
+    const replaced = new Set<IndexedVoter>()
     const verdictOn = judge.forFile()
     for await (const kept of readEntries(path)) {
       const found = await verdictOn(kept.entry)
@@ -176,7 +176,7 @@ export async function mergeChoices(
   }
   const { valid } = judge
   const held = heldIn(valid, [...files.keys()])
-  const { standing, common, faults: conflicts } = standingEntries(held, files.length)
+  const { standing, common, faults: conflicts } = resolveConflicts(held, files.length)
   const { kept, dropped } = capGroups(standing, terms)
   for (const conflict of conflicts) faults.push(conflict)
   faults.push(...withoutRoom(dropped), ...misreadAmong(valid))
@@ -202,12 +202,12 @@ export async function mergeChoices(
   }
 }
 
-function weaknessOf({ acceptsSessions }: Terms): readonly MergeFault[] {
+function weaknessOf({ acceptsSessions }: EnrolmentTerms): readonly MergeWarning[] {
   const detail = `the servers have set acceptsSessions, so ${SESSIONS_RISK}`
   return acceptsSessions === true ? [{ code: 'sessions-accepted', detail, people: [] }] : []
 }
 
-function sourceOf(head: EvidenceHead, isCounting: boolean): Source {
+function sourceOf(head: EvidenceHead, isCounting: boolean): EvidenceSource {
   const isEarly = head.exportedAt !== undefined && !isFinal(head)
   return { registrar: head.key.registrar, isCounting, isEarly }
 }
@@ -216,7 +216,7 @@ function sourceOf(head: EvidenceHead, isCounting: boolean): Source {
 async function countingFiles(
   paths: readonly string[],
   { registrars, registrarName }: MergeSteps,
-): Promise<Pick<Merged, 'given' | 'faults'> & { readonly files: readonly File[] }> {
+): Promise<Pick<MergedEvidence, 'given' | 'faults'> & { readonly files: readonly File[] }> {
   const read = await Promise.all(paths.map(async (path) => ({ path, head: await readHead(path) })))
   refuseDoubles(read)
   refuseStrangers(read, registrars)
@@ -233,7 +233,7 @@ async function countingFiles(
   if (agreeing.length === 0) throw termsDiffer(named(counting))
   const heads = named(agreeing)
   const given = named(all)
-  const faults: MergeFault[] = []
+  const faults: MergeWarning[] = []
   for (const [i, head] of given.entries()) {
     if (agreeing.includes(all[i]!)) continue
     // Verify the file's signature. Otherwise a forged first line could exclude an honest server.
@@ -310,14 +310,14 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
  * each server gets its own list. In a shared list, a cheating server could add many false names to hide the
  * names that an honest server reports.
  */
-function replacedAt(registrar: string, replaced: ReadonlySet<Listed>): readonly MergeFault[] {
+function replacedAt(registrar: string, replaced: ReadonlySet<IndexedVoter>): readonly MergeWarning[] {
   if (replaced.size === 0) return []
   const people = [...replaced].sort((a, b) => a.place - b.place).map(({ name }) => name)
   const detail = 'it has had entries with different keys in their names. Ask them whether they enrolled again'
   return [{ code: 'entries-replaced', desk: registrar, people, detail }]
 }
 
-function misreadAmong(entries: readonly Found[]): readonly MergeFault[] {
+function misreadAmong(entries: readonly VerifiedEntry[]): readonly MergeWarning[] {
   const misread = new Set(entries.filter(({ isMisread }) => isMisread).map(({ person }) => person))
   if (misread.size === 0) return []
   const people = [...misread].sort((a, b) => a.place - b.place).map(({ name }) => name)
@@ -327,7 +327,7 @@ function misreadAmong(entries: readonly Found[]): readonly MergeFault[] {
   return [{ code: 'log-in-misread', detail, people }]
 }
 
-function withoutRoom(dropped: readonly Found[]): readonly MergeFault[] {
+function withoutRoom(dropped: readonly VerifiedEntry[]): readonly MergeWarning[] {
   if (dropped.length === 0) return []
   const detail =
     'their group of the exchange is full, so they are not on the roll. ' +
@@ -335,7 +335,7 @@ function withoutRoom(dropped: readonly Found[]): readonly MergeFault[] {
   return [{ code: 'group-full', detail, people: dropped.map(({ person }) => person.name) }]
 }
 
-function missingIn(file: number, registrar: string, entries: readonly Found[]): readonly MergeFault[] {
+function missingIn(file: number, registrar: string, entries: readonly VerifiedEntry[]): readonly MergeWarning[] {
   const missing = entries.filter(({ files }) => !files.has(file))
   if (missing.length === 0) return []
   return [
@@ -352,8 +352,8 @@ function missingIn(file: number, registrar: string, entries: readonly Found[]): 
 }
 
 function rollsOf(
-  { election, exchanges }: Terms,
-  entries: readonly Found[],
+  { election, exchanges }: EnrolmentTerms,
+  entries: readonly VerifiedEntry[],
 ): ReadonlyMap<string, readonly Enrollee[]> {
   const rolls = new Map<string, Enrollee[]>()
   if (exchanges.length === 0) rolls.set(election, [])

@@ -8,21 +8,21 @@
  * of the voters' page choose a new group on each attempt.
  */
 import { groupBy } from '../../../core/base/index.ts'
-import type { Exchange } from '../../../core/election/internal.ts'
+import type { ExchangeTerms } from '../../../core/election/internal.ts'
 import { MAX_MIXED, MAX_VOTERS } from '../../../core/ledger/index.ts'
-import { exchangesOf, type Terms } from '../entries/terms.ts'
-import type { Found } from './standing.ts'
+import { exchangesOf, type EnrolmentTerms } from '../entries/terms.ts'
+import type { VerifiedEntry } from './standing.ts'
 
 /**
  * The entries that fit into their groups, and the entries that do not. Both lists keep the original order.
  */
-export interface Capped {
-  readonly kept: readonly Found[]
-  readonly dropped: readonly Found[]
+export interface CappedEntries {
+  readonly kept: readonly VerifiedEntry[]
+  readonly dropped: readonly VerifiedEntry[]
 }
 
 /** Returns the maximum number of tickets on the roll of an exchange. */
-export function maxTickets({ isLarge }: Exchange): number {
+export function maxTickets({ isLarge }: ExchangeTerms): number {
   return isLarge ? MAX_VOTERS : MAX_MIXED
 }
 
@@ -31,15 +31,15 @@ export function maxTickets({ isLarge }: Exchange): number {
  * reserve exchange, so that the person can be sent a letter instead. Entries are never dropped to make room
  * for tickets sent by letter, because the registrar who makes the letters knows the codes in them.
  */
-export function capGroups(entries: readonly Found[], terms: Pick<Terms, 'exchanges'>): Capped {
+export function capGroups(entries: readonly VerifiedEntry[], terms: Pick<EnrolmentTerms, 'exchanges'>): CappedEntries {
   const exchanges = exchangesOf(terms)
   const groups = groupBy(exchanges, ([, { weight, group }]) => `${weight}/${group}`)
-  const dropped = new Set<Found>()
+  const dropped = new Set<VerifiedEntry>()
   for (const group of groups.values()) {
     const uuids = group.map(([uuid]) => uuid)
     const own = entries.filter(({ tickets }) => tickets.some(({ election }) => uuids.includes(election)))
-    const most = Math.min(...uuids.map((uuid) => maxTickets(exchanges.get(uuid)!)))
-    if (own.length > most) for (const entry of byTurns(own).slice(most)) dropped.add(entry)
+    const max = Math.min(...uuids.map((uuid) => maxTickets(exchanges.get(uuid)!)))
+    if (own.length > max) for (const entry of byTurns(own).slice(max)) dropped.add(entry)
   }
   return {
     kept: entries.filter((entry) => !dropped.has(entry)),
@@ -52,7 +52,7 @@ export function capGroups(entries: readonly Found[], terms: Pick<Terms, 'exchang
  * first. Entries are dropped from the end of this order, so the server with the most entries loses entries
  * first.
  */
-function byTurns(entries: readonly Found[]): readonly Found[] {
+function byTurns(entries: readonly VerifiedEntry[]): readonly VerifiedEntry[] {
   const seen = new Map<string, number>()
   return entries
     .toSorted((a, b) => a.issuedAt - b.issuedAt || a.person.place - b.person.place)

@@ -26,11 +26,11 @@
  *   voter. A later log-in that a cheating server obtains can still replace the entry.
  */
 
-import type { Identified } from '../entries/entry.ts'
-import type { Listed } from '../entries/people.ts'
+import type { IdentifiedEntry } from '../entries/entry.ts'
+import type { IndexedVoter } from '../entries/people.ts'
 
 /** An entry in the evidence whose log-in is verified. */
-export interface Found extends Omit<Identified, 'entry'> {
+export interface VerifiedEntry extends Omit<IdentifiedEntry, 'entry'> {
   /** The tickets that match the person's weight, and so go on a roll. */
   readonly tickets: readonly { readonly election: string; readonly credential: string }[]
   /** Why the tickets of this copy cannot be used. If set, `tickets` is empty. */
@@ -44,7 +44,7 @@ export interface Found extends Omit<Identified, 'entry'> {
 }
 
 /** An entry with all its copies, which may differ in their tokens and proofs. */
-interface Held extends Found {
+interface Held extends VerifiedEntry {
   /** Whether more than half of the enrolment servers hold the entry. */
   readonly isCommon: boolean
 }
@@ -58,7 +58,7 @@ type Conflict =
   | 'ticket-shared'
 
 /** A conflict between entries, with the names of the people concerned. */
-export interface ConflictFault {
+export interface EntryConflict {
   readonly code: Conflict | 'key-shared'
   readonly detail: string
   readonly people: readonly string[]
@@ -89,18 +89,18 @@ const KEY_SHARED =
 
 interface PersonStatus {
   /** The entries that count: at most one for each person, in the order of the list of voters. */
-  readonly standing: readonly Found[]
+  readonly standing: readonly VerifiedEntry[]
   /** The entries that most enrolment servers hold, including entries that do not count. */
-  readonly common: readonly Found[]
-  readonly faults: readonly ConflictFault[]
+  readonly common: readonly VerifiedEntry[]
+  readonly faults: readonly EntryConflict[]
 }
 
 /** Decides which entries count, and names the people with conflicts. */
-export function standingEntries(entries: readonly Found[], servers: number): PersonStatus {
+export function resolveConflicts(entries: readonly VerifiedEntry[], servers: number): PersonStatus {
   const ofPeople = [...grouped(entries, ({ person }) => [person.place])].sort(([a], [b]) => a - b)
   const conflicts: { readonly code: Conflict; readonly name: string }[] = []
-  const chosen: Found[] = []
-  const common: Found[] = []
+  const chosen: VerifiedEntry[] = []
+  const common: VerifiedEntry[] = []
   for (const [, own] of ofPeople) {
     const held = [...grouped(own, ({ nonce }) => [nonce]).values()].map((copies) => joined(copies, servers))
     common.push(...held.filter(({ isCommon }) => isCommon))
@@ -134,15 +134,15 @@ export function standingEntries(entries: readonly Found[], servers: number): Per
  * reveal the key's owner.
  */
 export function sharedKeys(
-  holders: readonly Found[],
-  entries: readonly Found[],
+  holders: readonly VerifiedEntry[],
+  entries: readonly VerifiedEntry[],
   servers: number,
-): ReadonlyMap<Found, ConflictFault> {
-  const owners = new Map<string, readonly Listed[]>()
+): ReadonlyMap<VerifiedEntry, EntryConflict> {
+  const owners = new Map<string, readonly IndexedVoter[]>()
   for (const [ticket, copies] of grouped(entries, ({ listed }) => new Set(listed)))
     if (copies.some(({ person }) => person !== copies[0]!.person))
       owners.set(ticket, ownersOf(ticket, copies, servers))
-  const shared = new Map<Found, ConflictFault>()
+  const shared = new Map<VerifiedEntry, EntryConflict>()
   for (const holder of holders) {
     const other = holder.listed
       .flatMap((ticket) => owners.get(ticket) ?? [])
@@ -164,7 +164,7 @@ export function sharedKeys(
  *
  * Claims with the same nonce never tie: the person who comes first in the list of voters wins.
  */
-function ownersOf(ticket: string, copies: readonly Found[], servers: number): readonly Listed[] {
+function ownersOf(ticket: string, copies: readonly VerifiedEntry[], servers: number): readonly IndexedVoter[] {
   const proofs = copies.filter((one) => one.isProven && countingIn(one).includes(ticket))
   const proven = new Set(proofs.map(({ nonce }) => nonce))
   const compare = (a: Held, b: Held): number =>
@@ -185,14 +185,14 @@ function ownersOf(ticket: string, copies: readonly Found[], servers: number): re
  * Merges the copies of an entry. The merged log-in time is the latest time t for which most enrolment servers
  * hold a copy with a log-in at t or later. A single server therefore cannot change the time.
  */
-function joined(copies: readonly Found[], servers: number): Held {
+function joined(copies: readonly VerifiedEntry[], servers: number): Held {
   const latestFirst = copies.toSorted((a, b) => b.at - a.at)
   const isProven = copies.some((one) => one.isProven)
   const { issuedAt, client } = copies.toSorted(
     (a, b) => a.issuedAt - b.issuedAt || (a.client < b.client ? -1 : 1),
   )[0]!
   const files = new Set<number>()
-  let reached: Found | undefined
+  let reached: VerifiedEntry | undefined
   for (const copy of latestFirst) {
     for (const file of copy.files) files.add(file)
     if (2 * files.size > servers) reached ??= copy
@@ -218,7 +218,7 @@ function choose(held: readonly Held[]): { readonly entry?: Held; readonly confli
   return { entry: latest, conflict: isContested ? 'entries-outvoted' : 'entries-replaced' }
 }
 
-function countingIn({ tickets }: Found): readonly string[] {
+function countingIn({ tickets }: VerifiedEntry): readonly string[] {
   return tickets.map(({ credential }) => credential)
 }
 

@@ -18,7 +18,7 @@ export interface EvidenceFile {
 }
 
 /** The newest file of each enrolment server, in the order of the registrars' keys. */
-export interface Chosen<T> {
+export interface ChosenEvidence<T> {
   readonly counting: readonly T[]
   /** The newest file of each server that has signed final files with different entries. */
   readonly leftOut: readonly T[]
@@ -33,7 +33,7 @@ export function isFinal({ exportedAt, terms }: EvidenceHead): boolean {
  * Chooses one file for each enrolment server. The order of `files` matters only if none of a server's files
  * has an export time. In that case the server's last file is chosen.
  */
-export async function chooseFiles<T extends EvidenceFile>(files: readonly T[]): Promise<Chosen<T>> {
+export async function chooseFiles<T extends EvidenceFile>(files: readonly T[]): Promise<ChosenEvidence<T>> {
   const counting: T[] = []
   const leftOut: T[] = []
   for (const key of [...new Set(files.map(({ head }) => head.key.registrar))].sort()) {

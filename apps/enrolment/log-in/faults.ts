@@ -7,7 +7,7 @@ import type { EntryCheck } from '../entries/entry.ts'
 import { FAILURE_LOG_MS, TOKEN_LENGTH_MAX } from '../limits.ts'
 import type { DayCount } from '../serving/day-count.ts'
 import {
-  ageProblem,
+  ageError,
   hasPublicSignature,
   isStrongEnough,
   logInTime,
@@ -15,7 +15,7 @@ import {
   unverifiedParts,
 } from './token.ts'
 
-export type Fault =
+export type ProviderFailure =
   | 'client-refused'
   | 'request-refused'
   | 'other-issuer'
@@ -35,7 +35,7 @@ export type Fault =
 const PROXY = 'behind a proxy, HTTPS_PROXY and NO_PROXY'
 
 /** What each fault means, and what the registrar can do. */
-export const ADVICE: Readonly<Record<Fault, string>> = {
+export const ADVICE: Readonly<Record<ProviderFailure, string>> = {
   'client-refused':
     'the provider refuses this server; check provider.clientId and provider.authentication, ' +
     'and whether the secret is wrong or has expired',
@@ -70,7 +70,7 @@ export const ADVICE: Readonly<Record<Fault, string>> = {
 }
 
 /** The error codes of Node.js and of the OpenID library, by their fault. */
-const CODES: readonly (readonly [RegExp, Fault])[] = [
+const CODES: readonly (readonly [RegExp, ProviderFailure])[] = [
   [/CERT|^UNABLE_TO_VERIFY/, 'certificate'],
   [/^(ENOTFOUND|EAI_AGAIN)$/, 'unknown-host'],
   [/^(UND_ERR_(ABORTED|PRX)|settings-invalid)/, 'proxy'],
@@ -79,30 +79,30 @@ const CODES: readonly (readonly [RegExp, Fault])[] = [
 ]
 
 /** Returns the fault behind the error of a request. */
-export function faultOf(error: unknown): Fault {
+export function providerFailureOf(error: unknown): ProviderFailure {
   if (!(error instanceof Error)) return 'wrong-answer'
   const { code } = error as NodeJS.ErrnoException
   const name = typeof code === 'string' ? code : error.name
-  return CODES.find(([pattern]) => pattern.test(name))?.[1] ?? faultOf(error.cause)
+  return CODES.find(([pattern]) => pattern.test(name))?.[1] ?? providerFailureOf(error.cause)
 }
 
 /** Returns the faults for which an entry with this token, straight from the provider, will be refused. */
-export function tokenFaults(token: string, { terms, people }: EntryCheck, now: number): readonly Fault[] {
+export function tokenFailures(token: string, { terms, people }: EntryCheck, now: number): readonly ProviderFailure[] {
   if (token.length > TOKEN_LENGTH_MAX) return ['wrong-answer']
   const [idToken = {}, person = idToken] = unverifiedParts(token)
-  const faults: Fault[] = []
+  const faults: ProviderFailure[] = []
   if (!token.split(TOKEN_SEPARATOR).every(hasPublicSignature)) faults.push('signature')
   if (!isStrongEnough(idToken, terms)) faults.push('weak-log-in')
   const at = logInTime(idToken, terms)
   if (!at.ok) faults.push('no-fresh-log-in')
-  else if (ageProblem(at.value, now) !== undefined) faults.push('clock')
+  else if (ageError(at.value, now) !== undefined) faults.push('clock')
   if (Object.keys(terms.person).some((claim) => person[claim] === undefined)) faults.push('claim-missing')
   else if (people.isUnverified(person)) faults.push('email-unverified')
   return faults
 }
 
 /** Counts every fault, but logs each kind once a day, because more lines would show when people log in. */
-export class FaultLog {
+export class ProviderFailureLog {
   readonly #count: DayCount
   readonly #logger: Logger
   readonly #now: () => number
@@ -119,7 +119,7 @@ export class FaultLog {
     return this.#now() - this.#refusedAt < FAILURE_LOG_MS
   }
 
-  add(fault: Fault): void {
+  add(fault: ProviderFailure): void {
     if (fault === 'client-refused') this.#refusedAt = this.#now()
     if (this.#count.add(`fault-${fault}`) === 1)
       this.#logger.error('log-ins fail', { fault, reason: ADVICE[fault] })

@@ -3,22 +3,22 @@
  * evidence, because a provider stops publishing its old keys.
  */
 import type { Logger } from '../../../node/log.ts'
-import type { Book } from '../entries/book.ts'
+import type { EntryStore } from '../entries/book.ts'
 import { KEYS_INTERVAL_MS, PROVIDER_PAUSE_MS } from '../limits.ts'
 import { ADVICE } from './faults.ts'
-import { type Provider, ProviderError } from './provider.ts'
+import { type OidcProvider, ProviderError } from './provider.ts'
 import { ProviderKeys } from './token.ts'
 
-export class KeyWatch {
+export class ProviderKeyCache {
   readonly keys: ProviderKeys
-  readonly #book: Book
-  readonly #provider: Provider
+  readonly #book: EntryStore
+  readonly #provider: OidcProvider
   readonly #logger: Logger
   readonly #timer: NodeJS.Timeout
   #reading: Promise<void> | undefined
   #isDown = false
 
-  private constructor(keys: ProviderKeys, book: Book, provider: Provider, logger: Logger) {
+  private constructor(keys: ProviderKeys, book: EntryStore, provider: OidcProvider, logger: Logger) {
     this.keys = keys
     this.#book = book
     this.#provider = provider
@@ -28,8 +28,8 @@ export class KeyWatch {
   }
 
   /** Starts with the stored keys. Works even if the provider is unreachable. */
-  static async start(book: Book, provider: Provider, logger: Logger): Promise<KeyWatch> {
-    const watch = new KeyWatch(new ProviderKeys(await book.keys()), book, provider, logger)
+  static async start(book: EntryStore, provider: OidcProvider, logger: Logger): Promise<ProviderKeyCache> {
+    const watch = new ProviderKeyCache(new ProviderKeys(await book.keys()), book, provider, logger)
     await watch.read().catch(() => {})
     return watch
   }

@@ -8,7 +8,7 @@
  * without its query.
  */
 import { createCipheriv, createDecipheriv, createHash, createHmac, randomBytes } from 'node:crypto'
-import { fromJson, RecentMap } from '../../../core/base/index.ts'
+import { fromJson, LruMap } from '../../../core/base/index.ts'
 import { LOG_IN_MS, LONG_RETURNS_MAX } from '../limits.ts'
 
 export interface LogInState {
@@ -45,7 +45,7 @@ export class LogInStates {
   readonly #now: () => number
   readonly #pages: ReadonlyMap<string, string>
   readonly #lengthMax: number
-  readonly #longReturns = new RecentMap<string>(LONG_RETURNS_MAX)
+  readonly #longReturns = new LruMap<string>(LONG_RETURNS_MAX)
 
   /**
    * `secret` is one of this enrolment server's private keys. The encryption key is derived from it, so log-in

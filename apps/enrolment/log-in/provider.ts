@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto'
 import type { JWK } from 'jose'
 import * as oidc from 'openid-client'
-import { fetchOutside } from '../../office/outgoing.ts'
+import { fetchThroughProxy } from '../../office/outgoing.ts'
 import { isThisMachine } from '../../office/output/mail/server.ts'
 import {
   PROVIDER_KEYS_BYTES_MAX,
@@ -15,7 +15,7 @@ import {
   QUOTE_LENGTH_MAX,
 } from '../limits.ts'
 import { authenticationOf } from './authentication.ts'
-import { ADVICE, type Fault, faultOf } from './faults.ts'
+import { ADVICE, type ProviderFailure, providerFailureOf } from './faults.ts'
 import type { RequestSettings } from './kinds.ts'
 import { hasPublicSignature, isUserinfoOf, TOKEN_SEPARATOR, unverifiedClaims } from './token.ts'
 
@@ -46,15 +46,15 @@ export interface LogInRequest {
 export class ProviderError extends Error {
   readonly code: 'provider-down' | 'not-logged-in' | 'token-invalid'
   /** Undefined if the registrar has nothing to correct, as when the person gave up. */
-  readonly fault: Fault | undefined
-  constructor(code: ProviderError['code'], message: string, cause?: unknown, fault?: Fault) {
+  readonly fault: ProviderFailure | undefined
+  constructor(code: ProviderError['code'], message: string, cause?: unknown, fault?: ProviderFailure) {
     super(fault === undefined ? message : `${message}: ${ADVICE[fault]}`, { cause })
     this.code = code
     this.fault = fault
   }
 }
 
-export class Provider {
+export class OidcProvider {
   readonly #settings: ProviderSettings
   #configuration: Promise<oidc.Configuration> | undefined
 
@@ -165,7 +165,7 @@ export class Provider {
     const { jwks_uri: place } = (await this.#discover()).serverMetadata()
     try {
       if (place === undefined) throw new Error('the provider names no keys')
-      const answer = await fetchOutside(place, {
+      const answer = await fetchThroughProxy(place, {
         redirect: 'error',
         headers: { accept: 'application/json' },
         signal: AbortSignal.timeout(PROVIDER_TIMEOUT_MS),
@@ -213,7 +213,7 @@ export class Provider {
     const authentication = authenticationOf(this.#settings, clientSecret)
     const found = oidc
       .discovery(place, clientId, { [oidc.clockTolerance]: 120 }, authentication, {
-        [oidc.customFetch]: (address, init) => fetchOutside(address, init as RequestInit),
+        [oidc.customFetch]: (address, init) => fetchThroughProxy(address, init as RequestInit),
         timeout: PROVIDER_TIMEOUT_MS / 1000,
         ...(isThisMachine(server.hostname) && { execute: [oidc.allowInsecureRequests] }),
       })
@@ -236,7 +236,7 @@ export class Provider {
 
 function down(cause: unknown): ProviderError {
   if (cause instanceof ProviderError) return cause
-  return new ProviderError('provider-down', 'the identity provider does not answer', cause, faultOf(cause))
+  return new ProviderError('provider-down', 'the identity provider does not answer', cause, providerFailureOf(cause))
 }
 
 function isClientRefused(error: unknown): boolean {
@@ -260,6 +260,6 @@ function tokenError(error: unknown): ProviderError {
       : new ProviderError('token-invalid', 'the provider gives no token', error, 'request-refused')
   const code = error instanceof oidc.ClientError ? error.code : undefined
   return code !== undefined && /JWT|CLAIM|ATTRIBUTE|INVALID_RESPONSE/.test(code)
-    ? new ProviderError('token-invalid', 'the provider sent a wrong token', error, faultOf(error))
+    ? new ProviderError('token-invalid', 'the provider sent a wrong token', error, providerFailureOf(error))
     : down(error)
 }

@@ -8,7 +8,7 @@
 import { randomBytes } from 'node:crypto'
 import { REFERENCE_MS, REFERENCES_MAX } from '../limits.ts'
 
-export class References {
+export class TokenReferences {
   /** The tokens by reference, oldest first. They are only in memory: after a restart, people log in again. */
   readonly #tokens = new Map<string, { readonly token: string; readonly until: number }>()
   readonly #now: () => number

@@ -23,8 +23,8 @@
  */
 import { createHash } from 'node:crypto'
 import { compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'
-import { fromUtf8, ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
-import type { Claims } from '../entries/people.ts'
+import { fromUtf8, ok, type CodedError, type Result, refuse } from '../../../core/base/index.ts'
+import type { IdentityClaims } from '../entries/people.ts'
 import { BACKDATED_S, CLOCK_SKEW_S, ENTRY_AGE_S, FRESH_S, TOKEN_LENGTH_MAX } from '../limits.ts'
 
 /** The requirements for a token. */
@@ -44,9 +44,9 @@ export interface TokenRule {
 }
 
 /** A verified token. */
-export interface LogIn {
+export interface VerifiedLogIn {
   /** The claims about the person. */
-  readonly claims: Claims
+  readonly claims: IdentityClaims
   /** When the person proved who they are, in seconds since 1970. */
   readonly at: number
   /** The date of the ID token (`iat`). */
@@ -114,7 +114,7 @@ export class ProviderKeys {
   }
 
   /** Returns the claims of a signed token; undefined if none of the keys has signed it. */
-  async verify(token: string): Promise<Claims | undefined> {
+  async verify(token: string): Promise<IdentityClaims | undefined> {
     const header = headerOf(token)
     if (header === undefined || !ALGORITHMS.includes(header.alg)) return undefined
     let tries = 0
@@ -128,7 +128,7 @@ export class ProviderKeys {
           algorithms: [header.alg],
         })
         const claims = JSON.parse(fromUtf8(payload) ?? '') as unknown
-        return typeof claims === 'object' && claims !== null ? (claims as Claims) : undefined
+        return typeof claims === 'object' && claims !== null ? (claims as IdentityClaims) : undefined
       } catch {
         // This key is of the wrong type or did not sign the token, so try the next key.
       }
@@ -145,7 +145,7 @@ export function keyId({ kty, n, e, crv, x, y }: JWK): string {
 }
 
 /** Returns the unverified claims of the ID token and of its userinfo answer. A malformed part has none. */
-export function unverifiedParts(token: string): readonly Claims[] {
+export function unverifiedParts(token: string): readonly IdentityClaims[] {
   return token.split(TOKEN_SEPARATOR, 2).map((part) => {
     try {
       return decodeJwt(part)
@@ -156,7 +156,7 @@ export function unverifiedParts(token: string): readonly Claims[] {
 }
 
 /** Returns a token's claims about the person, without verifying them. */
-export function unverifiedClaims(token: string): Claims {
+export function unverifiedClaims(token: string): IdentityClaims {
   return unverifiedParts(token).at(-1)!
 }
 
@@ -166,7 +166,7 @@ export function hasPublicSignature(token: string): boolean {
 }
 
 /** Whether the way of logging in is one of those that the rule accepts. */
-export function isStrongEnough(claims: Claims, { acr }: Pick<TokenRule, 'acr'>): boolean {
+export function isStrongEnough(claims: IdentityClaims, { acr }: Pick<TokenRule, 'acr'>): boolean {
   return acr.length === 0 || acr.includes(String(claims.acr))
 }
 
@@ -186,7 +186,7 @@ export async function verifyToken(
   nonce: string,
   keys: ProviderKeys,
   rule: TokenRule,
-): Promise<Result<LogIn, Refusal<'token-invalid'>>> {
+): Promise<Result<VerifiedLogIn, CodedError<'token-invalid'>>> {
   const { issuer, audiences, signedUserinfo = false } = rule
   if (token.length > TOKEN_LENGTH_MAX) return wrong(`the token has more than ${TOKEN_LENGTH_MAX} characters`)
   const [idToken = '', ...answers] = token.split(TOKEN_SEPARATOR, 3)
@@ -214,7 +214,7 @@ export async function verifyToken(
  * Whether a userinfo answer is about the person of an ID token. A `sub` can mean another person at another
  * client, and an old answer can have a name or an address that the person has lost.
  */
-export function isUserinfoOf(idToken: Claims, { iss, aud, sub, iat }: Claims, client: string): boolean {
+export function isUserinfoOf(idToken: IdentityClaims, { iss, aud, sub, iat }: IdentityClaims, client: string): boolean {
   const isSamePerson = typeof sub === 'string' && sub === idToken.sub
   const isSameTime = typeof iat === 'number' && Math.abs(iat - Number(idToken.iat)) <= CLOCK_SKEW_S
   return iss === idToken.iss && [aud].flat().includes(client) && isSamePerson && isSameTime
@@ -222,9 +222,9 @@ export function isUserinfoOf(idToken: Claims, { iss, aud, sub, iat }: Claims, cl
 
 /** Returns the time of an ID token's log-in in seconds since 1970. Refuses a log-in that is not new. */
 export function logInTime(
-  { auth_time: authenticated, iat }: Claims,
+  { auth_time: authenticated, iat }: IdentityClaims,
   { backdatesTokens, acceptsSessions }: Pick<TokenRule, 'backdatesTokens' | 'acceptsSessions'>,
-): Result<number, Refusal<'token-invalid'>> {
+): Result<number, CodedError<'token-invalid'>> {
   if (!Number.isSafeInteger(iat) || !(acceptsSessions || Number.isSafeInteger(authenticated)))
     return wrong('the token does not say when the person logged in')
   const made = Number(iat) + (backdatesTokens ? BACKDATED_S : 0)
@@ -234,13 +234,13 @@ export function logInTime(
 }
 
 /** Says why a log-in at `at` (in seconds) cannot count at `now` (in milliseconds); undefined if it can. */
-export function ageProblem(at: number, now: number): string | undefined {
+export function ageError(at: number, now: number): string | undefined {
   const age = now / 1000 - at
   if (age < -CLOCK_SKEW_S) return "the log-in is dated in the future; check the server's clock"
   return age > ENTRY_AGE_S ? 'the log-in is too old; a new one is needed' : undefined
 }
 
-function wrong(detail: string): Result<never, Refusal<'token-invalid'>> {
+function wrong(detail: string): Result<never, CodedError<'token-invalid'>> {
   return refuse('token-invalid', detail)
 }
 

@@ -7,21 +7,21 @@
  * accepted first.
  */
 import { fromHex } from '../../../core/base/index.ts'
-import type { Listed } from '../entries/people.ts'
+import type { IndexedVoter } from '../entries/people.ts'
 import { exchangesOf } from '../entries/terms.ts'
-import type { Count } from '../evidence/counts.ts'
-import type { Enrollee, Merged, MergedChoices, MergeFault } from '../evidence/merge.ts'
-import { type Found, sharedKeys } from '../evidence/standing.ts'
+import type { SelectionCount } from '../evidence/counts.ts'
+import type { Enrollee, MergedEvidence, MergedChoices, MergeWarning } from '../evidence/merge.ts'
+import { type VerifiedEntry, sharedKeys } from '../evidence/standing.ts'
 
 /** The people on an accepted roll. */
 interface Named {
   /** One entry for each key of the roll. */
-  readonly entries: readonly Found[]
+  readonly entries: readonly VerifiedEntry[]
   /**
    * Everyone who might have appeared on this roll, according to the evidence files of any registrar that
    * signed it.
    */
-  readonly claimants: ReadonlySet<Listed>
+  readonly claimants: ReadonlySet<IndexedVoter>
 }
 
 const DETAILS = {
@@ -38,7 +38,7 @@ export function withAcceptedRolls(
   { merged, common, verified, counts }: MergedChoices,
   accepted: ReadonlyMap<string, string>,
   hashOf: (roll: readonly Enrollee[]) => string,
-): Merged & { readonly acceptedEntries: readonly Found[] } {
+): MergedEvidence & { readonly acceptedEntries: readonly VerifiedEntry[] } {
   if (accepted.size === 0) return { ...merged, acceptedEntries: [] }
   const { terms, desks: servers } = merged
   const exchanges = exchangesOf(terms)
@@ -49,7 +49,7 @@ export function withAcceptedRolls(
    * Whether one of `entries` uses a key that belongs to another person. Such an entry counts only because
    * this selection of files leaves out the real owner's entry.
    */
-  const hasTakenKey = (entries: readonly Found[], { held }: Count): boolean => {
+  const hasTakenKey = (entries: readonly VerifiedEntry[], { held }: SelectionCount): boolean => {
     const others = entries.filter(({ person, nonce }) => nonces.get(person) !== nonce)
     return others.length > 0 && sharedKeys(others, [...common, ...held()], servers.length).size > 0
   }
@@ -57,7 +57,7 @@ export function withAcceptedRolls(
   const named = new Map<string, Named>()
   const groupOf = (uuid: string): string => `${exchanges.get(uuid)?.weight} ${exchanges.get(uuid)?.group}`
   /** Removes the people who are on another group's accepted roll, as the signers of this roll did. */
-  const withoutOtherGroups = (election: string, entries: readonly Found[]): readonly Found[] => {
+  const withoutOtherGroups = (election: string, entries: readonly VerifiedEntry[]): readonly VerifiedEntry[] => {
     const others = [...named].filter(([uuid]) => groupOf(uuid) !== groupOf(election))
     return entries.filter(({ person }) => !others.some(([, { claimants }]) => claimants.has(person)))
   }
@@ -79,7 +79,7 @@ export function withAcceptedRolls(
       if (found !== undefined) named.set(election, found)
     }
   }
-  const leftOut = new Set<Listed>()
+  const leftOut = new Set<IndexedVoter>()
   for (const [election, whole] of merged.rolls) {
     const entries = named.get(election)?.entries ?? withoutOtherGroups(election, own)
     const roll = rollOf(election, entries)
@@ -97,16 +97,16 @@ export function withAcceptedRolls(
   return { ...merged, rolls, faults, acceptedEntries }
 }
 
-function withoutRepeats(faults: readonly MergeFault[]): readonly MergeFault[] {
+function withoutRepeats(faults: readonly MergeWarning[]): readonly MergeWarning[] {
   return [...new Map(faults.map((fault) => [JSON.stringify(fault), fault])).values()]
 }
 
-function withoutKey({ entries, claimants }: Named): readonly Listed[] {
+function withoutKey({ entries, claimants }: Named): readonly IndexedVoter[] {
   const owners = new Set(entries.map(({ person }) => person))
   return [...claimants].filter((person) => !owners.has(person))
 }
 
-function faultOf(code: keyof typeof DETAILS, listed: ReadonlySet<Listed>): readonly MergeFault[] {
+function faultOf(code: keyof typeof DETAILS, listed: ReadonlySet<IndexedVoter>): readonly MergeWarning[] {
   const people = [...listed].sort((a, b) => a.place - b.place).map(({ name }) => name)
   return people.length === 0 ? [] : [{ code, detail: DETAILS[code], people }]
 }
@@ -122,16 +122,16 @@ function faultOf(code: keyof typeof DETAILS, listed: ReadonlySet<Listed>): reado
  */
 function namedRoll(
   election: string,
-  own: readonly Found[],
+  own: readonly VerifiedEntry[],
   servers: number,
-  matching: readonly Count[],
+  matching: readonly SelectionCount[],
 ): Named | undefined {
-  const keyOf = (entry: Found): string | undefined => keyIn(election, entry)
+  const keyOf = (entry: VerifiedEntry): string | undefined => keyIn(election, entry)
   const ownEntries = new Map(own.map((entry) => [entry.person, entry]))
-  const isCommon = ({ files }: Found): boolean => 2 * files.size > servers
+  const isCommon = ({ files }: VerifiedEntry): boolean => 2 * files.size > servers
   // Even an honest server's file can contain a key that the voter later replaced, if the file was exported
   // before enrolment ended.
-  const isReplaced = (entry: Found): boolean => {
+  const isReplaced = (entry: VerifiedEntry): boolean => {
     const current = ownEntries.get(entry.person)
     return current !== undefined && current.nonce !== entry.nonce && isCommon(current)
   }
@@ -156,11 +156,11 @@ function namedRoll(
 }
 
 /** Returns the key that an entry puts on the roll of an election or exchange. */
-function keyIn(election: string, { tickets }: Found): string | undefined {
+function keyIn(election: string, { tickets }: VerifiedEntry): string | undefined {
   return tickets.find((ticket) => ticket.election === election)?.credential
 }
 
-function rollOf(election: string, entries: readonly Found[]): readonly Enrollee[] {
+function rollOf(election: string, entries: readonly VerifiedEntry[]): readonly Enrollee[] {
   return entries.flatMap((entry) => {
     const key = keyIn(election, entry)
     return key === undefined ? [] : [{ person: entry.person, credential: fromHex(key, 32)! }]

@@ -6,17 +6,17 @@
 import { join } from 'node:path'
 import { listText, shell, toHex } from '../../../core/base/index.ts'
 import { isUuid, type RollEntry, rollEntries } from '../../../core/election/index.ts'
-import { type Exchange, isReserveOf } from '../../../core/election/internal.ts'
+import { type ExchangeTerms, isReserveOf } from '../../../core/election/internal.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { warn } from '../../office/message.ts'
-import { Directory } from '../../office/reading/voters/directory.ts'
+import { PersonDirectory } from '../../office/reading/voters/directory.ts'
 import { finderOf, labelOf } from '../../office/register/codes/compare.ts'
 import { registerIn } from '../../office/register/codes/credentials-file.ts'
 import { readRegisterFile } from '../../office/register/codes/register.ts'
 import { readRoll } from '../../office/register/codes/roll.ts'
 import type { Reporter } from '../../office/reporter.ts'
-import type { Listed, People } from '../entries/people.ts'
+import type { IndexedVoter, VoterIndex } from '../entries/people.ts'
 import type { Enrollee } from '../evidence/merge.ts'
 import { maxTickets } from '../evidence/overfull.ts'
 
@@ -44,11 +44,11 @@ export interface LetterRoll {
 export async function readLetters(
   options: readonly string[],
   rolls: ReadonlyMap<string, readonly Enrollee[]>,
-  people: People,
-  exchanges: ReadonlyMap<string, Exchange>,
+  people: VoterIndex,
+  exchanges: ReadonlyMap<string, ExchangeTerms>,
   reporter?: Pick<Reporter, 'warn'>,
 ): Promise<readonly LetterRoll[]> {
-  const known = new Directory<Listed>(people.all)
+  const known = new PersonDirectory<IndexedVoter>(people.all)
   const find = finderOf(people.all, known)
   const enrolled = new Set([...rolls.values()].flatMap((all) => all.map(({ person }) => person.place)))
   const holdersIn = async (election: string, register: string): Promise<readonly Enrollee[]> => {
@@ -155,7 +155,7 @@ function requireNewKeys(
   letters: readonly LetterRoll[],
   rolls: ReadonlyMap<string, readonly Enrollee[]>,
 ): void {
-  const owners = new Map<string, Listed>()
+  const owners = new Map<string, IndexedVoter>()
   for (const { person, credential } of [...rolls.values()].flat()) owners.set(toHex(credential), person)
   const requireFree = (election: string, credential: Uint8Array): void => {
     const owner = owners.get(toHex(credential))
@@ -178,7 +178,7 @@ function requireNewKeys(
 function requireRoom(
   letters: readonly LetterRoll[],
   rolls: ReadonlyMap<string, readonly Enrollee[]>,
-  exchanges: ReadonlyMap<string, Exchange>,
+  exchanges: ReadonlyMap<string, ExchangeTerms>,
 ): void {
   for (const [uuid, exchange] of exchanges) {
     const room = maxTickets(exchange) - rolls.get(uuid)!.length
@@ -195,9 +195,9 @@ function requireRoom(
 }
 
 function holderProblem(
-  { place, weight }: Listed,
+  { place, weight }: IndexedVoter,
   served: ReadonlySet<number>,
-  exchange?: Exchange,
+  exchange?: ExchangeTerms,
 ): string | undefined {
   if (served.has(place)) return 'has two letters, and could vote twice'
   if (exchange === undefined || exchange.weight === weight) return undefined
@@ -213,7 +213,7 @@ function holderProblem(
  */
 function requireNamedReserves(
   letters: readonly LetterRoll[],
-  exchanges: ReadonlyMap<string, Exchange>,
+  exchanges: ReadonlyMap<string, ExchangeTerms>,
 ): void {
   for (const [uuid, reserve] of exchanges) {
     const tickets = letters.filter(({ election }) => election === uuid).flatMap(({ unnamed }) => unnamed)

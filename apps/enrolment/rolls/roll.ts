@@ -20,18 +20,18 @@ import type { WeightReport } from '../../office/register/codes/weight-report.ts'
 import { type Reporter, slowProgress } from '../../office/reporter.ts'
 import { writeTable } from '../../office/spreadsheet.ts'
 import type { TableFormat } from '../../office/table-format.ts'
-import type { Listed } from '../entries/people.ts'
+import type { IndexedVoter } from '../entries/people.ts'
 import { exchangesOf } from '../entries/terms.ts'
 import { completenessWarnings } from '../evidence/completeness.ts'
 import { writeLoneBallots } from '../evidence/lone-ballots.ts'
 import {
   type Enrollee,
-  type Merged,
+  type MergedEvidence,
   type MergedChoices,
-  type MergeFault,
+  type MergeWarning,
   mergeChoices,
 } from '../evidence/merge.ts'
-import type { Found } from '../evidence/standing.ts'
+import type { VerifiedEntry } from '../evidence/standing.ts'
 import { KEY_NOTES_MAX } from '../limits.ts'
 import { withAcceptedRolls } from './accepted.ts'
 import { readLetters } from './letters.ts'
@@ -57,7 +57,7 @@ export interface MakeRollOptions {
   readonly otherFiles?: readonly string[]
 }
 
-export interface WrittenRoll {
+export interface WrittenEnrolmentRoll {
   /** Whether the roll is for a reserve exchange, which is used only if the first exchange is abandoned. */
   readonly isReserve: boolean
   /** The id (UUID) of the roll's election or exchange. */
@@ -76,7 +76,7 @@ export interface MadeRolls {
   /** The number of people who get their credential or ticket by letter. */
   readonly byLetter: number
   readonly eligible: number
-  readonly rolls: readonly WrittenRoll[]
+  readonly rolls: readonly WrittenEnrolmentRoll[]
   /** Exchanges for which nobody has a ticket. */
   readonly empty: readonly string[]
   /**
@@ -88,7 +88,7 @@ export interface MadeRolls {
    * server must submit them (`lone-ballots.ts`). Undefined if there are no such ballots.
    */
   readonly ballots?: string
-  readonly faults: readonly MergeFault[]
+  readonly faults: readonly MergeWarning[]
   /** A report on how the voters' weights can reveal their votes. Missing if the election has an exchange. */
   readonly weights?: WeightReport
 }
@@ -142,7 +142,7 @@ export async function makeRolls(
   await makePrivateDirectory(out)
   const placeOf = (uuid: string): string => (isExchange ? join(out, uuid) : out)
   for (const { election } of rolls) await requireFree(join(placeOf(election), 'roll.json'))
-  const written: WrittenRoll[] = []
+  const written: WrittenEnrolmentRoll[] = []
   for (const { election, enrollees, unnamed, owners } of rolls) {
     const directory = placeOf(election)
     const entries = [...entriesOf(enrollees), ...unnamed.map((one) => entryOf(one.credential, one.weight))]
@@ -184,9 +184,9 @@ export async function makeRolls(
  */
 async function withLoneBallots(
   choices: MergedChoices,
-  accepted: readonly Found[],
+  accepted: readonly VerifiedEntry[],
   out: string,
-  faults: readonly MergeFault[],
+  faults: readonly MergeWarning[],
 ): Promise<Pick<MadeRolls, 'ballots' | 'faults'>> {
   const lone = choices.lone(accepted)
   if (lone.length === 0) return { faults }
@@ -201,7 +201,7 @@ async function withLoneBallots(
   }
 }
 
-function warnOfFiles({ terms, desks: servers, given }: Merged, reporter: Reporter): void {
+function warnOfFiles({ terms, desks: servers, given }: MergedEvidence, reporter: Reporter): void {
   if (2 * servers.length <= terms.audiences.length)
     reporter.warn(
       `The election has ${terms.audiences.length} enrolment servers, ` +
@@ -233,7 +233,7 @@ async function writeRegister(path: string, enrollees: readonly Enrollee[]): Prom
  */
 async function writeMissing(
   path: string,
-  absent: readonly Listed[],
+  absent: readonly IndexedVoter[],
   { otherColumns, isWeighted, address, paperColumns }: VoterList,
 ): Promise<void> {
   const rows = absent.map(({ name, weight, weightScale, id = '', email = '', others = [] }) => [
@@ -269,7 +269,7 @@ async function writeMissing(
  * Keeps the first `KEY_NOTES_MAX` notes that say that two people have the same key. Combines the remaining
  * ones into a single note that lists each pair of people.
  */
-export function withFewKeyNotes(faults: readonly MergeFault[]): readonly MergeFault[] {
+export function withFewKeyNotes(faults: readonly MergeWarning[]): readonly MergeWarning[] {
   const further = new Set(faults.filter(({ code }) => code === 'key-shared').slice(KEY_NOTES_MAX))
   const [first] = further
   if (first === undefined) return faults

@@ -9,13 +9,13 @@
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { type Client, fateOf, type HandedTicket } from '../../../client/index.ts'
+import { type Client, summariseSubmission, type HandedTicket } from '../../../client/index.ts'
 import { fromHex, fromJson, unwrap } from '../../../core/base/index.ts'
 import { parseAnyBallot } from '../../../core/election/internal.ts'
 import { isUpcoming, isVoid, takesBallots } from '../../../core/ledger/index.ts'
 import type { Logger } from '../../../node/log.ts'
 import { readInput, replaceFile } from '../../office/files.ts'
-import type { Book } from '../entries/book.ts'
+import type { EntryStore } from '../entries/book.ts'
 import { readLoneBallots } from '../evidence/lone-ballots.ts'
 import { BALLOTS_AT_ONCE, BALLOTS_IN_REQUEST, CAST_PAUSE_MS, FACTS_BYTES_MAX } from '../limits.ts'
 
@@ -52,7 +52,7 @@ interface Progress {
 
 export class BallotSubmitter {
   readonly #options: SubmitterOptions
-  readonly #book: Book
+  readonly #book: EntryStore
   readonly #logger: Logger
   readonly #stop = new AbortController()
   readonly #done: Promise<void>
@@ -61,7 +61,7 @@ export class BallotSubmitter {
   #lone: readonly HandedTicket[] = []
   #isDown = false
 
-  constructor(options: SubmitterOptions, book: Book, logger: Logger) {
+  constructor(options: SubmitterOptions, book: EntryStore, logger: Logger) {
     this.#options = options
     this.#book = book
     this.#logger = logger
@@ -169,7 +169,7 @@ export class BallotSubmitter {
       tickets.map(({ ballot }) => ({ kind: 'ballot', ballot: unwrap(parseAnyBallot(ballot!)) })),
     )
     for (const [i, { credential }] of tickets.entries()) {
-      const { takenBy, refusals } = fateOf(submissions, i)
+      const { takenBy, refusals } = summariseSubmission(submissions, i)
       // If all peers were busy, the next attempt just resends the ballot. After any other answer, mark the
       // ballot as sent, so that the next attempt checks the board first.
       if (takenBy.length > 0 || refusals.some(({ code }) => code !== 'busy')) sent.add(credential)
@@ -179,7 +179,7 @@ export class BallotSubmitter {
 
 /** Yields each ticket of an exchange once, even if two people have handed in the same ticket. */
 async function* ballotsIn(
-  book: Book,
+  book: EntryStore,
   lone: readonly HandedTicket[],
   uuid: string,
 ): AsyncGenerator<HandedTicket> {

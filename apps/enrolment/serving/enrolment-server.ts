@@ -16,28 +16,28 @@ import {
   receiptBytes,
   ticketsHash,
 } from '../../../client/index.ts'
-import { Budget, RecentMap, toHex } from '../../../core/base/index.ts'
+import { RateLimiter, LruMap, toHex } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
 import { RequestQueue } from '../../../node/web/index.ts'
 import { ownVotes } from '../../office/reading/voters/scale.ts'
-import { type Book, type Entered, entryId } from '../entries/book.ts'
-import { type EntryCheck, type Identified, readEntry } from '../entries/entry.ts'
-import { RefusedEntry } from '../error.ts'
+import { type EntryStore, type StoreOutcome, entryId } from '../entries/book.ts'
+import { type EntryCheck, type IdentifiedEntry, readEntry } from '../entries/entry.ts'
+import { RejectedEntryError } from '../error.ts'
 import {
   LATE_ENTRY_MS,
   LOG_INS_MAX,
   PERSON_BURST,
   PERSON_PER_HOUR,
-  PERSONS_REMEMBERED,
+  RATE_LIMITED_PERSONS_MAX,
   RETURN_LENGTH_MAX,
   WAITING_MAX,
 } from '../limits.ts'
-import { type FaultLog, tokenFaults } from '../log-in/faults.ts'
-import type { KeyWatch } from '../log-in/key-watch.ts'
+import { type ProviderFailureLog, tokenFailures } from '../log-in/faults.ts'
+import type { ProviderKeyCache } from '../log-in/key-watch.ts'
 import type { LogInStates } from '../log-in/log-in-state.ts'
-import { type Provider, ProviderError } from '../log-in/provider.ts'
-import { References } from '../log-in/references.ts'
-import { ageProblem } from '../log-in/token.ts'
+import { type OidcProvider, ProviderError } from '../log-in/provider.ts'
+import { TokenReferences } from '../log-in/references.ts'
+import { ageError } from '../log-in/token.ts'
 
 /** The key of an enrolment server, with its private part. */
 export interface EnrolmentSigner extends DeskKey {
@@ -71,29 +71,29 @@ export interface EnrolmentParts {
   /** The pages to which the browser may be sent back after a log-in. */
   readonly pages: readonly string[]
   readonly check: EntryCheck
-  readonly book: Book
-  readonly keys: KeyWatch
-  readonly provider: Provider
-  readonly faults: FaultLog
+  readonly book: EntryStore
+  readonly keys: ProviderKeyCache
+  readonly provider: OidcProvider
+  readonly faults: ProviderFailureLog
   readonly logInStates: LogInStates
   readonly now: () => number
   /** Called for each new entry. Only set if this enrolment server sends confirmation e-mails. */
   readonly onEntry?: (id: string) => void
 }
 
-/** The error for each reason why `Book.enter` refuses an entry. */
-const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> = {
-  'newer-entry': new RefusedEntry('newer-entry', 'an entry from a later log-in of this person stands'),
-  'log-in-used': new RefusedEntry(
+/** The error for each reason why `EntryStore.enter` refuses an entry. */
+const REFUSED: Readonly<Record<Exclude<StoreOutcome, 'new' | 'same'>, RejectedEntryError>> = {
+  'newer-entry': new RejectedEntryError('newer-entry', 'an entry from a later log-in of this person stands'),
+  'log-in-used': new RejectedEntryError(
     'log-in-used',
     'another entry came from the same log-in, so neither stands; the person must log in again',
   ),
-  'log-in-early': new RefusedEntry(
+  'log-in-early': new RejectedEntryError(
     'log-in-used',
     'another entry of this person arrived after this log-in, and stands; the person must log in again, ' +
       'through another server',
   ),
-  'ticket-taken': new RefusedEntry('ticket-invalid', 'another person has handed in this ticket'),
+  'ticket-taken': new RejectedEntryError('ticket-invalid', 'another person has handed in this ticket'),
 }
 
 export class EnrolmentServer {
@@ -103,19 +103,19 @@ export class EnrolmentServer {
    * The log-ins that have already been counted against a person's rate limit. Each log-in is counted only
    * once, because other enrolment servers see every log-in and could replay one to use up the limit.
    */
-  readonly #charged = new RecentMap<true>(PERSONS_REMEMBERED)
-  readonly #ofPersons = new Budget({
+  readonly #charged = new LruMap<true>(RATE_LIMITED_PERSONS_MAX)
+  readonly #ofPersons = new RateLimiter({
     perSecond: PERSON_PER_HOUR / 3600,
     burst: PERSON_BURST,
-    keys: PERSONS_REMEMBERED,
+    keys: RATE_LIMITED_PERSONS_MAX,
   })
-  readonly #references: References
+  readonly #references: TokenReferences
   readonly #entries = queueOf(WAITING_MAX)
   readonly #logIns = queueOf(LOG_INS_MAX)
 
   constructor(parts: EnrolmentParts) {
     this.#parts = parts
-    this.#references = new References(parts.now)
+    this.#references = new TokenReferences(parts.now)
   }
 
   get notice(): DeskNotice {
@@ -127,7 +127,7 @@ export class EnrolmentServer {
   async logIn(nonce: string, returnTo: string, isByReference = false): Promise<string> {
     const { logInStates, provider } = this.#parts
     if (!/^[0-9a-f]{64}$/.test(nonce))
-      throw new RefusedEntry('malformed', 'the nonce has 64 hexadecimal digits')
+      throw new RejectedEntryError('malformed', 'the nonce has 64 hexadecimal digits')
     this.#requireOpen(0)
     const { state, verifier } = logInStates.seal({ nonce, returnTo, isByReference })
     try {
@@ -146,7 +146,7 @@ export class EnrolmentServer {
     const { logInStates, provider } = this.#parts
     const logInState = logInStates.open(new URLSearchParams(query).get('state') ?? '')
     if (logInState === undefined)
-      throw new RefusedEntry('not-logged-in', 'it was not begun at this server, or took too long')
+      throw new RejectedEntryError('not-logged-in', 'it was not begun at this server, or took too long')
     const { returnTo } = logInState
     const leave = await this.#logIns.enter(host)
     if (leave === undefined) return `${returnTo}#log-in-refused=busy`
@@ -165,10 +165,10 @@ export class EnrolmentServer {
   /** Returns the log-in token that belongs to the reference in `body`. A reference can be used only once. */
   token(body: unknown): TokenAnswer {
     const { reference } = (body ?? {}) as Partial<Record<keyof TokenRequest, unknown>>
-    if (typeof reference !== 'string') throw new RefusedEntry('malformed', 'the body has no reference')
+    if (typeof reference !== 'string') throw new RejectedEntryError('malformed', 'the body has no reference')
     const token = this.#references.take(reference)
     if (token !== undefined) return { token }
-    throw new RefusedEntry(
+    throw new RejectedEntryError(
       'not-logged-in',
       'the reference was used before or is too old; a new log-in is needed',
     )
@@ -201,7 +201,7 @@ export class EnrolmentServer {
     const { entry, nonce, person, at, client } = identified
     // A token still verifies after whitespace is added to it. Refuse whitespace, or another enrolment server
     // could pad tokens to inflate this server's database and exports.
-    if (/\s/.test(entry.token)) throw new RefusedEntry('token-invalid', 'the token has blanks in it')
+    if (/\s/.test(entry.token)) throw new RejectedEntryError('token-invalid', 'the token has blanks in it')
     const { place } = person
     if (!book.has(place, nonce, at)) {
       const isFromElsewhere = client !== clientId
@@ -209,16 +209,16 @@ export class EnrolmentServer {
       // A person has a separate rate limit for each server through which they log in. So a cheating server
       // cannot use up the person's limit for other servers. The error code `log-in-used` warns the person
       // that another entry in their name might be the one that counts.
-      if (!this.#charged.has(logIn) && !this.#ofPersons.take(`${place} ${client}`, 1, now()))
+      if (!this.#charged.has(logIn) && !this.#ofPersons.consume(`${place} ${client}`, 1, now()))
         throw isFromElsewhere && book.standing(place) !== undefined
-          ? new RefusedEntry(
+          ? new RejectedEntryError(
               'log-in-used',
               'too many entries of this person came through that server; log in through another one',
             )
-          : new RefusedEntry('busy', 'there were too many entries from this person; try again in an hour')
+          : new RejectedEntryError('busy', 'there were too many entries from this person; try again in an hour')
       this.#charged.set(logIn, true)
       const tickets = check.tickets(identified)
-      if (!tickets.ok) throw RefusedEntry.of(tickets.error)
+      if (!tickets.ok) throw RejectedEntryError.of(tickets.error)
       const kept = { ...entry, tickets: withoutOthers(entry.tickets, tickets.value) }
       const isTold = onEntry !== undefined
       const arrivedAt = Math.floor(now() / 1000)
@@ -245,13 +245,13 @@ export class EnrolmentServer {
   /** Logs why an entry with this token, which came straight from the provider, will be refused. */
   #noteFaults(token: string): void {
     const { check, faults, now } = this.#parts
-    for (const fault of tokenFaults(token, check, now())) faults.add(fault)
+    for (const fault of tokenFailures(token, check, now())) faults.add(fault)
   }
 
-  #refusalOf(error: unknown): RefusedEntry {
+  #refusalOf(error: unknown): RejectedEntryError {
     if (!(error instanceof ProviderError)) throw error
     if (error.fault !== undefined) this.#parts.faults.add(error.fault)
-    return new RefusedEntry(error.code, error.message)
+    return new RejectedEntryError(error.code, error.message)
   }
 
   get #redirect(): string {
@@ -264,39 +264,39 @@ export class EnrolmentServer {
   }
 
   #requireOpen(lateMs: number): void {
-    if (this.#isCancelled) throw new RefusedEntry('not-open', 'the election is cancelled or abandoned')
+    if (this.#isCancelled) throw new RejectedEntryError('not-open', 'the election is cancelled or abandoned')
     const { check, now } = this.#parts
     const { opensAt, closesAt } = check.terms
-    if (now() < opensAt) throw new RefusedEntry('not-open', 'enrolment has not begun')
-    if (now() > closesAt + lateMs) throw new RefusedEntry('not-open', 'enrolment is over')
+    if (now() < opensAt) throw new RejectedEntryError('not-open', 'enrolment has not begun')
+    if (now() > closesAt + lateMs) throw new RejectedEntryError('not-open', 'enrolment is over')
   }
 
-  async #identify(body: unknown, host: string): Promise<Identified> {
+  async #identify(body: unknown, host: string): Promise<IdentifiedEntry> {
     const { check, keys, now } = this.#parts
     const entry = readEntry(body)
-    if (!entry.ok) throw RefusedEntry.of(entry.error)
+    if (!entry.ok) throw RejectedEntryError.of(entry.error)
     const leave = await this.#entries.enter(host)
     if (leave === undefined)
-      throw new RefusedEntry('busy', 'many people are enrolling now; try again in a minute')
+      throw new RejectedEntryError('busy', 'many people are enrolling now; try again in a minute')
     try {
       if (!keys.keys.mayKnow(entry.value.token))
         await keys.read().catch(() => {
-          throw new RefusedEntry(
+          throw new RejectedEntryError(
             'provider-down',
             'the provider does not answer, so this log-in cannot be verified',
           )
         })
       const identified = await check.identify(entry.value)
-      if (!identified.ok) throw RefusedEntry.of(identified.error)
-      const problem = ageProblem(identified.value.at, now())
-      if (problem !== undefined) throw new RefusedEntry('token-invalid', problem)
+      if (!identified.ok) throw RejectedEntryError.of(identified.error)
+      const problem = ageError(identified.value.at, now())
+      if (problem !== undefined) throw new RejectedEntryError('token-invalid', problem)
       return identified.value
     } finally {
       leave()
     }
   }
 
-  #person({ entry: { tickets, token }, person }: Identified): EntryAnswer['person'] {
+  #person({ entry: { tickets, token }, person }: IdentifiedEntry): EntryAnswer['person'] {
     const { key, check } = this.#parts
     const { network, election } = check.terms
     const named = { name: person.name, votes: ownVotes(person) }

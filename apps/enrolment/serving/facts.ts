@@ -92,7 +92,7 @@ export async function saveFacts(directory: string, facts: ElectionFacts): Promis
 /**
  * Reads the facts that the enrolment server has saved. Returns undefined if there are none for this election.
  */
-export async function keptFacts(directory: string, election: string): Promise<ElectionFacts | undefined> {
+export async function loadFacts(directory: string, election: string): Promise<ElectionFacts | undefined> {
   const bytes = await readInput(fileIn(directory), FACTS_BYTES_MAX).catch(() => undefined)
   const read = bytes && FACTS.safeParse(fromJson(bytes))
   return read?.success === true && read.data.election === election ? read.data : undefined

@@ -44,4 +44,4 @@ export const MAIL = z
  * The settings for the office's mail server, and the e-mail to send. `{voter}` in the texts is replaced with
  * the voter's name.
  */
-export type MailSettings = Readonly<z.infer<typeof MAIL>>
+export type ConfirmationSettings = Readonly<z.infer<typeof MAIL>>

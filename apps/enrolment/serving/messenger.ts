@@ -7,14 +7,14 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Logger } from '../../../node/log.ts'
 import { isFailure, OfficeError } from '../../office/error.ts'
 import { REFUSED_IN_A_ROW_MAX } from '../../office/output/mail/limits.ts'
-import { Pacer } from '../../office/output/mail/pacer.ts'
+import { MailPacer } from '../../office/output/mail/pacer.ts'
 import type { DeliveryResult, MailConnection, MailServer } from '../../office/output/mail/server.ts'
 import type { MailText } from '../../office/output/mail/text.ts'
 import { addressIn } from '../../office/reading/voters/addresses/mail-addresses.ts'
-import type { Book } from '../entries/book.ts'
+import type { EntryStore } from '../entries/book.ts'
 import { MAIL_LATER_MS, MAIL_TRIES_MAX } from '../limits.ts'
 
-export interface Messages {
+export interface MailerOptions {
   readonly server: MailServer
   readonly password: string
   /** How long to wait before trying a failing mail server again. */
@@ -24,7 +24,7 @@ export interface Messages {
 }
 
 /** Finds the person to whom an entry belongs. Returns undefined if the entry has been replaced. */
-export type Addressee = (
+export type AddresseeLookup = (
   id: string,
 ) => Promise<{ readonly name: string; readonly email?: string; readonly hasReplaced?: boolean } | undefined>
 
@@ -35,13 +35,13 @@ function loggable(error: unknown): Record<string, string> {
   return /^mail-(?:token|key|all|sign-in)-/.test(code) ? { code, reason: message } : { code }
 }
 
-export class Messenger {
-  readonly #messages: Messages
-  readonly #book: Book
-  readonly #addressee: Addressee
+export class ConfirmationMailer {
+  readonly #messages: MailerOptions
+  readonly #book: EntryStore
+  readonly #addressee: AddresseeLookup
   readonly #logger: Logger
   readonly #stop = new AbortController()
-  readonly #pacer: Pacer
+  readonly #pacer: MailPacer
   readonly #waiting: string[] = []
   /** How many times the mail server has deferred each e-mail. */
   readonly #tries = new Map<string, number>()
@@ -51,12 +51,12 @@ export class Messenger {
   #done: Promise<void> | undefined
   #isDown = false
 
-  constructor(messages: Messages, book: Book, addressee: Addressee, logger: Logger) {
+  constructor(messages: MailerOptions, book: EntryStore, addressee: AddresseeLookup, logger: Logger) {
     this.#messages = messages
     this.#book = book
     this.#addressee = addressee
     this.#logger = logger
-    this.#pacer = new Pacer(messages.server, messages.password)
+    this.#pacer = new MailPacer(messages.server, messages.password)
   }
 
   /** False from a failure of the mail server until it takes an e-mail again. */

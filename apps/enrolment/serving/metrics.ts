@@ -8,14 +8,14 @@ import { type HttpServer, startHttpServer } from '../../../node/http/server.ts'
 import { Instruments } from '../../../node/metrics/instruments.ts'
 import { parseHttpListen } from '../../../node/web/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import type { Terms } from '../entries/terms.ts'
+import type { EnrolmentTerms } from '../entries/terms.ts'
 import { FAILURE_LOG_MS } from '../limits.ts'
 import type { CastStates } from './ballot-submitter.ts'
 import type { DayCount } from './day-count.ts'
 
 /** The source of the metrics' current values. */
 export interface MeteredServer {
-  readonly terms: Pick<Terms, 'opensAt' | 'closesAt'>
+  readonly terms: Pick<EnrolmentTerms, 'opensAt' | 'closesAt'>
   readonly eligible: number
   readonly count: DayCount
   readonly now: () => number

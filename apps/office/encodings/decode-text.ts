@@ -5,29 +5,29 @@
  */
 import {
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   unicodeText,
   withPlainLineEnds,
 } from '../../../core/base/index.ts'
 import { ALIASES, type CodePage, DOUBLE_BYTE_PAGES, SINGLE_BYTE_PAGES } from './code-pages.ts'
-import { unclear } from './unclear.ts'
+import { ambiguousListError } from './unclear.ts'
 
-export interface Text {
+export interface DecodedText {
   /** The text without a byte-order mark. Lines end in \n. */
   readonly text: string
   /** The name of the text's encoding, such as `utf-8` or `windows-1252`. */
   readonly encoding: string
 }
 
-export type TextRefusal = Refusal<'file-unreadable'>
+export type TextRejection = CodedError<'file-unreadable'>
 
 /** Decodes a text in the given encoding, or else detects the encoding. */
-export function readTextBytes(bytes: Uint8Array, encoding?: string): Result<Text, TextRefusal> {
-  const foreign = foreignKind(bytes)
-  if (foreign !== undefined)
-    return refuse('file-unreadable', `this is ${foreign}; open it, and save it as plain text in UTF-8`)
+export function readTextBytes(bytes: Uint8Array, encoding?: string): Result<DecodedText, TextRejection> {
+  const binary = binaryKind(bytes)
+  if (binary !== undefined)
+    return refuse('file-unreadable', `this is ${binary}; open it, and save it as plain text in UTF-8`)
   if (encoding !== undefined) return decodeAs(bytes, encoding)
   const unicode = unicodeOf(bytes)
   if (unicode !== undefined) return garbled(unicode) ?? ok(unicode)
@@ -38,7 +38,7 @@ export function readTextBytes(bytes: Uint8Array, encoding?: string): Result<Text
  * Identifies a file that is not plain text from its first bytes, and returns a description such as "a PDF".
  * Returns undefined for plain text.
  */
-export function foreignKind(bytes: Uint8Array): string | undefined {
+export function binaryKind(bytes: Uint8Array): string | undefined {
   const start = latin1(bytes.subarray(0, 512))
   if (start.startsWith('PK\x03\x04')) {
     const names = latin1(bytes.subarray(0, SAMPLE_BYTES)) + latin1(bytes.subarray(-SAMPLE_BYTES))
@@ -64,7 +64,7 @@ export function foreignKind(bytes: Uint8Array): string | undefined {
   return undefined
 }
 
-function decodeAs(bytes: Uint8Array, given: string): Result<Text, TextRefusal> {
+function decodeAs(bytes: Uint8Array, given: string): Result<DecodedText, TextRejection> {
   const name = ALIASES[given.toLowerCase()] ?? given.toLowerCase()
   const page = SINGLE_BYTE_PAGES.find((one) => one.name === name) ?? { name, alphabets: [] }
   let text: string | undefined
@@ -107,7 +107,7 @@ function latin1(bytes: Uint8Array): string {
 }
 
 /** Decodes UTF-8, UTF-16 and ISO-2022-JP, which can be recognised for certain. */
-function unicodeOf(bytes: Uint8Array): Text | undefined {
+function unicodeOf(bytes: Uint8Array): DecodedText | undefined {
   const unicode = unicodeText(bytes)
   if (unicode === undefined) return undefined
   const text = unicode.text.replaceAll('\0', '')
@@ -119,7 +119,7 @@ function unicodeOf(bytes: Uint8Array): Text | undefined {
  * Returns an error if the text looks like UTF-8 with a few damaged bytes. That is the case if it has at least
  * `share` intact non-ASCII characters for each damaged character.
  */
-function damaged(bytes: Uint8Array, share: number): Result<never, TextRefusal> | undefined {
+function damaged(bytes: Uint8Array, share: number): Result<never, TextRejection> | undefined {
   const text = withPlainLineEnds(new TextDecoder().decode(bytes))
   const lost = text.match(/\ufffd+/g)?.length ?? 0
   const intact = text.match(/[^\0-\x7f\ufffd]/gu)?.length ?? 0
@@ -136,7 +136,7 @@ function damaged(bytes: Uint8Array, share: number): Result<never, TextRefusal> |
  * Returns an error if another program has decoded the text wrongly and saved it again ("MÃ¼ller"). Such a
  * file has a valid encoding, but the names in it are garbled.
  */
-function garbled({ text }: Text): Result<never, TextRefusal> | undefined {
+function garbled({ text }: DecodedText): Result<never, TextRejection> | undefined {
   const lost = text.indexOf('\ufffd')
   if (lost !== -1)
     return refuse(
@@ -176,7 +176,7 @@ const ADVICE =
   'The encoding of a list of voters can also be given with --encoding'
 
 /** A text decoded with one code page. `fit` is about 1 if every word fits a language of the code page. */
-interface Reading extends Text {
+interface Reading extends DecodedText {
   readonly fit: number
 }
 
@@ -194,7 +194,7 @@ const RARE_LAG = 0.15
 const EVIDENCE_MIN = 3
 
 /** Decodes a text that is not Unicode, with the code page that gives the most plausible words. */
-function legacyOf(bytes: Uint8Array): Result<Text, TextRefusal> {
+function legacyOf(bytes: Uint8Array): Result<DecodedText, TextRejection> {
   const sample = bytes.subarray(0, SAMPLE_BYTES)
   const raw = latin1(sample)
   const readings: Reading[] = []
@@ -222,7 +222,7 @@ function legacyOf(bytes: Uint8Array): Result<Text, TextRefusal> {
   if (best === undefined || best.fit < FIT_MIN)
     return (
       damaged(bytes, 1) ??
-      unclear(
+      ambiguousListError(
         'file-unreadable',
         'encoding',
         `it is neither Unicode nor in a code page that its letters show (see line ${firstOddLine(bytes)}); ` +
@@ -230,7 +230,7 @@ function legacyOf(bytes: Uint8Array): Result<Text, TextRefusal> {
       )
     )
   if (rival !== undefined && best.fit - rival.fit < LEAD_MIN)
-    return unclear('file-unreadable', 'encoding', doubt(best, rival))
+    return ambiguousListError('file-unreadable', 'encoding', doubt(best, rival))
   return decodeAs(bytes, best.encoding)
 }
 

@@ -4,13 +4,13 @@ import { utf8 } from '../../../core/base/index.ts'
 import { type ElectionRecord, isVoid, statusOf } from '../../../core/ledger/index.ts'
 import { OfficeError, ofFile } from '../error.ts'
 import { machineTimeZone } from '../local-time.ts'
-import type { Session } from '../offices.ts'
+import type { SigningSession } from '../offices.ts'
 import { planLines, planWarnings } from '../output/text/publication.ts'
 import { electionName } from '../plans/changes/requests.ts'
 import { earlierPlan, publishedRecords, repeatableUuid } from '../plans/drafts/earlier.ts'
 import { type PlanContext, type PublicationPlan, planPublication } from '../plans/drafts/plan.ts'
 import {
-  keepTranslations,
+  storeTranslations,
   planContextOf,
   requireUnusedUuid,
   signPublication,
@@ -21,12 +21,12 @@ import { isFields } from '../reading/drafts/rules.ts'
 import { readStructured } from '../reading/tables/structured.ts'
 import type { VoterList } from '../reading/voters/voter-list.ts'
 import { warnOfWeights } from '../register/codes/roll.ts'
-import { withFindings } from '../register/rolls/findings.ts'
+import { withProblems } from '../register/rolls/findings.ts'
 import { allot, requireAllotment } from '../register/rolls/series/allot.ts'
 import type { OfficeOptions } from './api.ts'
-import { checked, TIME } from './arguments.ts'
+import { checkArgument, TIME } from './arguments.ts'
 import type { Administrator } from './drafts.ts'
-import { offer, openOfficer } from './officer.ts'
+import { toPublicPlan, openOfficer } from './officer.ts'
 import { listOf } from './voters.ts'
 
 const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']
@@ -36,21 +36,21 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
   const officer = await openOfficer('administrator', options)
   return {
     planDraft: async (draft, drafting = {}) => {
-      const { voters, directory } = checked('options', DRAFTING, drafting)
+      const { voters, directory } = checkArgument('options', DRAFTING, drafting)
       const [json, list] = [asInFile(draft), voters === undefined ? undefined : listOf(voters)]
       const files = await officer.run(() => loadDraftFiles(json, directory))
-      const contextOf = async (session: Session): Promise<PlanContext> => {
+      const contextOf = async (session: SigningSession): Promise<PlanContext> => {
         const listed = list?.voters.map(({ weight }) => weight)
         const context = { ...(await planContextOf(session)), files, listed, listedScale: list?.weightScale }
         return { ...context, uuidFor: (one) => repeatableUuid(one, context) }
       }
-      const keep = async (plan: PublicationPlan, { reporter }: Session): Promise<void> => {
-        for (const path of await keepTranslations(plan, directory))
+      const keep = async (plan: PublicationPlan, { reporter }: SigningSession): Promise<void> => {
+        for (const path of await storeTranslations(plan, directory))
           reporter.warn(`copy ${path} to translations/ on each node and server that serves pages`)
       }
       // A second plan would have other times.
       let planned: PublicationPlan | undefined
-      return offer(officer, {
+      return toPublicPlan(officer, {
         plan: async (session) => (planned ??= await planOf(json, list, await contextOf(session), session)),
         show: (plan) => ({
           id: plan.poll?.id ?? plan.papers?.id ?? plan.elections[0]!,
@@ -81,7 +81,7 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
 
 /** Reads the fields as those of a file, so that numbers, dates and texts mean the same in both. */
 function asInFile(draft: object): unknown {
-  const fields = withTimeTexts('draft', checked('draft', z.looseObject({}), draft))
+  const fields = withTimeTexts('draft', checkArgument('draft', z.looseObject({}), draft))
   const text = JSON.stringify(fields, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
   return ofFile('the draft', readStructured(utf8(text)))
 }
@@ -90,7 +90,7 @@ function asInFile(draft: object): unknown {
 function withTimeTexts(path: string, fields: object): object {
   const entries = Object.entries(fields).map(([name, value]) => {
     const isTime = TIMES.includes(name) && (typeof value === 'number' || value instanceof Date)
-    if (isTime) return [name, checked(`${path}.${name}`, TIME, value)]
+    if (isTime) return [name, checkArgument(`${path}.${name}`, TIME, value)]
     const hasTimes = (name === 'exchange' || name === 'reserve') && isFields(value)
     return [name, hasTimes ? withTimeTexts(`${path}.${name}`, value) : value]
   })
@@ -101,7 +101,7 @@ function withTimeTexts(path: string, fields: object): object {
 async function recordsOf(
   plan: PublicationPlan,
   context: PlanContext,
-  session: Session,
+  session: SigningSession,
 ): Promise<readonly ElectionRecord[] | undefined> {
   const [uuid = ''] = plan.elections
   if (!(await context.findRecord(uuid))) return undefined
@@ -115,11 +115,11 @@ async function planOf(
   json: unknown,
   list: VoterList | undefined,
   context: PlanContext,
-  session: Session,
+  session: SigningSession,
 ): Promise<PublicationPlan> {
   const plan =
     (await earlierPlan(json, context, session)) ?? ofFile('the draft', await planPublication(json, context))
-  const { problems } = await withFindings(session.reporter, async ({ add, under }) => {
+  const { problems } = await withProblems(session.reporter, async ({ add, under }) => {
     for (const line of planWarnings(plan)) under('exchanges').warn(line)
     if (list) warnOfWeights(list.voters, under('weights'))
     if (list && plan.papers) {

@@ -17,7 +17,7 @@ export const TIME: z.ZodType<string> = z.union(
 )
 
 /** Returns a copy of an argument. Fails with `usage` unless it fits the schema. */
-export function checked<T>(name: string, schema: z.ZodType<T>, value: unknown): T {
+export function checkArgument<T>(name: string, schema: z.ZodType<T>, value: unknown): T {
   const read = schema.safeParse(value)
   if (read.success) return read.data
   // A misspelt option explains why another one is missing.

@@ -13,7 +13,7 @@ import { pointAt } from '../register/codes/credentials.ts'
 import { allCodesIn } from '../register/codes/credentials-file.ts'
 import { pointsFor } from '../register/codes/issue.ts'
 import { asAccepted, readRoll } from '../register/codes/roll.ts'
-import { withFindings } from '../register/rolls/findings.ts'
+import { withProblems } from '../register/rolls/findings.ts'
 import type { Reporter } from '../reporter.ts'
 
 /** Begins the name of a folder whose files are being written. No caller has seen its codes. */
@@ -66,7 +66,7 @@ export async function earlierCodes(
   try {
     const [file, register] = [join(out, 'roll.json'), [join(out, 'register.csv')]]
     const roll = { ...(await readRoll(file)), file }
-    const { people } = await withFindings(reporter, (findings) =>
+    const { people } = await withProblems(reporter, (findings) =>
       compareWithList(roll, undefined, { list, register, unproven: 'refuse' }, findings),
     )
     const { credentials, points } = pointsFor(id, await allCodesIn(out))

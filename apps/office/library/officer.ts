@@ -6,12 +6,12 @@ import { loadKey } from '../../../node/keys/keys.ts'
 import { hasStableCode, isFailure, OfficeError } from '../error.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { knownPeers, openClient, readTrust } from '../network.ts'
-import { openSession, type Session, type SigningOffice } from '../offices.ts'
-import { type Approved, approve, hashOfPlan, type Plan } from '../plan.ts'
+import { openSession, type SigningSession, type SigningOffice } from '../offices.ts'
+import { type ApprovedPlan, approve, hashOfPlan, type ActPlan } from '../plan.ts'
 import { problemLine } from '../problem.ts'
-import { lookUntil } from '../transact.ts'
+import { pollUntil } from '../transact.ts'
 import type * as api from './api.ts'
-import { checked } from './arguments.ts'
+import { checkArgument } from './arguments.ts'
 
 const OPTIONS = z.strictObject({
   genesisFile: z.string(),
@@ -30,13 +30,13 @@ const SIGNING = z.strictObject({ accept: z.array(z.string()).default([]) })
 export interface Officer {
   readonly keyFile: string
   /** Runs `work` if the key still holds its office. */
-  run<T>(work: (session: Session) => Promise<T>): Promise<T>
+  run<T>(work: (session: SigningSession) => Promise<T>): Promise<T>
   close(): Promise<void>
 }
 
 /** Opens a key and connects. Fails unless the key holds this office. */
 export async function openOfficer(office: SigningOffice, options: api.OfficeOptions): Promise<Officer> {
-  const { genesisFile, keyFile, passphrase, checkpointFile, peers, timeoutMs, onWarning } = checked(
+  const { genesisFile, keyFile, passphrase, checkpointFile, peers, timeoutMs, onWarning } = checkArgument(
     'options',
     OPTIONS,
     options,
@@ -93,17 +93,17 @@ const TOO_LATE = [
 ]
 
 /** The steps of an act. */
-interface Steps<P extends Plan, Shown, Outcome> {
+interface Steps<P extends ActPlan, Shown, Outcome> {
   /** Runs again before the signature, because a program can keep a plan for long. */
-  plan(session: Session): Promise<P>
-  show(plan: P, session: Session): Shown
-  sign(plan: Approved<P>, session: Session): Promise<Outcome>
+  plan(session: SigningSession): Promise<P>
+  show(plan: P, session: SigningSession): Shown
+  sign(plan: ApprovedPlan<P>, session: SigningSession): Promise<Outcome>
   /** Returns the outcome if the chain already has the whole act that was shown. Sends nothing. */
-  earlier(plan: P, session: Session): Promise<{ readonly outcome: Outcome } | undefined>
+  earlier(plan: P, session: SigningSession): Promise<{ readonly outcome: Outcome } | undefined>
 }
 
 /** Makes a plan, and returns it in the form that programs see. Its `sign` can be repeated. */
-export function offer<P extends Plan, Shown extends { readonly text: string }, Outcome>(
+export function toPublicPlan<P extends ActPlan, Shown extends { readonly text: string }, Outcome>(
   officer: Officer,
   steps: Steps<P, Shown, Outcome>,
 ): Promise<api.Plan<Outcome> & Shown> {
@@ -117,7 +117,7 @@ export function offer<P extends Plan, Shown extends { readonly text: string }, O
       ...present({ field: one.field }),
     }))
     const sign: api.Plan<Outcome>['sign'] = async (options = {}) => {
-      const { accept } = checked('options', SIGNING, options)
+      const { accept } = checkArgument('options', SIGNING, options)
       return officer.run(async (now) => {
         const earlier = () => steps.earlier(plan, now)
         const before = await earlier()
@@ -127,7 +127,7 @@ export function offer<P extends Plan, Shown extends { readonly text: string }, O
           return await steps.sign(approve(await steps.plan(now), hash), now)
         } catch (error) {
           // A transaction that an interrupted run has sent can become final at any moment.
-          const since = isFailure(error, ...TOO_LATE) ? lookUntil(earlier, Boolean) : earlier()
+          const since = isFailure(error, ...TOO_LATE) ? pollUntil(earlier, Boolean) : earlier()
           const made = await since.catch(() => undefined)
           if (made) return made.outcome
           throw error
@@ -142,7 +142,7 @@ export function offer<P extends Plan, Shown extends { readonly text: string }, O
   })
 }
 
-function requireAccepted({ problems }: Plan, accepted: readonly string[]): void {
+function requireAccepted({ problems }: ActPlan, accepted: readonly string[]): void {
   const open = problems.filter(({ code }) => !accepted.includes(code))
   if (open.length === 0) return
   const lines = open.map((one) => `\n${one.code}: ${problemLine(one)}`).join('')

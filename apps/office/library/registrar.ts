@@ -4,7 +4,7 @@ import { reconciliationOf } from '../../../client/index.ts'
 import { decisionJson } from '../../../client/verdict/index.ts'
 import { present } from '../../../core/base/index.ts'
 import { isFailure } from '../error.ts'
-import type { Session } from '../offices.ts'
+import type { SigningSession } from '../offices.ts'
 import { outcomeJson } from '../output/text/changes.ts'
 import { leftOutLines, notesOf, previewLines, retractionLines } from '../output/text/request-preview.ts'
 import { changePlan, isMade, requireInTime, settledOutcomes, signChange } from '../plans/changes/plan.ts'
@@ -20,8 +20,8 @@ import type { CosigningPlan } from '../plans/requests/cosign.ts'
 import { earlierClosing, earlierOutcomes, historyOf } from '../plans/requests/earlier.ts'
 import { type AnyStatus, outcomeOf, waitingActs } from '../reading/chain/standing.ts'
 import type { OfficeOptions, Registrar, RequestPlan } from './api.ts'
-import { checked, TIME } from './arguments.ts'
-import { type Officer, offer, openOfficer } from './officer.ts'
+import { checkArgument, TIME } from './arguments.ts'
+import { type Officer, toPublicPlan, openOfficer } from './officer.ts'
 import { codeMaker, rollPlanner } from './rolls.ts'
 
 const ID = z.string()
@@ -40,33 +40,33 @@ const CHANGE = z.discriminatedUnion('kind', [
 export async function openRegistrar(options: OfficeOptions): Promise<Registrar> {
   const officer = await openOfficer('registrar', options)
   const ask = <T>(
-    plan: (session: Session, id: string, input: T) => Promise<CosigningPlan>,
+    plan: (session: SigningSession, id: string, input: T) => Promise<CosigningPlan>,
     id: string,
     input: T,
-  ) => offerRequest(officer, checked('id', ID, id), (session) => plan(session, id, input))
+  ) => offerRequest(officer, checkArgument('id', ID, id), (session) => plan(session, id, input))
   return {
     makeCodes: codeMaker(officer),
     planRoll: rollPlanner(officer, true),
     planRollSignature: rollPlanner(officer, false),
     planChange: async (id, change, more = {}) => {
-      const { reason } = checked('options', REASON, more)
+      const { reason } = checkArgument('options', REASON, more)
       // A time such as +1h must stay the same when the plan is made again.
-      const named = { ...checked('change', CHANGE, change), now: Date.now() }
-      return offerRequest(officer, checked('id', ID, id), async (session) => {
+      const named = { ...checkArgument('change', CHANGE, change), now: Date.now() }
+      return offerRequest(officer, checkArgument('id', ID, id), async (session) => {
         const closing = named.kind === 'close' ? await earlierClosing(session, id, reason) : undefined
         return closing ?? planNamedChange(session, id, named, reason)
       })
     },
-    planRelease: async (id, more = {}) => ask(planNamedRelease, id, checked('options', REASON, more).reason),
+    planRelease: async (id, more = {}) => ask(planNamedRelease, id, checkArgument('options', REASON, more).reason),
     planDeclaration: async (id, more = {}) =>
-      ask(planNamedDeclaration, id, checked('options', DECLARING, more)),
+      ask(planNamedDeclaration, id, checkArgument('options', DECLARING, more)),
     planSignature: async (id, request) =>
-      ask(orEnded(planNamedSignature, 'isMade'), id, checked('request', ID, request)),
+      ask(orEnded(planNamedSignature, 'isMade'), id, checkArgument('request', ID, request)),
     planRetraction: async (id, request) =>
-      ask(orEnded(planNamedRetraction, 'isRetracted'), id, checked('request', ID, request)),
+      ask(orEnded(planNamedRetraction, 'isRetracted'), id, checkArgument('request', ID, request)),
     requests: (id) =>
       officer.run(async ({ client, genesis }) =>
-        waitingActs(await electionsOf(client, checked('id', ID, id))).map((one) => outcomeJson(one, genesis)),
+        waitingActs(await electionsOf(client, checkArgument('id', ID, id))).map((one) => outcomeJson(one, genesis)),
       ),
     close: officer.close,
   }
@@ -74,7 +74,7 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
 
 /** A plan without requests says here whether its act is made. By default, it is. */
 type EndedPlan = CosigningPlan & { readonly isMade?: boolean }
-type Planner = (session: Session, id: string, request: string) => Promise<EndedPlan>
+type Planner = (session: SigningSession, id: string, request: string) => Promise<EndedPlan>
 
 /** Lets a planner return an empty plan, if its request is gone because it has reached `goal`. */
 function orEnded(plan: Planner, goal: 'isMade' | 'isRetracted'): Planner {
@@ -90,13 +90,13 @@ function orEnded(plan: Planner, goal: 'isMade' | 'isRetracted'): Planner {
 function offerRequest(
   officer: Officer,
   id: string,
-  planOf: (session: Session) => Promise<EndedPlan>,
+  planOf: (session: SigningSession) => Promise<EndedPlan>,
 ): Promise<RequestPlan> {
-  const resultOf = (plan: EndedPlan, outcomes: readonly AnyStatus[], { genesis }: Session) => ({
+  const resultOf = (plan: EndedPlan, outcomes: readonly AnyStatus[], { genesis }: SigningSession) => ({
     isMade: plan.isMade ?? isMade(plan, outcomes),
     requests: outcomes.map((one) => outcomeJson(one, genesis)),
   })
-  return offer(officer, {
+  return toPublicPlan(officer, {
     plan: async (session) => {
       const plan = await planOf(session)
       const missed = leftOutLines(plan).map((line) => ({ code: 'left-out', message: () => line }))
@@ -125,7 +125,7 @@ function offerRequest(
   })
 }
 
-function linesOf(plan: CosigningPlan, id: string, session: Session): readonly string[] {
+function linesOf(plan: CosigningPlan, id: string, session: SigningSession): readonly string[] {
   if (plan.requests.length === 0) return ['Nothing is left to sign.']
   return plan.act === 'retraction'
     ? retractionLines(plan, session)

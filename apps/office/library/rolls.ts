@@ -18,10 +18,10 @@ import { electionName } from '../plans/changes/requests.ts'
 import { electionsOf } from '../plans/changes/scope.ts'
 import { custodyText } from '../plans/drafts/custody.ts'
 import { type CheckedRoll, planRolls, signedRolls, signRolls } from '../plans/rolls/roll-signing.ts'
-import { standingOf } from '../plans/rolls/roll-transactions.ts'
+import { rollStatusOf } from '../plans/rolls/roll-transactions.ts'
 import { fetchPapers } from '../reading/chain/papers.ts'
-import { doubtsOf } from '../reading/voters/doubts.ts'
-import { openColumnDoubt, openColumns } from '../reading/voters/open-columns.ts'
+import { listWarnings } from '../reading/voters/doubts.ts'
+import { openColumnWarning, openColumns } from '../reading/voters/open-columns.ts'
 import { listAtScale, requiredScale } from '../reading/voters/scale.ts'
 import { generateCredentials, linksFor, tableOf } from '../register/codes/credentials.ts'
 import { allCodesIn } from '../register/codes/credentials-file.ts'
@@ -29,9 +29,9 @@ import { allot, audienceColumns } from '../register/rolls/series/allot.ts'
 import { generatePapers } from '../register/rolls/series/codes.ts'
 import { REGISTERS_FILE } from '../register/rolls/series/registers.ts'
 import type { Registrar } from './api.ts'
-import { checked } from './arguments.ts'
+import { checkArgument } from './arguments.ts'
 import { earlierCodes, fillAtomically, finishFilling } from './codes.ts'
-import { type Officer, offer } from './officer.ts'
+import { type Officer, toPublicPlan } from './officer.ts'
 import { listOf } from './voters.ts'
 
 const MAKING = z.strictObject({ voters: z.unknown(), out: z.string().min(1), page: z.string().optional() })
@@ -41,11 +41,11 @@ const FILES = REGISTERS.extend({ register: z.string() })
 /** Returns `makeCodes` of a registrar. */
 export function codeMaker(officer: Officer): Registrar['makeCodes'] {
   return async (id, making) => {
-    const { out, page } = checked('options', MAKING, making)
+    const { out, page } = checkArgument('options', MAKING, making)
     const list = listOf(making.voters)
     const voters = [...making.voters]
     const options = {
-      election: checked('id', z.string(), id),
+      election: checkArgument('id', z.string(), id),
       voters: list.path,
       out,
       listOnly: true,
@@ -67,7 +67,7 @@ export function codeMaker(officer: Officer): Registrar['makeCodes'] {
       }
       const table = tableOf(listAtScale(list, requiredScale(records[0]!)))
       for (const column of openColumns(list.layout, audienceColumns(papers?.series)))
-        warn(reporter, openColumnDoubt(column, list.layout).message)
+        warn(reporter, openColumnWarning(column, list.layout).message)
       const { spares = 0 } = provisionsOf(records[0]!)
       await fillAtomically(out, (draft) =>
         papers
@@ -110,10 +110,10 @@ async function obstacleToCodes(
 /** Returns `planRoll` or `planRollSignature` of a registrar. */
 export function rollPlanner(officer: Officer, publishes: boolean): Registrar['planRoll'] {
   return async (id, files, voters) => {
-    const hasPapers = isSeriesId(checked('id', z.string(), id))
-    const { roll, register } = hasPapers ? checked('files', REGISTERS, files) : checked('files', FILES, files)
+    const hasPapers = isSeriesId(checkArgument('id', z.string(), id))
+    const { roll, register } = hasPapers ? checkArgument('files', REGISTERS, files) : checkArgument('files', FILES, files)
     const list = listOf(voters)
-    return offer(officer, {
+    return toPublicPlan(officer, {
       plan: async ({ client, key, reporter }) => {
         const own = { registrar: key.publicKey, signer: { key: officer.keyFile, signingKey: key } }
         const compared = { list, ...(register !== undefined && { register: [register] }) }
@@ -122,7 +122,7 @@ export function rollPlanner(officer: Officer, publishes: boolean): Registrar['pl
         const ofPapers = hasPapers ? allot((await fetchPapers(client, id)).series, list).doubts : []
         const problems = [
           ...plan.problems,
-          ...doubtsOf(list).map((message) => ({ code: 'voters', message })),
+          ...listWarnings(list).map((message) => ({ code: 'voters', message })),
           ...ofPapers.map((message) => ({ code: 'papers', message })),
         ]
         return { ...plan, problems }
@@ -140,5 +140,5 @@ export function rollPlanner(officer: Officer, publishes: boolean): Registrar['pl
 }
 
 function outcomeOf(signed: readonly CheckedRoll[]): { readonly isAccepted: boolean } {
-  return { isAccepted: signed.every(({ record, roll }) => standingOf(record, roll)?.accepted) }
+  return { isAccepted: signed.every(({ record, roll }) => rollStatusOf(record, roll)?.accepted) }
 }

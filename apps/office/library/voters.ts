@@ -8,7 +8,7 @@ import { ofFile, usageError } from '../error.ts'
 import type { VoterMapping } from '../reading/voters/mapping.ts'
 import { readVoterList } from '../reading/voters/voter-list.ts'
 import type { VotersFile } from '../reading/voters/voters-in.ts'
-import { checked } from './arguments.ts'
+import { checkArgument } from './arguments.ts'
 
 const FIELDS = ['name', 'id', 'email', 'weight'] as const
 const WHOLE = 'give a whole number from 1 on, or decimals as a text such as "125.5"'
@@ -37,7 +37,7 @@ const RECORDS = z
 
 /** Returns the list with one voter for each record, in the same order. */
 export function listOf(voters: unknown): VotersFile {
-  const records = checked('voters', RECORDS, voters)
+  const records = checkArgument('voters', RECORDS, voters)
   const fields = FIELDS.filter((field) => records.some((one) => (one[field] ?? '') !== ''))
   const unweighted = records.findIndex(({ weight }) => weight === undefined)
   if (fields.includes('weight') && unweighted >= 0)

@@ -1,11 +1,11 @@
 /** Draws the view of a result with the characters of a terminal. */
 import {
-  type Decision,
+  type DecidedElection,
   isExchange,
   type QuestionView,
   resultView,
   type SeatGroup,
-  type VerdictWords,
+  type VerdictLocale,
   type VotesTable,
 } from '../../../client/verdict/index.ts'
 import { count, indent, oneLine, pairs, table } from '../text.ts'
@@ -18,7 +18,7 @@ const DRAWN_SEATS_MAX = 50
 const SEAT_SIGNS: Readonly<Record<SeatGroup['kind'], string>> = { won: '●', undecided: '?', empty: '○' }
 
 /** Draws each question with its verdict, its votes and its rule, then the turnout, and whether all is final. */
-export function drawResult(decision: Decision, words: VerdictWords): string {
+export function drawResult(decision: DecidedElection, words: VerdictLocale): string {
   const { finality, questions, turnout } = resultView(decision, words)
   const more = isExchange(decision) ? [] : [linesText(turnout), linesText(finality)]
   return paragraphs([...questions.map(questionText), ...more])

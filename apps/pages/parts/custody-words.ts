@@ -1,11 +1,11 @@
 /** Formats numbers and names for the texts that say who can decrypt. The clerk's desk also uses this file. */
-import type { CustodyTexts, CustodyWords } from '../../../client/custody/index.ts'
+import type { CustodyTexts, CustodyLocale } from '../../../client/custody/index.ts'
 import { LANGUAGES, type Language } from '../../locales/index.ts'
 
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/
 
 /** Bundles `texts` with the language's formatters for numbers and names. */
-export function custodyWords(language: Language, texts: CustodyTexts): CustodyWords {
+export function custodyLocale(language: Language, texts: CustodyTexts): CustodyLocale {
   const isRightToLeft = LANGUAGES[language].direction === 'rtl'
   return {
     texts,

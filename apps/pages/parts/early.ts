@@ -4,8 +4,8 @@
  * them as usual.
  */
 
-import { OWN_HOST, type Site } from '../../../client/site.ts'
-import { type Fetch, post, questionPath, webAddress } from '../../../network/questions.ts'
+import { OWN_HOST, type SiteSettings } from '../../../client/site.ts'
+import { type Fetch, post, requestPath, webAddress } from '../../../network/questions.ts'
 
 /** The number of hosts that get the early request. An election is first read from the own node alone. */
 const HOSTS = 2
@@ -23,15 +23,15 @@ interface Asked {
  * Requests an election, or the list of elections if no id is given. Returns a `fetch` function for the client
  * to use. When the client makes one of the same requests, that function returns the early response.
  */
-export function askEarly(
-  { network, hosts }: Site,
+export function prefetchElection(
+  { network, hosts }: SiteSettings,
   election?: string,
   send: Fetch = fetch,
   base: string = document.baseURI,
 ): Fetch {
   const asked = new Map<string, Asked>()
   const question = election === undefined ? CURRENT_ELECTIONS : new TextEncoder().encode(election)
-  const path = questionPath(network.slice(0, 16), election === undefined ? 'elections' : 'election')
+  const path = requestPath(network.slice(0, 16), election === undefined ? 'elections' : 'election')
   for (const host of hosts.slice(0, election !== undefined && hosts[0] === OWN_HOST ? 1 : HOSTS)) {
     const url = `${webAddress(new URL(host, base).href)}${path}`
     const asking = new AbortController()

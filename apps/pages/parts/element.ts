@@ -4,7 +4,7 @@ import type { Translations } from '../../../client/index.ts'
 import { translationOf } from './original.ts'
 
 /** The content of an element. `undefined` and `false` are skipped, so a child can be conditional. */
-export type Child = Node | string | undefined | false
+export type ElementChild = Node | string | undefined | false
 
 type Listeners = {
   readonly [K in keyof HTMLElementEventMap as `on${K}`]?: (event: HTMLElementEventMap[K]) => void
@@ -14,13 +14,13 @@ type Listeners = {
  * Attributes by their HTML names. `true` sets an attribute without a value. `undefined` and `false` omit the
  * attribute.
  */
-export type Attributes = Readonly<Record<string, unknown>> & Listeners
+export type ElementAttributes = Readonly<Record<string, unknown>> & Listeners
 
 /** Creates an element. Attributes whose names begin with `on` are event listeners. */
 export function element<K extends keyof HTMLElementTagNameMap>(
   tag: K,
-  attributes: Attributes = {},
-  ...children: readonly Child[]
+  attributes: ElementAttributes = {},
+  ...children: readonly ElementChild[]
 ): HTMLElementTagNameMap[K] {
   const made = document.createElement(tag)
   for (const [name, value] of Object.entries(attributes)) {
@@ -33,13 +33,13 @@ export function element<K extends keyof HTMLElementTagNameMap>(
 }
 
 /** Returns the children without `undefined` and `false`. */
-export function present(children: readonly Child[]): readonly (Node | string)[] {
+export function present(children: readonly ElementChild[]): readonly (Node | string)[] {
   return children.filter((child) => child !== undefined && child !== false)
 }
 
 interface ForeignOptions {
   /** Makes the content of the original and of its translation. */
-  readonly draw?: (text: string) => readonly Child[]
+  readonly draw?: (text: string) => readonly ElementChild[]
   readonly tag?: 'span' | 'div'
   /** Those of the current election by default. */
   readonly translations?: Translations | undefined
@@ -50,7 +50,7 @@ interface ForeignOptions {
  * translation is shown before the original. The browser is told to detect the original's writing direction,
  * and not to translate it.
  */
-export function foreign(
+export function userText(
   text: string,
   { draw = (plain) => [plain], tag = 'span', translations }: ForeignOptions = {},
 ): HTMLElement {
@@ -80,13 +80,13 @@ export function isolated(text: string): string {
 }
 
 /** Creates a button that calls `act` when clicked. Further clicks are ignored until `act` has finished. */
-export function button(text: string, act: () => unknown, attributes: Attributes = {}): HTMLButtonElement {
+export function button(text: string, act: () => unknown, attributes: ElementAttributes = {}): HTMLButtonElement {
   const once = oneAtATime(act)
   return element('button', { type: 'button', onclick: once, ...attributes }, text)
 }
 
 /** Creates a form that calls `act` when the user presses its submit button or the Enter key. */
-export function form(act: () => unknown, ...children: readonly Child[]): HTMLFormElement {
+export function form(act: () => unknown, ...children: readonly ElementChild[]): HTMLFormElement {
   const once = oneAtATime(act)
   const onsubmit = (event: Event): void => {
     event.preventDefault()

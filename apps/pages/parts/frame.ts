@@ -5,28 +5,28 @@
  * language without losing the voter's choices.
  */
 import type { Election } from '../../../client/pages.ts'
-import type { Site } from '../../../client/site.ts'
+import type { SiteSettings } from '../../../client/site.ts'
 import { LANGUAGES, type Language } from '../../locales/index.ts'
-import { type Child, element, foreign, present } from './element.ts'
+import { type ElementChild, element, userText, present } from './element.ts'
 import { arrangeNotices } from './notices.ts'
 import { commonTexts } from './translation.ts'
 
 /** The content of one screen. */
-export interface Screen {
+export interface PageScreen {
   /** The document's title. It is also the heading, unless the body has its own `h1`. */
   readonly title: string
-  readonly body: readonly Child[]
+  readonly body: readonly ElementChild[]
   /** Content that comes before the heading. */
-  readonly above?: readonly Child[]
+  readonly above?: readonly ElementChild[]
   /** The id of the element that gets the focus instead of the heading, such as a summary of errors. */
   readonly focus?: string | undefined
 }
 
 /** Draws a screen in the current language. */
-export type Draw = () => Screen
+export type DrawScreen = () => PageScreen
 
 /** An organiser's name, logo and colour. */
-export interface Letterhead {
+export interface PageLetterhead {
   readonly name: string
   readonly logo: HTMLElement | undefined
   readonly colours: Readonly<Record<(typeof COLOURS)[number], string>> | undefined
@@ -35,13 +35,13 @@ export interface Letterhead {
 const COLOURS = ['stripe', 'light', 'dark'] as const
 
 /** The frame of a page. */
-export interface Frame {
+export interface PageFrame {
   /** Sets the head of the next screens. The help section always names the site's own office. */
-  setLetterhead(letterhead: Letterhead | undefined): void
+  setLetterhead(letterhead: PageLetterhead | undefined): void
   /** Sets the election whose telephone number the help section of the next screens shows. */
   setHelp(election: Election | undefined): void
   /** Shows a screen, scrolls to the top, and focuses the screen's heading. */
-  show(draw: Draw): void
+  show(draw: DrawScreen): void
   /** Redraws the current screen. If the focused element has an id, it keeps the focus and its position. */
   redraw(): void
   /**
@@ -60,24 +60,24 @@ export interface Frame {
  * that language's texts, and then redraws the screen.
  */
 export function createFrame(
-  site: Pick<Site, 'office'>,
+  site: Pick<SiteSettings, 'office'>,
   language: () => Language,
   onLanguage: (language: Language) => Promise<void>,
-): Frame {
+): PageFrame {
   const header = element('header')
   const main = element('main', { id: 'main' })
   const status = element('p', { role: 'status', id: 'status', class: 'heard' })
   const footer = element('footer')
   const practice = element('p', { class: 'practice' })
   let isPractice = false
-  let current: Draw = () => ({ title: '', body: [] })
+  let current: DrawScreen = () => ({ title: '', body: [] })
 
   const choose = async (event: Event): Promise<void> => {
     const list = event.target as HTMLSelectElement
     await onLanguage(list.value as Language).catch(() => undefined)
     redraw()
   }
-  let letterhead: Letterhead | undefined
+  let letterhead: PageLetterhead | undefined
   let election: Election | undefined
   let drawn: Language | undefined
   let warning: (() => string) | undefined
@@ -99,7 +99,7 @@ export function createFrame(
         element(
           'p',
           { dir: 'auto', translate: 'no' },
-          letterhead ? foreign(letterhead.name) : site.office?.name,
+          letterhead ? userText(letterhead.name) : site.office?.name,
         ),
         Object.keys(LANGUAGES).length > 1 && languageList(texts.language, tag, (event) => void choose(event)),
       ]),
@@ -107,7 +107,7 @@ export function createFrame(
     footer.replaceChildren(...present([help(site.office, election, tag)]))
     drawWarning()
   }
-  const draw = (): Screen => {
+  const draw = (): PageScreen => {
     const screen = current()
     drawFrame()
     document.title = screen.title
@@ -177,7 +177,7 @@ function languageList(label: string, chosen: Language, onchange: (event: Event) 
 }
 
 /** Says whom to call. Check numbers guard against a cheating page, so they need the number in the letter. */
-function help(office: Site['office'], election: Election | undefined, language: Language): Child {
+function help(office: SiteSettings['office'], election: Election | undefined, language: Language): ElementChild {
   const texts = commonTexts(language)
   const telephone = election?.telephone ?? office?.telephone
   const link = (href: string, text: string): HTMLElement =>

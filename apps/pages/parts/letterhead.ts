@@ -1,9 +1,9 @@
 /** Prepares an organiser's name, logo and colour for the frame of a page. */
 import { accentsOf } from '../../../client/drawing/index.ts'
 import type { Picture } from '../../../core/election/files/index.ts'
-import type { Organiser } from '../../../core/election/rules/index.ts'
-import type { Letterhead } from './frame.ts'
-import { paint, picturePlace } from './picture.ts'
+import type { ElectionOrganiser } from '../../../core/election/rules/index.ts'
+import type { PageLetterhead } from './frame.ts'
+import { paint, pictureCanvas } from './picture.ts'
 
 /** The last logo, so that a page that refreshes does not fetch it again. */
 let last: { readonly hash: string; readonly place: HTMLCanvasElement } | undefined
@@ -11,7 +11,7 @@ let last: { readonly hash: string; readonly place: HTMLCanvasElement } | undefin
 type LoadLogo = () => Promise<Picture | undefined>
 
 /** Returns a letterhead at once. Its logo appears when it has loaded; without it, the name is enough. */
-export function letterheadOf({ name, colour, logo }: Organiser, loadLogo: LoadLogo): Letterhead {
+export function letterheadOf({ name, colour, logo }: ElectionOrganiser, loadLogo: LoadLogo): PageLetterhead {
   return {
     name,
     logo: logo && logoPlace(logo.pieces.join(), loadLogo),
@@ -21,12 +21,12 @@ export function letterheadOf({ name, colour, logo }: Organiser, loadLogo: LoadLo
 
 function logoPlace(hash: string, load: LoadLogo): HTMLElement {
   if (last?.hash === hash) return last.place
-  const place = picturePlace('logo')
-  last = { hash, place }
+  const canvas = pictureCanvas('logo')
+  last = { hash, place: canvas }
   load()
-    .then((picture) => picture && paint(place, picture))
+    .then((picture) => picture && paint(canvas, picture))
     .catch(() => {
       last = undefined
     })
-  return place
+  return canvas
 }

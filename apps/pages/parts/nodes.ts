@@ -1,8 +1,8 @@
 /** Turns a drawing into DOM nodes. */
 import type { Drawing } from '../../../client/drawing/index.ts'
-import { foreign } from './element.ts'
+import { userText } from './element.ts'
 
-export type Nodes = readonly (Node | string)[]
+export type DomNodes = readonly (Node | string)[]
 
 const HTML = 'http://www.w3.org/1999/xhtml'
 const SVG = 'http://www.w3.org/2000/svg'
@@ -22,9 +22,9 @@ const ROLES: Readonly<Record<string, string>> = {
 }
 
 /** Creates the nodes of a drawing. `outer` is the namespace of the element around them. */
-export function nodesOf(drawing: Drawing, outer: string = HTML): Nodes {
+export function nodesOf(drawing: Drawing, outer: string = HTML): DomNodes {
   if (typeof drawing === 'string') return [drawing]
-  if ('foreign' in drawing) return [foreign(drawing.foreign)]
+  if ('foreign' in drawing) return [userText(drawing.foreign)]
   if (!('tag' in drawing)) return drawing.flatMap((part) => nodesOf(part, outer))
   const { tag, attributes, children } = drawing
   const namespace = tag === 'svg' ? SVG : outer

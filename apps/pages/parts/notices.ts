@@ -1,11 +1,11 @@
 /** Notices on a screen. A screen states them with their ranks, and the frame puts them in their places. */
-import { type Notice, placeNotices } from '../../../client/format/index.ts'
-import { type Child, element } from './element.ts'
+import { type PageNotice, sortNotices } from '../../../client/format/index.ts'
+import { type ElementChild, element } from './element.ts'
 
-type Rank = Notice<unknown>['rank']
+type Rank = PageNotice<unknown>['rank']
 
 /** Draws a notice. A screen with `background` needs the folded section `#security`. */
-export function notice(rank: Rank, ...content: readonly Child[]): HTMLElement {
+export function notice(rank: Rank, ...content: readonly ElementChild[]): HTMLElement {
   return element('div', { class: rank !== 'background' && 'panel', 'data-rank': rank }, ...content)
 }
 
@@ -15,7 +15,7 @@ export function arrangeNotices(): void {
     ...document.querySelectorAll<HTMLElement>(`main ${selector}:not(details *)`),
   ]
   const notices = shown('[data-rank]').map((content) => ({ rank: content.dataset.rank as Rank, content }))
-  const { others, background } = placeNotices(notices, ['voter'])
+  const { others, background } = sortNotices(notices, ['voter'])
   shown('.actions')[0]?.after(...others.map(({ content }) => content))
   document.querySelector('#security > summary')?.after(...background.map(({ content }) => content))
 }

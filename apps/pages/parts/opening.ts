@@ -2,7 +2,7 @@
  * Loads the site's settings, genesis file and checkpoint. A page needs them before it can query the network.
  */
 import type { OpenOptions } from '../../../client/pages.ts'
-import { CHECKPOINT_FILE, OWN_HOST, parseSite, SITE_FILE, type Site } from '../../../client/site.ts'
+import { CHECKPOINT_FILE, OWN_HOST, parseSite, SITE_FILE, type SiteSettings } from '../../../client/site.ts'
 import { element } from './element.ts'
 import { PageError } from './problem.ts'
 
@@ -15,7 +15,7 @@ const STORE = 'psephos'
 /** Maximum difference of two clocks that agree. The header `Date` has whole seconds, and takes time to arrive. */
 export const CLOCKS_AGREE_MS = 5000
 
-export interface LoadedSite extends Site {
+export interface LoadedSite extends SiteSettings {
   /** Whether the device's clock agrees with that of the server of the pages. */
   readonly isClockRight: boolean
 }
@@ -42,7 +42,7 @@ export async function clientOptions({
   hosts,
   hasCheckpoint,
   genesis: text,
-}: Site): Promise<OpenOptions & { readonly genesis: Uint8Array }> {
+}: SiteSettings): Promise<OpenOptions & { readonly genesis: Uint8Array }> {
   const bytesOf = async (name: string): Promise<Uint8Array> =>
     new Uint8Array(await (await fetched(name)).arrayBuffer())
   const [genesis, checkpoint] = await Promise.all([
@@ -57,7 +57,7 @@ export async function clientOptions({
  * Makes the browser open connections while the client is still loading. They go to the two hosts that the
  * client will ask.
  */
-export function connectEarly({ hosts }: Site): void {
+export function connectEarly({ hosts }: SiteSettings): void {
   for (const host of hosts.slice(0, 2))
     document.head.append(
       element('link', { rel: 'preconnect', href: new URL(host, document.baseURI).origin, crossorigin: '' }),

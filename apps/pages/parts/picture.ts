@@ -6,21 +6,21 @@ import type { Picture } from '../../../core/election/files/index.ts'
 import { element } from './element.ts'
 
 /** Creates an empty place for a picture. Screen readers skip it, because a name always stands beside it. */
-export function picturePlace(kind: 'logo' | 'portrait'): HTMLCanvasElement {
+export function pictureCanvas(kind: 'logo' | 'portrait'): HTMLCanvasElement {
   return element('canvas', { class: kind, width: 1, height: 1, 'aria-hidden': 'true' })
 }
 
 /** Paints a picture. The place stays empty if the browser cannot decode it. */
-export async function paint(place: HTMLCanvasElement, { type, bytes }: Picture): Promise<void> {
+export async function paint(canvas: HTMLCanvasElement, { type, bytes }: Picture): Promise<void> {
   const bitmap = await createImageBitmap(new Blob([bytes.slice()], { type })).catch(() => undefined)
-  const pen = place.getContext('2d')
+  const pen = canvas.getContext('2d')
   if (bitmap === undefined || pen === null) return
-  place.width = bitmap.width
-  place.height = bitmap.height
+  canvas.width = bitmap.width
+  canvas.height = bitmap.height
   // Transparent pictures are made for white paper.
   pen.fillStyle = '#fff'
   pen.fillRect(0, 0, bitmap.width, bitmap.height)
   pen.drawImage(bitmap, 0, 0)
-  place.classList.add('is-painted')
+  canvas.classList.add('is-painted')
   bitmap.close()
 }

@@ -68,16 +68,16 @@ export function errorDetails(error: unknown, texts: CommonTexts): HTMLElement {
 }
 
 /** An error message in a form, and the id of the field that the user must correct. */
-export interface Mistake {
+export interface FieldError {
   readonly text: string
   readonly field: string
 }
 
 /** The element id of {@link mistakeSummary}. A screen that shows mistakes moves the focus to this element. */
-export const MISTAKES = 'mistakes'
+export const ERROR_SUMMARY_ID = 'mistakes'
 
 /** Shows an error message at the top of a screen. The message links to its field. */
-export function mistakeSummary(heading: string, { text, field }: Mistake): HTMLElement {
+export function errorSummary(heading: string, { text, field }: FieldError): HTMLElement {
   const onclick = (event: Event): void => {
     // Only move the focus, because following the link would change the page's address.
     event.preventDefault()
@@ -85,7 +85,7 @@ export function mistakeSummary(heading: string, { text, field }: Mistake): HTMLE
   }
   return element(
     'section',
-    { id: MISTAKES, class: 'mistakes', 'aria-labelledby': 'mistakes-heading' },
+    { id: ERROR_SUMMARY_ID, class: 'mistakes', 'aria-labelledby': 'mistakes-heading' },
     element('h2', { id: 'mistakes-heading' }, heading),
     element('ul', {}, element('li', {}, element('a', { href: `#${field}`, onclick }, text))),
   )

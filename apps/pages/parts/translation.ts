@@ -16,7 +16,7 @@ import { setLanguage } from './original.ts'
 type Load<T> = (language: Language) => Promise<T>
 
 /** The texts of a page, in one language at a time. */
-export interface Translation<T> {
+export interface PageTranslation<T> {
   language(): Language
   /** The page's own texts. */
   texts(): T
@@ -58,7 +58,7 @@ export function commonTexts(language: Language): CommonTexts {
  * Loads the texts in the language that the URL specifies, or else in the browser's preferred language. The
  * `load` callback fetches the page's own texts.
  */
-export async function openTranslation<T>(english: T, load: Load<T>): Promise<Translation<T>> {
+export async function openTranslation<T>(english: T, load: Load<T>): Promise<PageTranslation<T>> {
   let language: Language = 'en'
   const own = tableOf(english, load)
   const tables: { load(language: Language): Promise<void> }[] = [common, own]

@@ -20,20 +20,20 @@ import {
   membershipOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { type Child, element } from '../parts/element.ts'
-import { bullets, linkTo, section, type Words } from './words.ts'
+import { type ElementChild, element } from '../parts/element.ts'
+import { bullets, linkTo, section, type ObserverLocale } from './words.ts'
 
 /** Names the status in a few words. */
-export function statusText({ texts, plans }: Words, record: ElectionRecord): string {
+export function statusText({ texts, plans }: ObserverLocale, record: ElectionRecord): string {
   const { states } = plans.changes
   const tallied = record.ending === undefined ? texts.phases.tallied : states.provisional
   return { ...texts.phases, ...states, 'on-hold': states.held, tallied }[statusOf(record)]
 }
 
 /** Describes the state of an election, with the changes that a reader of its result must know. */
-export function standingParts(words: Words, record: ElectionRecord): readonly Child[] {
-  const { texts, plans } = words
-  const [standing, ...reasons] = standingLines(words, record)
+export function statusParts(locale: ObserverLocale, record: ElectionRecord): readonly ElementChild[] {
+  const { texts, plans } = locale
+  const [standing, ...reasons] = standingLines(locale, record)
   const lines = [...reasons, ...courseLines(record, plans), ...withdrawalLines(record, plans)]
   const successor = record.course?.successor
   return [
@@ -43,18 +43,18 @@ export function standingParts(words: Words, record: ElectionRecord): readonly Ch
   ]
 }
 
-function standingLines(words: Words, record: ElectionRecord): readonly string[] {
-  const { texts } = words
+function standingLines(locale: ObserverLocale, record: ElectionRecord): readonly string[] {
+  const { texts } = locale
   const { draft, roll } = record
   const status = statusOf(record)
   if (status === 'cancelled' || status === 'failed' || status === 'on-hold' || status === 'closed')
-    return [statusText(words, record)]
+    return [statusText(locale, record)]
   // A meeting's roster never opens, so the ledger abandons it when the meeting ends.
   if (isRoster(record) && roll !== undefined) return isVoid(record) ? [texts.hall.over] : []
   if (isVoid(record))
     return [
       texts.standing.abandoned,
-      texts.reason({ reason: storedCauseText(storedCause(record), words.plans) }),
+      texts.reason({ reason: storedCauseText(storedCause(record), locale.plans) }),
     ]
   if (exchangeIn(draft.questions) !== undefined) return [texts.exchange]
   if (status === 'decrypting' && record.mixing !== undefined) return [texts.mixing]
@@ -64,11 +64,11 @@ function standingLines(words: Words, record: ElectionRecord): readonly string[] 
   if (lacksPaperVotes(figures)) return [hasTotals ? texts.withoutPaperRankings : texts.withoutPaper]
   if (hasTotals) return [texts.withPaper]
   // Only an older election can get paper totals for ever. A newer result says itself whether it is final.
-  return [record.ending === undefined ? texts.standing.tallied : statusText(words, record)]
+  return [record.ending === undefined ? texts.standing.tallied : statusText(locale, record)]
 }
 
 /** Links to an election's series, and to the election that it corrects. */
-export function originParts({ texts, plans }: Words, record: ElectionRecord): readonly Child[] {
+export function originParts({ texts, plans }: ObserverLocale, record: ElectionRecord): readonly ElementChild[] {
   const member = membershipOf(record)
   const { corrects } = companionOf(record)
   return [
@@ -82,10 +82,10 @@ export function originParts({ texts, plans }: Words, record: ElectionRecord): re
  * registrar cannot put a notice on the page.
  */
 export function changeSections(
-  { texts, plans, format }: Words,
+  { texts, plans, format }: ObserverLocale,
   record: ElectionRecord,
   genesis: CertifiedGenesis,
-): readonly Child[] {
+): readonly ElementChild[] {
   const { headings } = plans.changes
   const history = agreedActs(record, genesis, plans).map(({ text, signers }) => {
     const names = signers.map(plans.name)

@@ -10,7 +10,7 @@ import {
   type CertifiedElection,
   type CertifiedGenesis,
   custodyOf,
-  type Figures,
+  type ElectionFigures,
   keyHolder,
   readDescription,
   shownFigures,
@@ -43,14 +43,14 @@ import {
   takesBallots,
 } from '../../../core/ledger/index.ts'
 import { rangeValues } from '../../locales/index.ts'
-import { type Child, element, foreign } from '../parts/element.ts'
+import { type ElementChild, element, userText } from '../parts/element.ts'
 import { prose } from '../parts/prose.ts'
-import { changeSections, originParts, standingParts } from './changes.ts'
+import { changeSections, originParts, statusParts } from './changes.ts'
 import { type NightScreen, nightParts } from './night.ts'
 import { translationsSection } from './translations.ts'
 import { turnoutParts } from './turnout.ts'
 import { drawnLater } from './verdict/place.ts'
-import { bullets, fold, section, table, votingAddress, type Words, ways } from './words.ts'
+import { bullets, fold, section, table, votingAddress, type ObserverLocale, ways } from './words.ts'
 
 /**
  * An election, and the network's validators, administrators and registrars. The network certifies all this
@@ -62,8 +62,8 @@ export interface ElectionView {
 }
 
 /** Draws the page of an election. A result comes first, and folds the rest away. */
-export function electionScreen(words: Words, view: ElectionView): NightScreen {
-  const { texts, format } = words
+export function electionScreen(locale: ObserverLocale, view: ElectionView): NightScreen {
+  const { texts, format } = locale
   const { read, genesis } = view
   const { record } = read
   const { draft } = record
@@ -73,37 +73,37 @@ export function electionScreen(words: Words, view: ElectionView): NightScreen {
   const { uuid, name: title } = draft
   const about = [
     description !== '' && exchange === undefined && prose(description),
-    ...originParts(words, record),
-    ...standingParts(words, record),
+    ...originParts(locale, record),
+    ...statusParts(locale, record),
     exchange && element('p', {}, element('a', { href: `#${exchange.election}` }, texts.toElection)),
-    section(texts.awaited, ...awaitedOf(words, view)),
+    section(texts.awaited, ...awaitedOf(locale, view)),
   ]
   const result =
     figures.result &&
     section(
       texts.result,
-      drawnLater(words, (drawer) => drawer.result(figures)),
+      drawnLater(locale, (drawer) => drawer.result(figures)),
     )
-  const actions = actionsOf(words, record, exchange !== undefined)
-  const turnout = section(texts.turnout, ...turnoutParts(words, figures, !exchange && hasTurnout(record)))
+  const actions = actionsOf(locale, record, exchange !== undefined)
+  const turnout = section(texts.turnout, ...turnoutParts(locale, figures, !exchange && hasTurnout(record)))
   const history = [
-    exchange === undefined && translationsSection(words, record),
-    datesSection(words, record),
-    ...changeSections(words, record, genesis),
-    section(texts.key, ...keyHolders(words, view)),
-    section(texts.committee, ...committee(words, read, genesis)),
+    exchange === undefined && translationsSection(locale, record),
+    datesSection(locale, record),
+    ...changeSections(locale, record, genesis),
+    section(texts.key, ...keyHolders(locale, view)),
+    section(texts.committee, ...committee(locale, read, genesis)),
   ]
   const certified = texts.certified({
     height: format.number(read.height),
     time: format.timeWithZone(read.time),
   })
-  const end = [element('p', { class: 'quiet' }, certified), ways(words, uuid)]
-  const heading = element('h1', {}, foreign(title))
+  const end = [element('p', { class: 'quiet' }, certified), ways(locale, uuid)]
+  const heading = element('h1', {}, userText(title))
   if (result === undefined || exchange !== undefined) {
-    const questions = result === undefined && !isRoster(record) && questionsSection(words, figures)
+    const questions = result === undefined && !isRoster(record) && questionsSection(locale, figures)
     return { title, body: [heading, ...about, result, actions, turnout, questions, ...history, ...end] }
   }
-  const overview = nightParts(words, [record], [{ figures }])
+  const overview = nightParts(locale, [record], [{ figures }])
   const body = [
     heading,
     ...overview,
@@ -120,7 +120,7 @@ export function electionScreen(words: Words, view: ElectionView): NightScreen {
  * Draws the links for voting, recounting and viewing the election's records. The link that the visitor is
  * most likely to want is styled as a button.
  */
-function actionsOf({ texts }: Words, record: ElectionRecord, isExchange: boolean): HTMLElement {
+function actionsOf({ texts }: ObserverLocale, record: ElectionRecord, isExchange: boolean): HTMLElement {
   const { board } = record
   const { uuid } = record.draft
   return element(
@@ -141,7 +141,7 @@ function actionsOf({ texts }: Words, record: ElectionRecord, isExchange: boolean
 }
 
 /** Shows the times that apply after all changes. None apply to a cancelled election. */
-function datesSection({ texts, format }: Words, record: ElectionRecord): Child {
+function datesSection({ texts, format }: ObserverLocale, record: ElectionRecord): ElementChild {
   const { draft, course } = record
   if (statusOf(record) === 'cancelled') return undefined
   const [from, to] = [format.timeWithZone(openingOf(record)), format.timeWithZone(closingOf(record))]
@@ -159,18 +159,18 @@ function times(rows: readonly (readonly [name: string, time: string])[]): HTMLEl
 }
 
 /** Lists the steps that the election is waiting for, and who must take each one. */
-function awaitedOf({ texts, format, custody }: Words, { read, genesis }: ElectionView): readonly Child[] {
+function awaitedOf({ texts, format, custody }: ObserverLocale, { read, genesis }: ElectionView): readonly ElementChild[] {
   const { record, ceremony } = read
   const { draft, roll } = record
-  const names = (places: readonly number[]): readonly string[] =>
-    places.map((place) => holderText(keyHolder(allTrustees(draft)[place]!, genesis), custody))
+  const names = (indexes: readonly number[]): readonly string[] =>
+    indexes.map((index) => holderText(keyHolder(allTrustees(draft)[index]!, genesis), custody))
   const lines: string[] = []
   if (isDraft(record)) {
-    const places = awaitedPlaces(ceremony)
-    const isTimed = places.some((place) => place >= ceremony.mandatory.length)
+    const indexes = awaitedPlaces(ceremony)
+    const isTimed = indexes.some((index) => index >= ceremony.mandatory.length)
     const until = isTimed ? ceremony.deadline : draft.opensAt
-    if (places.length > 0)
-      lines.push(texts.awaitsKey({ names: format.all(names(places)), until: format.timeWithZone(until) }))
+    if (indexes.length > 0)
+      lines.push(texts.awaitsKey({ names: format.all(names(indexes)), until: format.timeWithZone(until) }))
     const registrars = registrarNames(registrarsOf(record), genesis)
     if (roll === undefined)
       lines.push(
@@ -203,47 +203,47 @@ function awaitedOf({ texts, format, custody }: Words, { read, genesis }: Electio
 }
 
 /** Lists the questions with their rules and answers. Used for an election that has no result. */
-export function questionsSection(words: Words, { questions, rules }: Figures): HTMLElement | undefined {
-  const { texts } = words
-  if (exchangeIn(questions) !== undefined) return drawnLater(words, (drawer) => drawer.rule(questions[0]!))
-  const choiceOf = (question: AnyQuestion): Child => {
+export function questionsSection(locale: ObserverLocale, { questions, rules }: ElectionFigures): HTMLElement | undefined {
+  const { texts } = locale
+  if (exchangeIn(questions) !== undefined) return drawnLater(locale, (drawer) => drawer.rule(questions[0]!))
+  const choiceOf = (question: AnyQuestion): ElementChild => {
     if (isNumbers(question) || isLists(question)) return undefined
     const { min, max, blank } = question
     return element('p', {}, texts.rule({ ...rangeValues(min, max), isBlankAllowed: blank }))
   }
   const parts = questions.flatMap((question, i) => [
-    element('h3', {}, foreign(question.question)),
+    element('h3', {}, userText(question.question)),
     choiceOf(question),
     (isNumbers(question) || rules !== undefined) &&
-      drawnLater(words, (drawer) => drawer.rule(question, rules, i)),
+      drawnLater(locale, (drawer) => drawer.rule(question, rules, i)),
     element(
       'ul',
       {},
-      ...question.answers.flat().map((answer, at) => answerItem(words, answer, at, rules?.questions[i])),
+      ...question.answers.flat().map((answer, at) => answerItem(locale, answer, at, rules?.questions[i])),
     ),
   ])
   return section(texts.questions, ...parts)
 }
 
 /** Draws an answer, with its cost if it is a project of a budget. */
-function answerItem({ format }: Words, answer: string, at: number, rule: QuestionRule | undefined): Child {
+function answerItem({ format }: ObserverLocale, answer: string, at: number, rule: QuestionRule | undefined): ElementChild {
   const cost = costText(at, rule, { format })
-  return element('li', {}, foreign(answer), cost && ` (${cost})`)
+  return element('li', {}, userText(answer), cost && ` (${cost})`)
 }
 
-function keyHolders({ texts, custody }: Words, { read, genesis }: ElectionView): readonly Child[] {
+function keyHolders({ texts, custody }: ObserverLocale, { read, genesis }: ElectionView): readonly ElementChild[] {
   const { draft } = read.record
   const isCounting = hasCountBegun(read.record)
   const names = allTrustees(draft).map((party) => holderText(keyHolder(party, genesis), custody))
   const holders = custodyOf(read, genesis)
   const parts = holders.alone.length === 0 ? texts.parts : { ...texts.parts, member: texts.wholeKey }
-  const rows = trusteeViews(read).map(({ role, awaited, hasDecrypted, hasShuffled }, place) => {
+  const rows = trusteeViews(read).map(({ role, awaited, hasDecrypted, hasShuffled }, index) => {
     const now = [
       ...(hasShuffled ? [texts.hasShuffled] : []),
       ...(hasDecrypted ? [texts.hasDecrypted] : isCounting && awaited ? [texts.isAwaited] : []),
     ]
     const done = now.map((what) => element('div', {}, element('strong', {}, what)))
-    return [names[place], element('div', {}, parts[role], ...done)]
+    return [names[index], element('div', {}, parts[role], ...done)]
   })
   const { dangers, facts } = custodyLines(holders, custody)
   const isVote = exchangeIn(draft.questions) === undefined
@@ -257,10 +257,10 @@ function keyHolders({ texts, custody }: Words, { read, genesis }: ElectionView):
 }
 
 function committee(
-  { texts, format }: Words,
+  { texts, format }: ObserverLocale,
   { record }: CertifiedElection,
   genesis: CertifiedGenesis,
-): readonly Child[] {
+): readonly ElementChild[] {
   const { draft, roll, rolls } = record
   const signers = roll?.signers ?? rolls.flatMap((one) => one.signers)
   const holders = registrarsOf(record)
@@ -269,7 +269,7 @@ function committee(
   const former = signers.filter((signer) => seatOf(record, signer) < 0)
   const rows = [...holders, ...former].map((key) => {
     const hasSigned = signers.some((signer) => equalBytes(signer, key))
-    return [foreign(genesis.nameOf('registrar', key) ?? ''), hasSigned ? texts.hasSigned : texts.hasNotSigned]
+    return [userText(genesis.nameOf('registrar', key) ?? ''), hasSigned ? texts.hasSigned : texts.hasNotSigned]
   })
   const rule = texts.committeeRule({
     needed: format.number(draft.registrarThreshold),

@@ -1,10 +1,10 @@
 /** Puts the table of the latest vote above the list of elections, so that its winners need no click. */
 import { closingOf } from '../../../core/ledger/index.ts'
-import { element, foreign } from '../parts/element.ts'
-import type { Screen } from '../parts/frame.ts'
+import { element, userText } from '../parts/element.ts'
+import type { PageScreen } from '../parts/frame.ts'
 import type { ListedVote } from './list.ts'
 import type { NightScreen } from './night.ts'
-import { linkTo, type Words } from './words.ts'
+import { linkTo, type ObserverLocale } from './words.ts'
 
 /** How long after its closing a result heads the list. Each visitor has to load and verify that result. */
 const LATEST_MS: number = 7 * 86_400_000
@@ -17,10 +17,10 @@ export function latestIn(entries: readonly ListedVote[], now: number): string | 
 }
 
 /** Adds the table of the screen `vote`, whose address is `id`. */
-export function withLatest(list: Screen, id: string, vote: NightScreen, { texts }: Words): NightScreen {
+export function withLatest(list: PageScreen, id: string, vote: NightScreen, { texts }: ObserverLocale): NightScreen {
   const { title, overview } = vote
   if (overview === undefined) return list
   const more = element('p', {}, linkTo(id, texts.folds.figures))
-  const latest = element('section', { class: 'latest' }, element('h2', {}, foreign(title)), ...overview, more)
+  const latest = element('section', { class: 'latest' }, element('h2', {}, userText(title)), ...overview, more)
   return { ...list, overview, body: [latest, ...list.body] }
 }

@@ -2,7 +2,7 @@
  * Lists the elections on the network, grouped by their state. A poll or a series appears as one entry.
  */
 import { exchangesAmong } from '../../../core/election/internal.ts'
-import type { Series } from '../../../core/election/rules/index.ts'
+import type { ElectionSeries } from '../../../core/election/rules/index.ts'
 import {
   closingOf,
   type ElectionStatus,
@@ -14,9 +14,9 @@ import {
   seriesIdIn,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { element, foreign } from '../parts/element.ts'
-import type { Screen } from '../parts/frame.ts'
-import type { Words } from './words.ts'
+import { element, userText } from '../parts/element.ts'
+import type { PageScreen } from '../parts/frame.ts'
+import type { ObserverLocale } from './words.ts'
 
 /** Minimum number of entries that the list must have before it shows a search field. */
 const SEARCHED_FROM = 12
@@ -60,7 +60,7 @@ interface Listed {
    */
   readonly exchanges?: ReadonlyMap<string, string>
   /** The certified series, by id. */
-  readonly series?: ReadonlyMap<string, Series>
+  readonly series?: ReadonlyMap<string, ElectionSeries>
 }
 
 /** One row of the list: an election, a poll or a series. */
@@ -70,23 +70,23 @@ export interface ListedVote {
   readonly group: Group
   /** The election whose state and times the entry shows. */
   readonly leading: ElectionSummary
-  readonly series?: Series
+  readonly series?: ElectionSeries
   readonly electorates: number
   /** The uuids of the exchanges that produce this election's roll. */
   readonly exchanges: readonly string[]
 }
 
 /** Draws the list of elections. `more` is the address of a longer list, if this one leaves some out. */
-export function listScreen(words: Words, listed: Listed, more?: string): Screen {
-  const { texts } = words
+export function listScreen(locale: ObserverLocale, listed: Listed, more?: string): PageScreen {
+  const { texts } = locale
   if (listed.elections.length === 0)
     return { title: texts.elections, body: [element('p', {}, texts.noElection)] }
   const entries = entriesOf(listed)
-  const headings = { ...texts.groups, ...words.plans.changes.states }
+  const headings = { ...texts.groups, ...locale.plans.changes.states }
   const lists = SHOWN.flatMap((group) => {
     const some = entries.filter((entry) => entry.group === group)
     if (some.length === 0) return []
-    const items = some.map((entry) => itemOf(words, entry))
+    const items = some.map((entry) => itemOf(locale, entry))
     return element(
       'section',
       {},
@@ -96,7 +96,7 @@ export function listScreen(words: Words, listed: Listed, more?: string): Screen 
   })
   const recountLink = element('p', {}, element('a', { href: '#recount' }, texts.recount.fileHeading))
   const earlier = more && element('p', {}, element('a', { id: 'earlier', href: more }, texts.earlier))
-  const search = entries.length >= SEARCHED_FROM && searchField(words, lists)
+  const search = entries.length >= SEARCHED_FROM && searchField(locale, lists)
   return {
     title: texts.elections,
     body: [element('p', {}, texts.about), search, ...lists, earlier, recountLink],
@@ -165,15 +165,15 @@ function pollsAmong({ elections, administrators }: Listed): ReadonlyMap<string, 
     if (pollIdIn(uuid) !== undefined && name.includes(': '))
       common.set(uuid, JSON.stringify([administrators[i], opensAt, closesAt, pollName(name)]))
   const polls = new Map<string, string>()
-  const places = new Map(elections.map(({ uuid }, place) => [uuid, place]))
+  const indexes = new Map(elections.map(({ uuid }, index) => [uuid, index]))
   for (const [uuid, ofFirst] of common) {
     const id = pollIdIn(uuid)!
     if (uuid !== electorateUuid(id, 0)) continue
     const uuids: string[] = []
     for (let i = 0; i < MAX_ELECTORATES && common.get(electorateUuid(id, i)) === ofFirst; i++)
       uuids.push(electorateUuid(id, i))
-    const own = uuids.map((one) => places.get(one)!)
-    if (!isIdTaken(places.get(id), own)) for (const one of uuids) polls.set(one, id)
+    const own = uuids.map((one) => indexes.get(one)!)
+    if (!isIdTaken(indexes.get(id), own)) for (const one of uuids) polls.set(one, id)
   }
   // From protocol version 5 on, a copy stands in the place of its electorate.
   for (const { uuid, course, ending } of elections)
@@ -209,7 +209,7 @@ function leadingOf(some: readonly ElectionSummary[]): ElectionSummary {
   return [...some].sort((one, other) => rank(one) - rank(other) || closingOf(other) - closingOf(one))[0]!
 }
 
-function timeText({ texts, format, plans }: Words, { group, leading }: ListedVote): string | undefined {
+function timeText({ texts, format, plans }: ObserverLocale, { group, leading }: ListedVote): string | undefined {
   const time = format.timeWithZone(closingOf(leading))
   switch (group) {
     case 'coming':
@@ -226,19 +226,19 @@ function timeText({ texts, format, plans }: Words, { group, leading }: ListedVot
   }
 }
 
-function itemOf(words: Words, entry: ListedVote): HTMLElement {
-  const { texts, format, plans } = words
+function itemOf(locale: ObserverLocale, entry: ListedVote): HTMLElement {
+  const { texts, format, plans } = locale
   const { id, name, series, electorates, exchanges } = entry
   const papers =
     series?.kind === 'papers' && texts.series.papers({ names: format.all(series.papers.map(plans.name)) })
   const several = electorates > 1 && ` (${texts.electorates({ count: format.number(electorates) })})`
-  const time = timeText(words, entry)
+  const time = timeText(locale, entry)
   const { provisional, declared } = plans.changes.states
   const { ending } = entry.leading
   return element(
     'li',
     {},
-    element('a', { href: `#${id}` }, foreign(name)),
+    element('a', { href: `#${id}` }, userText(name)),
     several,
     papers && element('span', { class: 'quiet' }, papers),
     time !== undefined && element('span', { class: 'quiet' }, time),
@@ -262,7 +262,7 @@ function itemOf(words: Words, entry: ListedVote): HTMLElement {
 let searched = ''
 
 /** Creates a search field that hides the elections whose names do not contain the typed text. */
-function searchField({ texts }: Words, lists: readonly HTMLElement[]): HTMLElement {
+function searchField({ texts }: ObserverLocale, lists: readonly HTMLElement[]): HTMLElement {
   const none = element('p', { role: 'status' })
   const search = (): void => {
     const wanted = searched.trim().toLocaleLowerCase()

@@ -1,15 +1,15 @@
 /** Warns observers if one institution alone keeps, or has kept, the record. */
-import { type CertifiedGenesis, custodyOf, type Drafted } from '../../../client/index.ts'
+import { type CertifiedGenesis, custodyOf, type CustodySubject } from '../../../client/index.ts'
 import { element } from '../parts/element.ts'
 import type { NightScreen } from './night.ts'
-import { fold, type Words } from './words.ts'
+import { fold, type ObserverLocale } from './words.ts'
 
 /** Adds the warning to a screen about these elections, or about the whole network if there are none. */
 export function withLoneWarning(
   screen: NightScreen,
-  { custody: { texts, name }, texts: { folds } }: Words,
+  { custody: { texts, name }, texts: { folds } }: ObserverLocale,
   offices: CertifiedGenesis,
-  elections: readonly Drafted[] = [],
+  elections: readonly CustodySubject[] = [],
 ): NightScreen {
   const { lone } = offices
   if (lone === undefined) return screen

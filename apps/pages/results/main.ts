@@ -19,14 +19,14 @@ import { loadTexts as loadChangeTexts } from '../../locales/compiled/changes.ts'
 import { loadTexts as loadCustodyTexts } from '../../locales/compiled/custody.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/results.ts'
 import { localeOf } from '../../locales/index.ts'
-import { custodyWords } from '../parts/custody-words.ts'
+import { custodyLocale } from '../parts/custody-words.ts'
 import { button, element, inOrder } from '../parts/element.ts'
-import { createFrame, type Screen } from '../parts/frame.ts'
+import { createFrame, type PageScreen } from '../parts/frame.ts'
 import { connectEarly, loadSite } from '../parts/opening.ts'
 import { errorDetails, errorText, PageError } from '../parts/problem.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
-import type { Network } from './network.ts'
-import type { Words } from './words.ts'
+import type { ObserverNetwork } from './network.ts'
+import type { ObserverLocale } from './words.ts'
 
 /** How long a page waits at least before it asks the network again for new figures and results. */
 const REFRESH_MS = 20_000
@@ -44,10 +44,10 @@ const [custodyTexts, changeTexts, actTexts, causeTexts] = await Promise.all([
   translation.add(ACTS, loadActTexts),
   translation.add(CAUSES, loadCauseTexts),
 ])
-const words = (): Words => {
+const words = (): ObserverLocale => {
   const language = translation.language()
   const format = createFormat(localeOf(language))
-  const custody = custodyWords(language, custodyTexts())
+  const custody = custodyLocale(language, custodyTexts())
   const plans = {
     changes: changeTexts(),
     acts: actTexts(),
@@ -66,12 +66,12 @@ async function part<T>(loading: Promise<T>): Promise<T> {
   })
 }
 
-let connecting: Promise<Network> | undefined
+let connecting: Promise<ObserverNetwork> | undefined
 /**
  * Returns the connection to the network. The first call opens it. If connecting fails, the next call tries
  * again.
  */
-function network(): Promise<Network> {
+function network(): Promise<ObserverNetwork> {
   connecting ??= Promise.all([part(import('./observing.ts')), site ?? loadSite()]).then(
     async ([{ openNetwork }, settings]) => {
       const opened = await openNetwork(settings)
@@ -157,7 +157,7 @@ async function recordOf(id: string): Promise<ElectionRecord> {
   return (await client.election(id)).record
 }
 
-function problemScreen(error: unknown, retry: () => unknown = show): Screen {
+function problemScreen(error: unknown, retry: () => unknown = show): PageScreen {
   const common = commonTexts(translation.language())
   return {
     title: words().texts.elections,

@@ -5,38 +5,38 @@
 
 import {
   type Client,
-  type Connection,
-  clientOf,
+  type ClientConnection,
+  wrapReader,
   connect,
   orThrow,
   PsephosError,
   parseCheckpoint,
-  type Trust,
-  Watch,
+  type TrustRoot,
+  ElectionWatch,
 } from '../../../client/index.ts'
-import type { Site } from '../../../client/site.ts'
+import type { SiteSettings } from '../../../client/site.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { companionOf, type ElectionRecord, networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { createPageTransport } from '../../../network/browser.ts'
 import { openSharedDatabase } from '../../../storage/browser.ts'
-import type { Letterhead } from '../parts/frame.ts'
+import type { PageLetterhead } from '../parts/frame.ts'
 import { letterheadOf } from '../parts/letterhead.ts'
 import { clientOptions } from '../parts/opening.ts'
 import { loadTranslations } from '../parts/translations.ts'
 
 /** A client of the network, and the genesis file that it trusts. */
-export interface Network {
+export interface ObserverNetwork {
   readonly client: Client
-  readonly trust: Trust
+  readonly trust: TrustRoot
   /** Starts a watch for any change of elections above a height. */
-  readonly watch: (since: number) => Watch
+  readonly watch: (since: number) => ElectionWatch
 }
 
 /**
  * Connects to the network that the site's settings specify. Throws a `PsephosError` if the genesis file
  * belongs to another network.
  */
-export async function openNetwork(site: Site): Promise<Network> {
+export async function openNetwork(site: SiteSettings): Promise<ObserverNetwork> {
   const { genesis: file, checkpoint, peers = [], store = '' } = await clientOptions(site)
   const networkId = networkIdOf(file)
   const genesis = parseGenesis(file)
@@ -45,7 +45,7 @@ export async function openNetwork(site: Site): Promise<Network> {
     throw new PsephosError('wrong-network', `the genesis file is that of network ${toHex(networkId)}`)
   const founding = { genesis: genesis.value, networkId }
   const trust = { ...founding, checkpoint: checkpoint && orThrow(parseCheckpoint(checkpoint, founding)) }
-  const open = (openDatabase?: () => ReturnType<typeof openSharedDatabase>): Promise<Connection> =>
+  const open = (openDatabase?: () => ReturnType<typeof openSharedDatabase>): Promise<ClientConnection> =>
     connect(
       { trust, peers },
       { createTransport: createPageTransport, openDatabase, wallClock: () => Date.now() },
@@ -53,7 +53,7 @@ export async function openNetwork(site: Site): Promise<Network> {
   // Some browsers block storage in private windows. The client then cannot save the block headers that it has
   // verified, so it starts from the checkpoint on each visit.
   const { reader } = await open(() => openSharedDatabase(store)).catch(() => open())
-  const client = clientOf(reader)
+  const client = wrapReader(reader)
   const election: Client['election'] = async (uuid) => {
     const read = await client.election(uuid)
     await translate(read.record)
@@ -68,12 +68,12 @@ export async function openNetwork(site: Site): Promise<Network> {
   return {
     client: { ...client, election, poll },
     trust,
-    watch: (since) => new Watch(reader, 'record', since),
+    watch: (since) => new ElectionWatch(reader, 'record', since),
   }
 }
 
 /** Returns the letterhead of an election, if its draft names an organiser. */
-export function letterheadIn(client: Client, record: ElectionRecord): Letterhead | undefined {
+export function letterheadIn(client: Client, record: ElectionRecord): PageLetterhead | undefined {
   const organiser = companionOf(record).appearance?.organiser
   return organiser && letterheadOf(organiser, () => client.logo(record))
 }

@@ -12,7 +12,7 @@ import {
   readSeries,
 } from '../../../client/index.ts'
 import { checkedExchangesAmong } from '../../../core/election/internal.ts'
-import type { Series } from '../../../core/election/rules/index.ts'
+import type { ElectionSeries } from '../../../core/election/rules/index.ts'
 import {
   type ElectionRecord,
   type ElectionSummary,
@@ -25,24 +25,24 @@ import {
   seriesIdIn,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import type { Draw } from '../parts/frame.ts'
+import type { DrawScreen } from '../parts/frame.ts'
 import { setTranslations } from '../parts/original.ts'
 import { electionScreen } from './election.ts'
 import { latestIn, withLatest } from './latest.ts'
 import { entriesOf, listScreen } from './list.ts'
 import { withLoneWarning } from './lone.ts'
-import { letterheadIn, type Network, openNetwork } from './network.ts'
+import { letterheadIn, type ObserverNetwork, openNetwork } from './network.ts'
 import type { NightScreen } from './night.ts'
 import { pollScreen } from './poll.ts'
 import { recordsScreen } from './records.ts'
 import { seriesScreen } from './series.ts'
-import type { Words } from './words.ts'
+import type { ObserverLocale } from './words.ts'
 
 export { voteIdOf } from './whole-vote.ts'
 export { letterheadIn, openNetwork }
 
 /** The screen for the current URL. */
-export interface Observed {
+export interface ObservedScreen {
   readonly draw: () => NightScreen
   /** The election whose organiser heads the page. */
   readonly record?: ElectionRecord | undefined
@@ -68,11 +68,11 @@ const LISTED_NEWEST = 20
 
 /** Reads an election, a poll or a series. If the id is empty, reads the list with the `place` newest. */
 export async function observe(
-  network: Network,
+  network: ObserverNetwork,
   id: string,
-  words: () => Words,
+  locale: () => ObserverLocale,
   place?: string,
-): Promise<Observed> {
+): Promise<ObservedScreen> {
   const { client } = network
   if (id === '') {
     const newest = Math.max(LISTED_NEWEST, Number(place) || 0)
@@ -86,18 +86,18 @@ export async function observe(
       ? undefined
       : latestIn(entriesOf({ ...listed, exchanges, series: knownSeries }), listed.time)
     // The list must not depend on one result. That vote's own page says why it cannot be read.
-    const latest = latestId && (await observe(network, latestId, words).catch(() => undefined))
+    const latest = latestId && (await observe(network, latestId, locale).catch(() => undefined))
     const more = `#/${2 * Math.max(newest, listed.elections.length)}`
-    const draw: Draw = () => {
+    const draw: DrawScreen = () => {
       // The translations of the election that was read last must not apply to other names.
       setTranslations({})
       const screen = listScreen(
-        words(),
+        locale(),
         { ...listed, exchanges, series: knownSeries },
         listed.omitted > 0 && newest <= NEWEST_MAX ? more : undefined,
       )
-      const headed = latest ? withLatest(screen, latestId, latest.draw(), words()) : screen
-      return withLoneWarning(headed, words(), genesis)
+      const headed = latest ? withLatest(screen, latestId, latest.draw(), locale()) : screen
+      return withLoneWarning(headed, locale(), genesis)
     }
     return { draw, live: { subjects: [''], height: listed.height } }
   }
@@ -108,14 +108,14 @@ export async function observe(
     for (const member of series.members) await checkResult(client, member.read.record)
     const genesis = await client.genesis()
     const members = series.members.map((member) => member.read)
-    const draw: Draw = () => withLoneWarning(seriesScreen(words(), series), words(), genesis, members)
+    const draw: DrawScreen = () => withLoneWarning(seriesScreen(locale(), series), locale(), genesis, members)
     return { draw, record: members[0]?.record, live: liveOf(id, members) }
   }
   const poll = isPollId(id) ? await asResult(client.poll(id)) : undefined
   if (poll?.ok) {
     const genesis = await client.genesis()
     const all = poll.value.electorates.map((one) => one.read)
-    const draw: Draw = () => withLoneWarning(pollScreen(words(), poll.value, genesis), words(), genesis, all)
+    const draw: DrawScreen = () => withLoneWarning(pollScreen(locale(), poll.value, genesis), locale(), genesis, all)
     const canChange = !poll.value.isComplete || all.some(({ record }) => record.ending && !isFinal(record))
     return { draw, record: all[0]?.record, live: canChange ? liveOf(id, all) : undefined }
   }
@@ -130,9 +130,9 @@ export async function observe(
   const isOver = course?.successor !== undefined || isFinal(election.record)
   return {
     draw: () => {
-      const screen = electionScreen(words(), { read: election, genesis })
+      const screen = electionScreen(locale(), { read: election, genesis })
       // Without a result, the section about the key has this warning in sight.
-      return screen.overview ? withLoneWarning(screen, words(), genesis, [election]) : screen
+      return screen.overview ? withLoneWarning(screen, locale(), genesis, [election]) : screen
     },
     record: election.record,
     live: isOver ? undefined : liveOf(id, [election]),
@@ -157,7 +157,7 @@ async function checkResult(client: Client, record: ElectionRecord): Promise<void
 }
 
 /** The series that this page has read, by id. A series never changes, because its id is its hash. */
-const knownSeries = new Map<string, Series>()
+const knownSeries = new Map<string, ElectionSeries>()
 const READ_AT_ONCE = 8
 
 /** Reads the first member of each new series. If that fails, the list shows the members one by one. */
@@ -176,9 +176,9 @@ async function learnSeries(client: Client, elections: readonly ElectionSummary[]
 }
 
 /** Reads the history of an election: who did what, and when. */
-export async function observeRecords({ client }: Network, id: string, words: () => Words): Promise<Observed> {
+export async function observeRecords({ client }: ObserverNetwork, id: string, locale: () => ObserverLocale): Promise<ObservedScreen> {
   const records = await client.records(id)
-  const draw: Draw = () =>
-    withLoneWarning(recordsScreen(words(), records), words(), records.genesis, [records.read])
+  const draw: DrawScreen = () =>
+    withLoneWarning(recordsScreen(locale(), records), locale(), records.genesis, [records.read])
   return { draw, record: records.read.record }
 }

@@ -13,18 +13,18 @@ import {
   recordFigures,
 } from '../../../client/index.ts'
 import { eligibleOf, madeChanges, statusOf } from '../../../core/ledger/index.ts'
-import { element, foreign } from '../parts/element.ts'
+import { element, userText } from '../parts/element.ts'
 import { prose } from '../parts/prose.ts'
 import { statusText } from './changes.ts'
 import { questionsSection } from './election.ts'
 import { type NightScreen, nightParts } from './night.ts'
 import { quorumPart, turnoutParts } from './turnout.ts'
 import { drawnLater } from './verdict/place.ts'
-import { fold, linkTo, section, table, type Words, ways } from './words.ts'
+import { fold, linkTo, section, table, type ObserverLocale, ways } from './words.ts'
 
 /** Draws the page of a poll. */
-export function pollScreen(words: Words, poll: CertifiedPoll, genesis: CertifiedGenesis): NightScreen {
-  const { texts, format } = words
+export function pollScreen(locale: ObserverLocale, poll: CertifiedPoll, genesis: CertifiedGenesis): NightScreen {
+  const { texts, format } = locale
   const { name, electorates, isComplete, otherDescriptions, otherQuestions } = poll
   const { record } = electorates[0]!.read
   const first = recordFigures(record)
@@ -37,8 +37,8 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
     const votedOnRoll = voted + (paper?.struck ?? 0)
     const isKnown = roll !== undefined && hasTurnout(read.record)
     return [
-      element('a', { href: `#${draft.uuid}` }, foreign(name)),
-      statusText(words, read.record),
+      element('a', { href: `#${draft.uuid}` }, userText(name)),
+      statusText(locale, read.record),
       isKnown
         ? texts.numberOf({
             number: format.number(votedOnRoll),
@@ -53,7 +53,7 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
     ...(isComplete ? [] : [texts.withoutSome({ names: format.all(missing.map((one) => one.name)) })]),
     ...(unlike ? [unlike] : []),
   ]
-  const overview = sum && nightParts(words, records, [{ figures: sum, notes: doubts }])
+  const overview = sum && nightParts(locale, records, [{ figures: sum, notes: doubts }])
   const custodies = electorates.map(({ name, read }) => ({ name, custody: custodyOf(read, genesis) }))
   return {
     title: name,
@@ -63,7 +63,7 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
       first.description !== '' && prose(first.description),
       !otherQuestions && element('p', {}, texts.pollStory({ count: format.number(electorates.length) })),
       !sum && unlike && element('p', { class: 'panel' }, element('strong', {}, unlike)),
-      ...loneRegistrarLines(custodies, words.custody).map((line) => element('p', {}, line)),
+      ...loneRegistrarLines(custodies, locale.custody).map((line) => element('p', {}, line)),
       sum === undefined
         ? element('p', {}, element('strong', {}, noSum))
         : fold(
@@ -71,25 +71,25 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
             texts.folds.figures,
             section(
               isComplete ? texts.pollResult : texts.partialResult,
-              drawnLater(words, (drawer) => drawer.result(sum)),
+              drawnLater(locale, (drawer) => drawer.result(sum)),
             ),
-            section(texts.turnout, ...turnoutParts(words, sum, true)),
+            section(texts.turnout, ...turnoutParts(locale, sum, true)),
           ),
-      !sum && !otherQuestions && section(texts.turnout, quorumPart(words, first)),
+      !sum && !otherQuestions && section(texts.turnout, quorumPart(locale, first)),
       section(texts.electoratesHeading, table([texts.electorate, texts.phase, texts.turnout], rows)),
-      changesSection(words, poll),
-      sum === undefined && !otherQuestions && questionsSection(words, first),
-      ways(words),
+      changesSection(locale, poll),
+      sum === undefined && !otherQuestions && questionsSection(locale, first),
+      ways(locale),
     ],
   }
 }
 
 /** Links to each electorate that has changes, waits for its count or has failed, and says so. */
-function changesSection({ plans }: Words, { electorates }: CertifiedPoll): HTMLElement | undefined {
+function changesSection({ plans }: ObserverLocale, { electorates }: CertifiedPoll): HTMLElement | undefined {
   const parts = electorates.flatMap(({ name, read: { record } }) => {
     if (madeChanges(record).length === 0 && !['closed', 'failed'].includes(statusOf(record))) return []
     const lines = [...courseLines(record, plans), ...withdrawalLines(record, plans)]
-    const heading = element('h3', {}, linkTo(record.draft.uuid, foreign(name)))
+    const heading = element('h3', {}, linkTo(record.draft.uuid, userText(name)))
     return [heading, ...lines.map((line) => element('p', {}, line))]
   })
   return section(plans.changes.headings.history, ...parts)

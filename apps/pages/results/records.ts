@@ -5,33 +5,33 @@
 
 import { holderText } from '../../../client/custody/index.ts'
 import {
-  type Act,
+  type RecordedAct,
   actSentence,
-  actsForPeople,
+  condenseActs,
   custodyOf,
   type ElectionRecords,
 } from '../../../client/index.ts'
-import { element, foreign } from '../parts/element.ts'
-import type { Screen } from '../parts/frame.ts'
-import { section, table, type Words, ways } from './words.ts'
+import { element, userText } from '../parts/element.ts'
+import type { PageScreen } from '../parts/frame.ts'
+import { section, table, type ObserverLocale, ways } from './words.ts'
 
 /** Draws the history of an election. */
-export function recordsScreen(words: Words, { read, genesis, acts, blocks, days }: ElectionRecords): Screen {
-  const { texts, format } = words
+export function recordsScreen(locale: ObserverLocale, { read, genesis, acts, blocks, days }: ElectionRecords): PageScreen {
+  const { texts, format } = locale
   const { records } = texts
   const { uuid, name } = read.record.draft
   const times = new Map(blocks.map(({ height, time }) => [height, time]))
   // If several actions happened in the same minute, show the time only for the first.
   let last = ''
-  const items = actsForPeople(acts).map((act) => {
-    const time = timeText(words, act, format.timeWithZone(times.get(act.height) ?? 0))
+  const items = condenseActs(acts).map((act) => {
+    const time = timeText(locale, act, format.timeWithZone(times.get(act.height) ?? 0))
     const isNew = time !== last
     last = time
-    return element('li', {}, isNew && element('span', { class: 'quiet' }, time), sentence(words, act))
+    return element('li', {}, isNew && element('span', { class: 'quiet' }, time), sentence(locale, act))
   })
   const proofs = blocks.map(({ height, blockId, signers }) => [
     element('span', {}, format.number(height), ' ', element('code', {}, blockId.slice(0, 16))),
-    foreign(format.all(signers)),
+    userText(format.all(signers)),
   ])
   // Warn about trustees from outside the network. The history shows each trustee under the name given in the
   // draft, and the network does not vouch for an outsider's name.
@@ -45,9 +45,9 @@ export function recordsScreen(words: Words, { read, genesis, acts, blocks, days 
         element(
           'p',
           { class: 'panel' },
-          words.custody.texts.someOutside,
+          locale.custody.texts.someOutside,
           ' ',
-          format.all(outside.map((one) => holderText(one, words.custody))),
+          format.all(outside.map((one) => holderText(one, locale.custody))),
         ),
       element('ol', { class: 'rows' }, ...items),
       days.length > 0 &&
@@ -66,21 +66,21 @@ export function recordsScreen(words: Words, { read, genesis, acts, blocks, days 
         table([records.block, records.signers], proofs),
       ),
       element('p', {}, element('a', { href: `#${uuid}` }, texts.recount.back)),
-      ways(words, uuid),
+      ways(locale, uuid),
     ],
   }
 }
 
 /** Says when an action happened. For some actions, only the earliest or the latest possible time is known. */
-function timeText({ texts: { records } }: Words, { bound }: Act, time: string): string {
+function timeText({ texts: { records } }: ObserverLocale, { bound }: RecordedAct, time: string): string {
   if (bound === undefined) return records.at({ time })
   return bound === 'latest' ? records.atLatest({ time }) : records.atEarliest({ time })
 }
 
-function sentence({ texts, plans }: Words, act: Act): HTMLElement {
+function sentence({ texts, plans }: ObserverLocale, act: RecordedAct): HTMLElement {
   const text = texts.records.sentence({ act: actSentence(act, plans) })
   const { by } = act
   if (by === undefined) return element('span', {}, text)
   const office = ` (${texts.records.offices[by.office]}) `
-  return element('span', {}, element('b', {}, foreign(by.name)), office, text)
+  return element('span', {}, element('b', {}, userText(by.name)), office, text)
 }

@@ -2,33 +2,33 @@
 import { hasTurnout, stateText } from '../../../client/changes/index.ts'
 import {
   type CertifiedSeries,
-  type Figures,
+  type ElectionFigures,
   recordFigures,
   type SeriesMember,
 } from '../../../client/index.ts'
 import { closingOf, companionOf, isVoid, takesBallots } from '../../../core/ledger/index.ts'
-import { type Child, element, foreign } from '../parts/element.ts'
+import { type ElementChild, element, userText } from '../parts/element.ts'
 import { setTranslations } from '../parts/original.ts'
-import { originParts, standingParts } from './changes.ts'
+import { originParts, statusParts } from './changes.ts'
 import { type NightScreen, nightParts } from './night.ts'
 import type { ObservedPaper } from './verdict/drawer.ts'
 import { drawnLater } from './verdict/place.ts'
-import { fold, linkTo, section, type Words, ways } from './words.ts'
+import { fold, linkTo, section, type ObserverLocale, ways } from './words.ts'
 
-type Member = SeriesMember & { readonly figures: Figures }
+type Member = SeriesMember & { readonly figures: ElectionFigures }
 
-export function seriesScreen(words: Words, certified: CertifiedSeries): NightScreen {
+export function seriesScreen(locale: ObserverLocale, certified: CertifiedSeries): NightScreen {
   const { id, series } = certified
   // One member's translations must not apply to the texts of another.
   setTranslations({})
   const votes = votesIn(certified)
-  const overview = seriesTable(words, certified, votes)
+  const overview = seriesTable(locale, certified, votes)
   const body = [
-    element('h1', {}, foreign(series.name)),
+    element('h1', {}, userText(series.name)),
     ...overview,
-    ...(series.kind === 'meeting' ? meetingParts(words, certified) : []),
-    section(words.texts.folds.figures, ...votes.map((member) => memberFold(words, member))),
-    ways(words, id),
+    ...(series.kind === 'meeting' ? meetingParts(locale, certified) : []),
+    section(locale.texts.folds.figures, ...votes.map((member) => memberFold(locale, member))),
+    ways(locale, id),
   ]
   return { title: series.name, body, overview: votes.length > 0 ? overview : undefined }
 }
@@ -40,19 +40,19 @@ function votesIn({ series, members }: CertifiedSeries): readonly Member[] {
 }
 
 /** Draws the table of a series. A ballot paper that is not published has a row, too. */
-function seriesTable(words: Words, certified: CertifiedSeries, votes: readonly Member[]): readonly Child[] {
+function seriesTable(locale: ObserverLocale, certified: CertifiedSeries, votes: readonly Member[]): readonly ElementChild[] {
   const { series } = certified
   const paperAt = (name: string, number: number): ObservedPaper => {
     const member = votes.find((one) => one.number === number)
-    return member ? paperOf(words, member) : { name, state: words.texts.series.missing }
+    return member ? paperOf(locale, member) : { name, state: locale.texts.series.missing }
   }
   const papers =
-    series.kind === 'papers' ? series.papers.map(paperAt) : votes.map((one) => paperOf(words, one))
+    series.kind === 'papers' ? series.papers.map(paperAt) : votes.map((one) => paperOf(locale, one))
   const records = votes.map(({ read }) => read.record)
-  return papers.length === 0 ? [] : nightParts(words, records, papers)
+  return papers.length === 0 ? [] : nightParts(locale, records, papers)
 }
 
-function paperOf({ texts, plans }: Words, { read: { record }, corrected, figures }: Member): ObservedPaper {
+function paperOf({ texts, plans }: ObserverLocale, { read: { record }, corrected, figures }: Member): ObservedPaper {
   const mustVoteAgain = takesBallots(record) && corrected.some((one) => one.record.ballots > 0)
   return {
     name: record.draft.name,
@@ -66,10 +66,10 @@ function paperOf({ texts, plans }: Words, { read: { record }, corrected, figures
 }
 
 function meetingParts(
-  words: Words,
+  locale: ObserverLocale,
   { id, members: [roster, ...motions] }: CertifiedSeries,
-): readonly Child[] {
-  const { series: t, hall } = words.texts
+): readonly ElementChild[] {
+  const { series: t, hall } = locale.texts
   const { record } = roster!.read
   const isOver = isVoid(record)
   return [
@@ -78,19 +78,19 @@ function meetingParts(
   ]
 }
 
-function memberFold(words: Words, { read: { record }, corrected, figures }: Member): HTMLElement {
-  const { texts, format } = words
+function memberFold(locale: ObserverLocale, { read: { record }, corrected, figures }: Member): HTMLElement {
+  const { texts, format } = locale
   const { uuid, name } = record.draft
   // A motion is meant to close by hand, so only its own page describes that as a change.
   const isDecidedMotion = record.course?.openedAt !== undefined && figures.result && !figures.paper
   const ended = texts.votingEnded({ time: format.timeWithZone(closingOf(record)) })
   return fold(
     uuid,
-    foreign(name),
-    ...(corrected.length > 0 ? originParts(words, record) : []),
-    ...(isDecidedMotion ? [element('p', {}, ended)] : standingParts(words, record)),
-    figures.result && drawnLater(words, (drawer) => drawer.result(figures)),
-    hasTurnout(record) && drawnLater(words, (drawer) => drawer.turnout(figures)),
+    userText(name),
+    ...(corrected.length > 0 ? originParts(locale, record) : []),
+    ...(isDecidedMotion ? [element('p', {}, ended)] : statusParts(locale, record)),
+    figures.result && drawnLater(locale, (drawer) => drawer.result(figures)),
+    hasTurnout(record) && drawnLater(locale, (drawer) => drawer.turnout(figures)),
     element(
       'p',
       { class: 'actions' },

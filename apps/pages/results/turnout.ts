@@ -1,20 +1,20 @@
 /** Draws the turnout of an election or a poll. */
-import { type Figures, turnoutOf } from '../../../client/index.ts'
-import type { Child } from '../parts/element.ts'
+import { type ElectionFigures, turnoutOf } from '../../../client/index.ts'
+import type { ElementChild } from '../parts/element.ts'
 import { drawnLater } from './verdict/place.ts'
-import { pairs, type Words } from './words.ts'
+import { pairs, type ObserverLocale } from './words.ts'
 
 /**
  * Draws the turnout and the quorum as sentences, and then the numbers behind them. `isOpened` says whether
  * voting has begun.
  */
-export function turnoutParts(words: Words, figures: Figures, isOpened: boolean): readonly Child[] {
-  const { texts, format } = words
+export function turnoutParts(locale: ObserverLocale, figures: ElectionFigures, isOpened: boolean): readonly ElementChild[] {
+  const { texts, format } = locale
   const { roll, voters, ballots, cast } = turnoutOf(figures)
-  if (roll === undefined) return [quorumPart(words, figures)]
+  if (roll === undefined) return [quorumPart(locale, figures)]
   const people = (count: bigint): string => (count === 0n ? texts.nobody : format.number(count))
   const { electronic, paper = 0n, sum } = voters
-  const rows: (readonly [string, Child])[] = [[texts.voters, format.number(roll)]]
+  const rows: (readonly [string, ElementChild])[] = [[texts.voters, format.number(roll)]]
   if (isOpened)
     rows.push(
       [texts.voted, people(sum)],
@@ -25,13 +25,13 @@ export function turnoutParts(words: Words, figures: Figures, isOpened: boolean):
     )
   const hasTurnout = isOpened && sum > 0n
   return [
-    hasTurnout ? drawnLater(words, (drawer) => drawer.turnout(figures)) : quorumPart(words, figures),
+    hasTurnout ? drawnLater(locale, (drawer) => drawer.turnout(figures)) : quorumPart(locale, figures),
     pairs(rows),
   ]
 }
 
 /** States the quorum and the number of eligible voters, if the rules have them. */
-export function quorumPart(words: Words, { rules }: Figures): Child {
+export function quorumPart(locale: ObserverLocale, { rules }: ElectionFigures): ElementChild {
   if (rules?.quorum === undefined && rules?.eligible === undefined) return undefined
-  return drawnLater(words, (drawer) => drawer.quorum(rules))
+  return drawnLater(locale, (drawer) => drawer.quorum(rules))
 }

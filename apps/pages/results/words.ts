@@ -1,23 +1,23 @@
-import type { CustodyWords } from '../../../client/custody/index.ts'
-import type { Format } from '../../../client/format/index.ts'
-import type { ActWords } from '../../../client/index.ts'
+import type { CustodyLocale } from '../../../client/custody/index.ts'
+import type { LocaleFormat } from '../../../client/format/index.ts'
+import type { ActLocale } from '../../../client/index.ts'
 import type { Texts } from '../../locales/compiled/results.ts'
 import type { Language } from '../../locales/index.ts'
-import { type Child, element } from '../parts/element.ts'
+import { type ElementChild, element } from '../parts/element.ts'
 
 /** The texts and formats of one language. */
-export interface Words {
+export interface ObserverLocale {
   readonly language: Language
   readonly texts: Texts
-  readonly format: Format
+  readonly format: LocaleFormat
   /** The texts and formatters for explaining who can decrypt the ballots. */
-  readonly custody: CustodyWords
+  readonly custody: CustodyLocale
   /** The texts and formatters for changes of plans, acts and causes. */
-  readonly plans: ActWords
+  readonly plans: ActLocale
 }
 
 /** Draws a link to another screen. `place` is the part of its URL after `#`. */
-export function linkTo(place: string, text: Child): HTMLElement {
+export function linkTo(place: string, text: ElementChild): HTMLElement {
   return element('a', { href: `#${place}` }, text)
 }
 
@@ -27,7 +27,7 @@ export function bullets(lines: readonly string[]): HTMLElement | undefined {
 }
 
 /** Draws a section with a heading. Returns undefined if there is no content. */
-export function section(heading: string, ...content: readonly Child[]): HTMLElement | undefined {
+export function section(heading: string, ...content: readonly ElementChild[]): HTMLElement | undefined {
   const present = content.filter((child) => child !== undefined && child !== false)
   return present.length === 0 ? undefined : element('section', {}, element('h2', {}, heading), ...present)
 }
@@ -36,7 +36,7 @@ export function section(heading: string, ...content: readonly Child[]): HTMLElem
 const unfolded = new Set<string>()
 
 /** Draws a folded section. */
-export function fold(id: string, summary: Child, ...content: readonly Child[]): HTMLElement {
+export function fold(id: string, summary: ElementChild, ...content: readonly ElementChild[]): HTMLElement {
   const ontoggle = ({ target }: Event): void => {
     if ((target as HTMLDetailsElement).open) unfolded.add(id)
     else unfolded.delete(id)
@@ -46,7 +46,7 @@ export function fold(id: string, summary: Child, ...content: readonly Child[]): 
 }
 
 /** Draws a table of names and values. Rows without a value are left out. */
-export function pairs(rows: readonly (readonly [name: string, value: Child])[]): HTMLElement | undefined {
+export function pairs(rows: readonly (readonly [name: string, value: ElementChild])[]): HTMLElement | undefined {
   const known = rows.filter(([, value]) => value !== undefined && value !== false)
   if (known.length === 0) return undefined
   const cells = known.map(([name, value]) =>
@@ -56,7 +56,7 @@ export function pairs(rows: readonly (readonly [name: string, value: Child])[]):
 }
 
 /** Draws a table with a heading for each column. The first cell of each row is that row's heading. */
-export function table(heads: readonly string[], rows: readonly (readonly Child[])[]): HTMLElement {
+export function table(heads: readonly string[], rows: readonly (readonly ElementChild[])[]): HTMLElement {
   return element(
     'table',
     {},
@@ -85,7 +85,7 @@ export function votingAddress(election?: string): string {
 }
 
 /** Draws the links at the end of each screen. `election` is the id of the election that the screen shows. */
-export function ways({ texts }: Words, election?: string): HTMLElement {
+export function ways({ texts }: ObserverLocale, election?: string): HTMLElement {
   const link = (href: string, text: string): HTMLElement => element('a', { href }, text)
   return element(
     'nav',

@@ -1,8 +1,8 @@
 /** Defines the data that the clerk's desk sends to the voters' page when a clerk tries out a draft. */
 import type { QuestionMethod } from '../../../client/index.ts'
 import type { Question } from '../../../client/pages.ts'
-import type { Office } from '../../../client/site.ts'
-import type { Appearance, Provisions, Rules } from '../../../core/election/rules/index.ts'
+import type { SiteOffice } from '../../../client/site.ts'
+import type { Appearance, Provisions, ElectionRules } from '../../../core/election/rules/index.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 
 /**
@@ -16,7 +16,7 @@ export type TrialElection = Pick<ElectionDraft, 'uuid' | 'name' | 'description' 
   readonly telephone?: string
   readonly questions: readonly TrialQuestion[]
   readonly appearance?: Appearance
-  readonly rules?: Rules
+  readonly rules?: ElectionRules
   readonly provisions?: Provisions
   /** Whether voters log in before the election, and so need no letter with a voting code. */
   readonly hasKeys?: boolean
@@ -27,7 +27,7 @@ export interface TrialFile {
   readonly elections: readonly TrialElection[]
   /** The dummy voting code, which is the only code that the page accepts. */
   readonly code: string
-  readonly office?: Office | undefined
+  readonly office?: SiteOffice | undefined
 }
 
 /**

@@ -5,15 +5,15 @@
 
 import type { Texts } from '../../locales/compiled/vote.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote-enrolment.ts'
-import type { Translation } from '../parts/translation.ts'
-import type { Enrolments } from '../vote/enrolment/part.ts'
+import type { PageTranslation } from '../parts/translation.ts'
+import type { EnrolmentLoader } from '../vote/enrolment/part.ts'
 import type { TrialFile } from './file.ts'
 
 /**
  * Returns a stand-in for the part of the voters' page that handles enrolment. The `file` callback returns the
  * current drafts.
  */
-export function trialKeys(file: () => TrialFile, addTexts: Translation<Texts>['add']): Enrolments {
+export function trialKeys(file: () => TrialFile, addTexts: PageTranslation<Texts>['add']): EnrolmentLoader {
   return {
     hasDesks: false,
     open: async ({ uuid }) => {

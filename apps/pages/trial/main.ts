@@ -6,12 +6,12 @@
  * preview that updates as the clerk types.
  */
 
-import { Turns } from '../../../core/base/index.ts'
+import { Mutex } from '../../../core/base/index.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { createFrame } from '../parts/frame.ts'
 import { PageError } from '../parts/problem.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
-import { createVisit } from '../vote/flow.ts'
+import { createSession } from '../vote/flow.ts'
 import { readElection } from '../vote/reading.ts'
 import { openOwnBallots } from '../vote/receipts.ts'
 import type { PreviewNews, TrialFile } from './file.ts'
@@ -45,7 +45,7 @@ const ownBallots = isPreview
   : openOwnBallots()
 const voter = createTrialVoter(drafts, ownBallots)
 const enrolments = trialKeys(drafts, translation.add)
-const visit = createVisit({
+const visit = createSession({
   language,
   texts,
   ownBallots,
@@ -92,10 +92,10 @@ async function update({ place }: PreviewNews): Promise<void> {
 if (isPreview) {
   Object.assign(visit.memory, { typed: drafts().code, isFromLink: true })
   await visit.begin(new URLSearchParams(location.search).get('election') ?? undefined)
-  const updates = new Turns()
+  const updates = new Mutex()
   addEventListener('message', ({ origin, data }: MessageEvent<PreviewNews>) => {
     // Ignore errors here, because the draft form already shows an error if the desk does not answer.
-    if (origin === location.origin) updates.take(() => update(data)).catch(() => undefined)
+    if (origin === location.origin) updates.runExclusive(() => update(data)).catch(() => undefined)
   })
   window.parent.postMessage('ready', location.origin)
 } else {

@@ -12,15 +12,15 @@ import type {
 } from '../../../client/pages.ts'
 import { codeOf } from '../parts/problem.ts'
 import { NO_CHOICE, numbersOf } from './choices.ts'
-import type { Arrival, OwnBallot } from './receipts.ts'
+import type { ArrivedBallot, OwnBallot } from './receipts.ts'
 import {
-  type Casting,
+  type CastingState,
   type CastOutcome,
   currentElection,
   electionOf,
   emptyMemory,
-  type Memory,
-  type Visit,
+  type SessionMemory,
+  type VoterSession,
 } from './visit.ts'
 
 /** How often the page tells the voter that it is still casting the ballot. */
@@ -46,11 +46,11 @@ const REFUSALS: ReadonlySet<PsephosErrorCode | undefined> = new Set([
  * Encrypts the voter's choices, as shown on the check screen (where the voter reviews them before casting).
  * The encrypted ballot is reused until a choice changes.
  */
-export function prepared(visit: Visit): Promise<PreparedBallot> {
+export function prepareVoterBallot(visit: VoterSession): Promise<PreparedBallot> {
   const { memory } = visit
   const { uuid, questions } = electionOf(visit)
-  const answers = questions.map((question, place) => {
-    const choice = memory.choices[place] ?? NO_CHOICE
+  const answers = questions.map((question, index) => {
+    const choice = memory.choices[index] ?? NO_CHOICE
     return visit.kinds?.of(question)?.numbers(question, choice) ?? numbersOf(question, choice)
   })
   memory.prepared ??= visit
@@ -60,18 +60,18 @@ export function prepared(visit: Visit): Promise<PreparedBallot> {
 }
 
 /**
- * Identifies the voter whose ballot is being cast. The fields are copied from the `Visit`, because the next
+ * Identifies the voter whose ballot is being cast. The fields are copied from the `VoterSession`, because the next
  * voter might open a link on this device before the ballot arrives.
  */
 interface Caster extends Pick<OwnBallot, 'election' | 'owner'> {
-  readonly memory: Memory
+  readonly memory: SessionMemory
 }
 
 /**
  * Casts the ballot that is shown on the check screen. If an earlier attempt got no answer, resends the same
  * ballot.
  */
-export async function castNow(visit: Visit): Promise<void> {
+export async function castNow(visit: VoterSession): Promise<void> {
   const { memory, owner } = visit
   if (memory.casting?.kind === 'under-way') return
   const { uuid } = electionOf(visit)
@@ -93,8 +93,8 @@ export async function castNow(visit: Visit): Promise<void> {
  * all ballots before it sends the first, so that a page that is closed halfway can finish the rest.
  */
 export async function castTogether(
-  visit: Visit,
-  papers: readonly Visit[],
+  visit: VoterSession,
+  papers: readonly VoterSession[],
   onOutcome: (outcome: CastOutcome, index: number) => void,
 ): Promise<void> {
   const { owner } = visit
@@ -102,7 +102,7 @@ export async function castTogether(
   const ballots = papers.map((paper) => preparedAtLast(paper))
   const markStored: (() => void)[] = []
   const allStored = Promise.all(papers.map(() => new Promise<void>((resolve) => markStored.push(resolve))))
-  const cast = async (paper: Visit, index: number): Promise<void> => {
+  const cast = async (paper: VoterSession, index: number): Promise<void> => {
     const caster: Caster = { election: electionOf(paper).uuid, owner, memory: paper.memory }
     const options: CastOptions = {
       leaving: progress.leaving,
@@ -132,12 +132,12 @@ export async function castTogether(
 }
 
 /** Prepares the ballot once more if the check screen has failed to, for example without a connection. */
-function preparedAtLast(paper: Visit): Promise<PreparedBallot> {
+function preparedAtLast(paper: VoterSession): Promise<PreparedBallot> {
   const { memory } = paper
-  return prepared(paper).catch((error: unknown) => {
+  return prepareVoterBallot(paper).catch((error: unknown) => {
     memory.prepared = undefined
     if (paper.memory !== memory) throw error
-    return prepared(paper)
+    return prepareVoterBallot(paper)
   })
 }
 
@@ -149,7 +149,7 @@ interface ShownProgress {
 }
 
 /** Goes to the screen on which the voter waits for `count` ballots, and keeps it up to date. */
-function startProgress(visit: Visit, count: number): ShownProgress {
+function startProgress(visit: VoterSession, count: number): ShownProgress {
   const { memory } = visit
   memory.casting = { kind: 'under-way', step: 'encrypting' }
   if (visit.step.name === 'casting') visit.replace({ name: 'casting' })
@@ -189,10 +189,10 @@ const STEPS: Readonly<Partial<Record<CastProgress['step'], CastingStep>>> = {
   'in-line': 'inLine',
 }
 
-type CastingStep = Extract<Casting, { readonly kind: 'under-way' }>['step']
+type CastingStep = Extract<CastingState, { readonly kind: 'under-way' }>['step']
 
 /** Shows the progress of the ballot, and announces it to screen readers. */
-function showProgress(visit: Visit, memory: Memory, step: CastingStep): void {
+function showProgress(visit: VoterSession, memory: SessionMemory, step: CastingStep): void {
   if (visit.memory !== memory) return
   memory.casting = { kind: 'under-way', step }
   const text = visit.texts().steps[step]
@@ -201,17 +201,17 @@ function showProgress(visit: Visit, memory: Memory, step: CastingStep): void {
   visit.frame.say(text)
 }
 
-function keepSent({ ownBallots }: Visit, { election, owner }: Caster, sent: string | undefined): void {
+function keepSent({ ownBallots }: VoterSession, { election, owner }: Caster, sent: string | undefined): void {
   ownBallots.keep({ ...ownBallots.of(election, owner), election, owner, sent })
 }
 
 /** Stores the receipt. */
-function arrived(visit: Visit, { election, owner }: Caster, arrival: Arrival, counts: boolean): CastOutcome {
+function arrived(visit: VoterSession, { election, owner }: Caster, arrival: ArrivedBallot, counts: boolean): CastOutcome {
   visit.ownBallots.keep({ election, owner, arrived: arrival })
   return { kind: 'arrived', arrival, counts }
 }
 
-async function failed(visit: Visit, caster: Caster, error: unknown): Promise<CastOutcome> {
+async function failed(visit: VoterSession, caster: Caster, error: unknown): Promise<CastOutcome> {
   const { election, memory } = caster
   const tracker = memory.sent
   const earlier = codeOf(error) === 'already-voted' ? await earlierArrival(visit, caster) : undefined
@@ -236,9 +236,9 @@ async function failed(visit: Visit, caster: Caster, error: unknown): Promise<Cas
 
 /** Returns the ballot that counts if it is an earlier one of this tab, whose check numbers are due. */
 async function earlierArrival(
-  visit: Visit,
+  visit: VoterSession,
   { election, owner, memory }: Caster,
-): Promise<Arrival | undefined> {
+): Promise<ArrivedBallot | undefined> {
   if (visit.digits === undefined) return undefined
   const status = await visit
     .voter()

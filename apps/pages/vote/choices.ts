@@ -5,7 +5,7 @@ import type { Question } from '../../../client/pages.ts'
  * A voter's choice for one question: some answers, or a blank vote. A choice with neither means that the
  * voter has skipped the question.
  */
-export interface Choice {
+export interface VoterChoice {
   /**
    * The indexes of the chosen answers. For a ranking, they are in order of preference; otherwise they are in
    * ascending order.
@@ -17,10 +17,10 @@ export interface Choice {
 }
 
 /** The choice for a question that the voter has skipped. */
-export const NO_CHOICE: Choice = { answers: [], isBlank: false }
+export const NO_CHOICE: VoterChoice = { answers: [], isBlank: false }
 
 /** The reason why a choice is not allowed, together with the number of answers that the voter chose. */
-export type Excess = { readonly kind: 'too-few' | 'too-many'; readonly chosen: number }
+export type ChoiceExcess = { readonly kind: 'too-few' | 'too-many'; readonly chosen: number }
 
 /** Whether at most one answer is allowed, so that a new choice replaces the old one. */
 export function isSingle({ max }: Question): boolean {
@@ -28,12 +28,12 @@ export function isSingle({ max }: Question): boolean {
 }
 
 /** Whether nothing is chosen, not even a blank vote. */
-export function isSkipped({ answers, isBlank }: Choice): boolean {
+export function isSkipped({ answers, isBlank }: VoterChoice): boolean {
   return answers.length === 0 && !isBlank
 }
 
 /** Returns the reason why a choice is not allowed, or undefined if the choice is allowed. */
-export function excessOf({ min, max }: Question, { answers, isBlank }: Choice): Excess | undefined {
+export function excessOf({ min, max }: Question, { answers, isBlank }: VoterChoice): ChoiceExcess | undefined {
   const chosen = answers.length
   if (isBlank) return undefined
   if (chosen < min) return { kind: 'too-few', chosen }
@@ -41,7 +41,7 @@ export function excessOf({ min, max }: Question, { answers, isBlank }: Choice): 
 }
 
 /** Returns the index of the first question whose choice is not allowed, or -1. */
-export function firstUnfinished(questions: readonly Question[], choices: readonly Choice[]): number {
+export function firstUnfinished(questions: readonly Question[], choices: readonly VoterChoice[]): number {
   return questions.findIndex(
     (question, index) => excessOf(question, choices[index] ?? NO_CHOICE) !== undefined,
   )
@@ -51,7 +51,7 @@ export function firstUnfinished(questions: readonly Question[], choices: readonl
  * Encodes a choice for a ballot as a 0 or 1 for each answer. If the question allows a blank vote, an extra 0
  * or 1 at the start says whether the vote is blank.
  */
-export function numbersOf({ answers, blank }: Question, choice: Choice): readonly number[] {
-  const numbers = answers.map((_, place) => (choice.answers.includes(place) ? 1 : 0))
+export function numbersOf({ answers, blank }: Question, choice: VoterChoice): readonly number[] {
+  const numbers = answers.map((_, index) => (choice.answers.includes(index) ? 1 : 0))
   return blank ? [choice.isBlank ? 1 : 0, ...numbers] : numbers
 }

@@ -8,10 +8,10 @@ import { TEXTS as CAUSES, loadTexts as loadCauses } from '../../locales/compiled
 import { loadTexts } from '../../locales/compiled/changes.ts'
 import { isolated } from '../parts/element.ts'
 import { paragraph, reasonLine } from './screens/parts.ts'
-import type { Visit } from './visit.ts'
+import type { VoterSession } from './visit.ts'
 
 /** Loads the texts of the count in the page's language. */
-export async function loadCount(visit: Visit): Promise<NonNullable<Visit['count']>> {
+export async function loadCount(visit: VoterSession): Promise<NonNullable<VoterSession['count']>> {
   const [changes, causes] = await Promise.all([
     visit.addTexts(ENGLISH_CHANGES.changes, loadTexts),
     visit.addTexts(CAUSES, loadCauses),

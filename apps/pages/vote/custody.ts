@@ -2,8 +2,8 @@
 import { CUSTODY_TEXTS, type CustodyLines, custodyLines } from '../../../client/custody/index.ts'
 import type { Custody } from '../../../client/pages.ts'
 import { loadTexts as loadCustodyTexts } from '../../locales/compiled/custody.ts'
-import { custodyWords } from '../parts/custody-words.ts'
-import type { Visit } from './visit.ts'
+import { custodyLocale } from '../parts/custody-words.ts'
+import type { VoterSession } from './visit.ts'
 
 /**
  * Loads the texts about the trustees, and returns a function that gives those texts in the current language.
@@ -11,13 +11,13 @@ import type { Visit } from './visit.ts'
  * risk, so all warnings count as facts.
  */
 export async function prepareCustody(
-  visit: Visit,
+  visit: VoterSession,
   uuid: string,
   custody: Custody,
 ): Promise<() => CustodyLines> {
   const texts = await visit.addTexts(CUSTODY_TEXTS, loadCustodyTexts)
   const { loneValidator: lone, ...trustees } = custody
-  const words = () => custodyWords(visit.language(), texts())
+  const words = () => custodyLocale(visit.language(), texts())
   if (lone !== undefined && !visit.isPractice && visit.election?.uuid === uuid)
     visit.frame.setWarning(() => texts().loneValidator({ name: words().name(lone) }))
   return () => {

@@ -5,7 +5,7 @@
  */
 
 import { takesBallots } from '../../../core/ledger/record/status.ts'
-import type { Screen } from '../parts/frame.ts'
+import type { PageScreen } from '../parts/frame.ts'
 import { laterPart } from '../parts/opening.ts'
 import { codeOf } from '../parts/problem.ts'
 import { writeTime } from '../parts/times.ts'
@@ -15,17 +15,17 @@ import { removesKey } from './enrolment/needed.ts'
 import { findSent, onlyElection, readElection } from './reading.ts'
 import { castingScreen } from './screens/casting.ts'
 import { checkScreen } from './screens/check.ts'
-import { codeScreen, standingScreen } from './screens/code.ts'
+import { codeScreen, alreadyVotedScreen } from './screens/code.ts'
 import { warnIfAlone } from './screens/custody.ts'
 import { doneScreen } from './screens/done.ts'
 import { questionScreen } from './screens/question.ts'
 import { receiptScreen } from './screens/receipt.ts'
 import { failureScreen, listScreen, openingScreen, startScreen } from './screens/start.ts'
-import { electionOf, emptyMemory, ownBallot, type Step, type Visit, type Wanted } from './visit.ts'
+import { electionOf, emptyMemory, ownBallot, type VoteStep, type VoterSession, type WantedElection } from './visit.ts'
 
 /** An entry in the browser's history. */
 interface HistoryState {
-  readonly step: Step
+  readonly step: VoteStep
   readonly election?: string | undefined
   readonly owner?: string | undefined
   /** Set if the enrolment module was open, so that a reload opens it again. */
@@ -33,32 +33,32 @@ interface HistoryState {
 }
 
 /** The parts of the page that a visit depends on. */
-export type Dependencies = Pick<
-  Visit,
+export type SessionDependencies = Pick<
+  VoterSession,
   'language' | 'texts' | 'common' | 'addTexts' | 'frame' | 'ownBallots' | 'voter' | 'enrolments'
 >
 
-const START: Step = { name: 'start' }
+const START: VoteStep = { name: 'start' }
 /** The screens that a voter sees before the ballot has arrived. Reloading one of them interrupts the vote. */
-const BEFORE_CASTING: ReadonlySet<Step['name']> = new Set(['question', 'check', 'casting'])
+const BEFORE_CASTING: ReadonlySet<VoteStep['name']> = new Set(['question', 'check', 'casting'])
 
-/** Creates the page's state (a `Visit`), and handles the browser's Back and Forward buttons. */
-export function createVisit(dependencies: Dependencies): Visit {
+/** Creates the page's state (a `VoterSession`), and handles the browser's Back and Forward buttons. */
+export function createSession(dependencies: SessionDependencies): VoterSession {
   const { frame } = dependencies
-  const entryOf = (step: Step): HistoryState => ({
+  const entryOf = (step: VoteStep): HistoryState => ({
     step,
     election: shownId(visit),
     owner: visit.owner,
     ...(visit.enrolment && { hasKeys: true }),
   })
-  const show = (wanted: Step): void => {
+  const show = (wanted: VoteStep): void => {
     const step = visit.guide?.possible(wanted) ?? possibleStep(visit, wanted)
     visit.step = step
     if (step !== wanted) history.replaceState(entryOf(step), '')
     frame.show(() => visit.guide?.draw(step, () => draw(visit, step)) ?? draw(visit, step))
     visit.guide?.shown(step)
   }
-  const visit: Visit = {
+  const visit: VoterSession = {
     ...dependencies,
     texts: () => ({ ...dependencies.texts(), ...visit.notices?.wording() }),
     usualTexts: dependencies.texts,
@@ -107,7 +107,7 @@ export function createVisit(dependencies: Dependencies): Visit {
 }
 
 /** Returns the id of the series or the election that the page shows. */
-function shownId({ guide, election }: Visit): string | undefined {
+function shownId({ guide, election }: VoterSession): string | undefined {
   return guide?.id ?? election?.uuid
 }
 
@@ -117,7 +117,7 @@ const loadGuide = laterPart(() => import('./series/guide.ts'))
  * Loads the election `wanted`, then shows its start screen or `step`. If `wanted` is omitted, loads the open
  * election, provided that there is exactly one. Goes on to an election's series or corrected copy.
  */
-async function begin(visit: Visit, wanted?: Wanted, step: Step = START): Promise<void> {
+async function begin(visit: VoterSession, wanted?: WantedElection, step: VoteStep = START): Promise<void> {
   const { frame, memory } = visit
   visit.memory = { ...emptyMemory(), typed: memory.typed, isFromLink: memory.isFromLink }
   visit.election = undefined
@@ -125,7 +125,7 @@ async function begin(visit: Visit, wanted?: Wanted, step: Step = START): Promise
   visit.guide?.stop()
   visit.guide = undefined
   visit.isBegun = false
-  const opening: Step = { name: 'start' }
+  const opening: VoteStep = { name: 'start' }
   visit.step = opening
   frame.setLetterhead(undefined)
   frame.setWarning(undefined)
@@ -168,17 +168,17 @@ async function begin(visit: Visit, wanted?: Wanted, step: Step = START): Promise
 }
 
 /** Whether this device has recorded that a ballot of the current voter has arrived. */
-function hasOwnArrived({ ownBallots, owner }: Visit, election: string): boolean {
+function hasOwnArrived({ ownBallots, owner }: VoterSession, election: string): boolean {
   return owner !== undefined && ownBallots.of(election, owner)?.arrived !== undefined
 }
 
 /** Returns the step if the page still has the data for it, or else an earlier step. */
-function possibleStep(visit: Visit, step: Step): Step {
+function possibleStep(visit: VoterSession, step: VoteStep): VoteStep {
   const { election, memory } = visit
   if (step.name === 'receipt') return step
   if (election === undefined) return START
   const hasVoted = hasOwnArrived(visit, election.uuid)
-  const before: Step = hasVoted || visit.guide ? { name: 'done' } : START
+  const before: VoteStep = hasVoted || visit.guide ? { name: 'done' } : START
   switch (step.name) {
     case 'start':
       return step
@@ -202,14 +202,14 @@ function possibleStep(visit: Visit, step: Step): Step {
   }
 }
 
-function draw(visit: Visit, step: Step): Screen {
+function draw(visit: VoterSession, step: VoteStep): PageScreen {
   switch (step.name) {
     case 'start':
       return visit.election === undefined ? listScreen(visit) : startScreen(visit)
     case 'code':
       return codeScreen(visit)
     case 'standing':
-      return standingScreen(visit)
+      return alreadyVotedScreen(visit)
     case 'question':
       return questionScreen(visit, step)
     case 'check':

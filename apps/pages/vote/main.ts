@@ -2,17 +2,17 @@
 
 import type { Fetch } from '../../../network/questions.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
-import { askEarly } from '../parts/early.ts'
+import { prefetchElection } from '../parts/early.ts'
 import { element } from '../parts/element.ts'
 import { createFrame } from '../parts/frame.ts'
 import { clientOptions, type LoadedSite, laterPart, loadSite, ownNodeOf } from '../parts/opening.ts'
 import { writeTime } from '../parts/times.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
 import { hasExchange, isFromLogIn, needsEnrolment } from './enrolment/needed.ts'
-import { createVisit } from './flow.ts'
+import { createSession } from './flow.ts'
 import { namedElection } from './named-election.ts'
 import { openOwnBallots } from './receipts.ts'
-import type { Visit, VotersClient } from './visit.ts'
+import type { VoterSession, VotersClient } from './visit.ts'
 
 /**
  * Takes the link from the voter's letter out of the address bar and the tab's history, because it contains
@@ -48,10 +48,10 @@ const loadingSite = loadSite()
  * The `fetch` function that the client will use. Some requests are sent before the client has loaded, and
  * this function reuses their responses.
  */
-const asking = loadingSite.then((loaded) => askEarly(loaded, named)).catch(() => undefined)
+const asking = loadingSite.then((loaded) => prefetchElection(loaded, named)).catch(() => undefined)
 
 /** Tells a waiting voter that the network is busy. */
-function tellBusy({ texts, frame }: Visit): void {
+function tellBusy({ texts, frame }: VoterSession): void {
   const line = document.querySelector('.waiting:not([hidden])')
   if (line === null || line.textContent === texts().busy) return
   line.textContent = texts().busy
@@ -69,7 +69,7 @@ function outlasting(send: Fetch): Fetch {
   }
 }
 
-async function openClient(visit: Visit, site: LoadedSite | undefined): Promise<VotersClient> {
+async function openClient(visit: VoterSession, site: LoadedSite | undefined): Promise<VotersClient> {
   const settings = site ?? (await loadSite())
   const options = clientOptions(settings)
   const own = ownNodeOf(settings, document.baseURI)
@@ -82,7 +82,7 @@ async function openClient(visit: Visit, site: LoadedSite | undefined): Promise<V
   return voter
 }
 
-async function openVisit(): Promise<Visit> {
+async function openVisit(): Promise<VoterSession> {
   const [site, translation] = await Promise.all([
     loadingSite.catch(() => undefined),
     openTranslation(TEXTS, loadTexts),
@@ -91,7 +91,7 @@ async function openVisit(): Promise<Visit> {
   // Formatting a date is slow the first time, so do it now, while the page is only waiting for the client.
   void isDrawn().then(() => writeTime(language(), Date.now()))
   let opened: Promise<VotersClient> | undefined
-  const visit: Visit = createVisit({
+  const visit: VoterSession = createSession({
     language,
     texts,
     common: () => commonTexts(language()),
@@ -127,7 +127,7 @@ async function openVisit(): Promise<Visit> {
 }
 
 /** Opens the election that a link names, with the voting code filled in. */
-function follow(visit: Visit, hash: string): Promise<void> {
+function follow(visit: VoterSession, hash: string): Promise<void> {
   return visit.begin(async () => {
     if (isFromLogIn(hash)) return (await loadedEnrolment()).takeLogIn(hash)
     const parsed = (await loaded()).parseLetterLink(hash)

@@ -7,17 +7,17 @@ import { joinSentences } from '../../../client/format/index.ts'
 import type { Election } from '../../../client/pages.ts'
 import { isBeforeClosing, isVoid } from '../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS, type Texts } from '../../locales/compiled/vote-notices.ts'
-import { type Child, element, foreign } from '../parts/element.ts'
+import { type ElementChild, element, userText } from '../parts/element.ts'
 import { notice } from '../parts/notices.ts'
 import type { MethodOf } from './kinds/kind.ts'
 import { lead, paragraph, reasonLine } from './screens/parts.ts'
-import { electionOf, type Notices, type Visit } from './visit.ts'
+import { electionOf, type ChangeNotices, type VoterSession } from './visit.ts'
 
 /** Loads the texts of the notices in the page's language. */
-export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Notices> {
+export async function loadNotices(visit: VoterSession, methodOf: MethodOf): Promise<ChangeNotices> {
   const texts = await visit.addTexts(TEXTS, loadTexts)
-  const withdrawnFrom = (place: number): NonNullable<Election['withdrawn']> =>
-    electionOf(visit).withdrawn?.filter(({ question }) => question === place) ?? []
+  const withdrawnFrom = (index: number): NonNullable<Election['withdrawn']> =>
+    electionOf(visit).withdrawn?.filter(({ question }) => question === index) ?? []
   return {
     wording: () => wordingOf(visit.election, texts()),
     changes: (election) => {
@@ -58,20 +58,20 @@ export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Not
       if (!awaitsOpening || isVoid(election)) return undefined
       return [lead(notOpenYet), paragraph(texts().opensByHand), paragraph(keepCode)]
     },
-    withdrawals: (place, chosen): Child => {
-      const question = electionOf(visit).questions[place]!
-      const withdrawn = withdrawnFrom(place).filter(({ answer }) => chosen?.includes(answer) ?? true)
+    withdrawals: (index, chosen): ElementChild => {
+      const question = electionOf(visit).questions[index]!
+      const withdrawn = withdrawnFrom(index).filter(({ answer }) => chosen?.includes(answer) ?? true)
       if (withdrawn.length === 0) return undefined
       const lines = withdrawn.flatMap(({ answer, reason }) => [
-        paragraph(element('strong', {}, texts().withdrawn, ' ', foreign(question.answers[answer]!))),
+        paragraph(element('strong', {}, texts().withdrawn, ' ', userText(question.answers[answer]!))),
         chosen === undefined && reasonLine(visit, reason),
       ])
       const isRanked = methodOf(question)?.numbers === 'ranking'
       lines.push(paragraph(isRanked ? texts().rankingPassesOn : texts().cannotWin))
       return chosen === undefined ? notice('act', ...lines) : element('div', {}, ...lines)
     },
-    mark: (place, root) => {
-      for (const { answer } of withdrawnFrom(place)) {
+    mark: (index, root) => {
+      for (const { answer } of withdrawnFrom(index)) {
         const row = root.querySelector(`#answer-${answer + 1}`)?.closest('.graded, .points, .choice')
         const name = row?.querySelector('.translated, [translate=no]')
         const marked = element('span')
@@ -93,7 +93,7 @@ function earlyClosing(election: Election): number | undefined {
   return isBeforeClosing(election) && earliest < election.closesAt ? earliest : undefined
 }
 
-function wordingOf(election: Election | undefined, texts: Texts): ReturnType<Notices['wording']> {
+function wordingOf(election: Election | undefined, texts: Texts): ReturnType<ChangeNotices['wording']> {
   return {
     ...(election?.correction && { notOnRoll: texts.notOnCopy }),
     ...(election?.provisions?.oneBallot && texts.oneBallot),

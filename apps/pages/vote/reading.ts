@@ -5,7 +5,7 @@ import { laterPart } from '../parts/opening.ts'
 import { codeOf } from '../parts/problem.ts'
 import { UNKNOWN_OWNER } from './receipts.ts'
 import { lookingScreen } from './screens/casting.ts'
-import type { Visit, VotersClient } from './visit.ts'
+import type { VoterSession, VotersClient } from './visit.ts'
 
 /**
  * Maximum number of look-ups for a sent ballot. A ballot that has reached the network is final within a few
@@ -29,7 +29,7 @@ const loadDigits = laterPart(() => import('./digits/digits.ts'))
 const loadRules = laterPart(() => import('./rules.ts'))
 
 /** Reads an election and loads its scripts. If `uuid` names an exchange, reads the exchange's election. */
-export async function readElection(visit: Visit, voter: VotersClient, uuid: string): Promise<Election> {
+export async function readElection(visit: VoterSession, voter: VotersClient, uuid: string): Promise<Election> {
   const named = await voter.election(uuid)
   const election = named.exchangeFor === undefined ? named : await voter.election(named.exchangeFor)
   visit.clockAheadMs = Date.now() - election.time
@@ -39,7 +39,7 @@ export async function readElection(visit: Visit, voter: VotersClient, uuid: stri
 
 /** Loads the scripts for an election's rules, provisions, appearance and special questions. */
 export async function loadScripts(
-  visit: Visit,
+  visit: VoterSession,
   voter: VotersClient,
   election: Election,
   needsPictures = true,
@@ -62,13 +62,13 @@ export async function loadScripts(
 }
 
 /** Loads the script for check numbers, if one of these elections has them. */
-export async function addDigits(visit: Visit, elections: readonly Election[]): Promise<void> {
+export async function addDigits(visit: VoterSession, elections: readonly Election[]): Promise<void> {
   if (elections.some(({ provisions }) => provisions?.returnCodes))
     visit.digits ??= await (await loadDigits()).loadDigits(visit)
 }
 
 /** Loads the script that describes a count, if one of these elections needs it. */
-export async function addCount(visit: Visit, elections: readonly Election[]): Promise<void> {
+export async function addCount(visit: VoterSession, elections: readonly Election[]): Promise<void> {
   if (
     elections.some(
       ({ status, awaits, finality }) => awaits ?? finality ?? ['failed', 'abandoned'].includes(status),
@@ -81,7 +81,7 @@ export async function addCount(visit: Visit, elections: readonly Election[]): Pr
  * Sets `visit.elections` to the open elections, or else to the upcoming ones, or else to those that were
  * cancelled lately. A series is one entry. Returns the id if that list has exactly one.
  */
-export async function onlyElection(visit: Visit, voter: VotersClient): Promise<string | undefined> {
+export async function onlyElection(visit: VoterSession, voter: VotersClient): Promise<string | undefined> {
   const listed = await voter.currentElections()
   visit.exchangeHints = listed.flatMap(({ exchangeFor }) => exchangeFor ?? [])
   const all = listed.filter(({ exchangeFor }) => exchangeFor === undefined)
@@ -125,7 +125,7 @@ async function withSeriesJoined(
  * has it. Otherwise looks for the ballot on the bulletin board for some seconds. Returns whether the ballot
  * counts.
  */
-export async function findSent(visit: Visit, voter: VotersClient, election: string): Promise<boolean> {
+export async function findSent(visit: VoterSession, voter: VotersClient, election: string): Promise<boolean> {
   const { ownBallots } = visit
   const own = ownBallots.of(election, visit.owner) ?? ownBallots.of(election, UNKNOWN_OWNER)
   if (own?.sent === undefined || own.sent === own.lost) return false

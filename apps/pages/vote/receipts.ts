@@ -5,7 +5,7 @@
  */
 
 /** A ballot that has arrived on the bulletin board. */
-export interface Arrival {
+export interface ArrivedBallot {
   readonly tracker: string
   /**
    * The ballot's receipt. Missing if the page found the ballot on the bulletin board without getting a
@@ -26,7 +26,7 @@ export interface OwnBallot {
    * releases.
    */
   readonly owner?: string | undefined
-  readonly arrived?: Arrival | undefined
+  readonly arrived?: ArrivedBallot | undefined
   /** The tracker of a ballot that was sent, but is not yet known to have arrived. */
   readonly sent?: string | undefined
   /** Equals `sent` if that ballot can no longer arrive, because another one has taken its place. */
@@ -117,7 +117,7 @@ function isOwnBallot(value: unknown): value is OwnBallot {
     sent,
     papers = [],
   } = (value ?? {}) as Partial<Record<keyof OwnBallot, unknown>>
-  const { tracker, receipt, time } = (arrived ?? {}) as Partial<Record<keyof Arrival, unknown>>
+  const { tracker, receipt, time } = (arrived ?? {}) as Partial<Record<keyof ArrivedBallot, unknown>>
   const isArrival = typeof tracker === 'string' && typeof time === 'number' && isTextOrMissing(receipt)
   return (
     typeof election === 'string' &&

@@ -5,68 +5,68 @@
 import { createFormat, joinSentences } from '../../../client/format/index.ts'
 import type { Question } from '../../../client/pages.ts'
 import {
-  type Answers,
+  type QuestionAnswers,
   amountText,
   costText,
   meaningLines,
   quorumLines,
-  type RuleWords,
+  type RuleLocale,
   ruleLines,
-  wordsFor,
+  localeForRules,
 } from '../../../client/rules/index.ts'
 import { type BudgetRule, costOf } from '../../../core/election/rules/index.ts'
 import { loadTexts as loadRules, TEXTS as RULES } from '../../locales/compiled/rules.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote-rules.ts'
-import { type Child, element, isolated } from '../parts/element.ts'
+import { type ElementChild, element, isolated } from '../parts/element.ts'
 import { folded, paragraph } from './screens/parts.ts'
-import { electionOf, type ShownRules, type Visit } from './visit.ts'
+import { electionOf, type ShownRules, type VoterSession } from './visit.ts'
 
 /** Loads the texts of rules in the page's language. `seatsOf` returns the seats that a ranking states. */
-export async function openRules(visit: Visit, seatsOf: (question: Question) => number): Promise<ShownRules> {
+export async function openRules(visit: VoterSession, seatsOf: (question: Question) => number): Promise<ShownRules> {
   const [rules, texts] = await Promise.all([
     visit.addTexts(RULES, loadRules),
     visit.addTexts(TEXTS, loadTexts),
   ])
-  const words = (): RuleWords => ({ rules: rules(), format: createFormat(visit.language()), name: isolated })
-  const questionAt = (place: number): Question => electionOf(visit).questions[place]!
-  const ruleAt = (place: number) => electionOf(visit).rules?.questions[place]
-  const budgetAt = (place: number): BudgetRule | undefined => {
-    const rule = ruleAt(place)
+  const words = (): RuleLocale => ({ rules: rules(), format: createFormat(visit.language()), name: isolated })
+  const questionAt = (index: number): Question => electionOf(visit).questions[index]!
+  const ruleAt = (index: number) => electionOf(visit).rules?.questions[index]
+  const budgetAt = (index: number): BudgetRule | undefined => {
+    const rule = ruleAt(index)
     return rule?.kind === 'budget' ? rule : undefined
   }
   const amount = (value: number, rule: BudgetRule): string =>
     amountText(value, rule, words()).replace(' ', '\u00a0')
-  const drawn = (lines: readonly string[]): Child =>
+  const drawn = (lines: readonly string[]): ElementChild =>
     lines.length > 0 &&
     element('p', { class: 'rules' }, joinSentences([...lines, electionOf(visit).poll && texts().wholePoll]))
-  const sidesIn = (rules: RuleWords['rules'], place: number): Child =>
-    meaningLines({ answers: rowsOf(questionAt(place)) }, ruleAt(place), { ...words(), rules }).map((line) =>
+  const sidesIn = (rules: RuleLocale['rules'], index: number): ElementChild =>
+    meaningLines({ answers: rowsOf(questionAt(index)) }, ruleAt(index), { ...words(), rules }).map((line) =>
       paragraph(line),
     )[0]
   return {
     quorum: () => drawn(quorumLines(electionOf(visit).rules, words())),
-    task: (place) => {
-      const { min, max } = questionAt(place)
-      return ruleAt(place)?.kind === 'seats' && min <= 1 && max > 1 ? texts().candidates({ max }) : undefined
+    task: (index) => {
+      const { min, max } = questionAt(index)
+      return ruleAt(index)?.kind === 'seats' && min <= 1 && max > 1 ? texts().candidates({ max }) : undefined
     },
     // Answers that are plain in English need no sentence in any language.
-    sides: (place) => sidesIn(RULES, place) && sidesIn(rules(), place),
-    counting: (place) => {
-      const count = seatsOf(questionAt(place))
+    sides: (index) => sidesIn(RULES, index) && sidesIn(rules(), index),
+    counting: (index) => {
+      const count = seatsOf(questionAt(index))
       const lines = ruleLines(
-        { answers: rowsOf(questionAt(place)) },
-        ruleAt(place),
-        wordsFor(electionOf(visit).rules, words()),
+        { answers: rowsOf(questionAt(index)) },
+        ruleAt(index),
+        localeForRules(electionOf(visit).rules, words()),
       )
       const all = drawn(count > 1 ? [rules().seats({ count }), ...lines] : lines)
       return all && folded(texts().counting, all)
     },
-    cost: (place, answer) => {
-      const cost = costText(answer, ruleAt(place), words())?.replace(' ', '\u00a0')
+    cost: (index, answer) => {
+      const cost = costText(answer, ruleAt(index), words())?.replace(' ', '\u00a0')
       return cost && element('span', { class: 'cost' }, ' ', element('bdi', {}, cost))
     },
-    sum: (place, { answers }) => {
-      const rule = budgetAt(place)
+    sum: (index, { answers }) => {
+      const rule = budgetAt(index)
       if (rule === undefined) return undefined
       const sum = costOf(rule, answers)
       const chosen = texts().sum({
@@ -79,7 +79,7 @@ export async function openRules(visit: Visit, seatsOf: (question: Question) => n
 }
 
 /** Returns a question's answers, with a row for each list if it has lists. */
-function rowsOf({ answers, lists }: Question): Answers['answers'] {
+function rowsOf({ answers, lists }: Question): QuestionAnswers['answers'] {
   const rest = [...answers]
   return lists?.map((size) => rest.splice(0, size)) ?? answers
 }

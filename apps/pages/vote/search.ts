@@ -4,7 +4,7 @@
  */
 import type { ListedElection } from '../../../client/pages.ts'
 import { hasCountBegun, isUnderWay } from '../../../core/ledger/record/status.ts'
-import type { Visit, VotersClient } from './visit.ts'
+import type { VoterSession, VotersClient } from './visit.ts'
 
 /** Maximum number of other elections to search. Each election takes one or two requests to the network. */
 const SEARCHED_MAX = 20
@@ -21,7 +21,7 @@ function mayHaveBallots(election: ListedElection): boolean {
  * result that is not undefined.
  */
 export async function searchVotes<T>(
-  visit: Pick<Visit, 'election' | 'voter'>,
+  visit: Pick<VoterSession, 'election' | 'voter'>,
   ask: (voter: VotersClient, election: string) => Promise<T | undefined>,
 ): Promise<T | undefined> {
   const voter = await visit.voter()

@@ -9,7 +9,7 @@ import type { Texts } from '../../locales/compiled/vote.ts'
  * A typing error in a voting code. A code is printed in four groups of characters, and `group` says which of
  * them has the error, counting from 1.
  */
-export type Typo =
+export type CodeTypo =
   | { readonly kind: 'empty' }
   | { readonly kind: 'character'; readonly character: string; readonly group: number }
   | { readonly kind: 'length'; readonly typed: number }
@@ -32,21 +32,21 @@ export function plainCode(text: string): string {
 }
 
 /** Returns the first typing error; undefined if the text has the form of a voting code. */
-export function typoIn(text: string): Typo | undefined {
+export function typoIn(text: string): CodeTypo | undefined {
   const typed = [...plainCode(text)]
   if (typed.length === 0) return { kind: 'empty' }
-  const place = typed.findIndex((character) => !POSSIBLE.test(character))
-  const character = typed[place]
-  if (character !== undefined) return { kind: 'character', character, group: groupOf(place) }
+  const index = typed.findIndex((character) => !POSSIBLE.test(character))
+  const character = typed[index]
+  if (character !== undefined) return { kind: 'character', character, group: groupOf(index) }
   return typed.length === CODE_LENGTH ? undefined : { kind: 'length', typed: typed.length }
 }
 
-function groupOf(place: number): number {
-  return GROUP_STARTS.filter((start) => start <= place).length
+function groupOf(index: number): number {
+  return GROUP_STARTS.filter((start) => start <= index).length
 }
 
 /** Says what is wrong with a typed code, and how to correct it. */
-export function typoText({ slip: texts }: Texts, typo: Typo): string {
+export function typoText({ slip: texts }: Texts, typo: CodeTypo): string {
   if (typo.kind === 'empty') return texts.empty
   if (typo.kind === 'character') return texts.character(typo)
   return texts.length({ expected: CODE_LENGTH, typed: typo.typed })

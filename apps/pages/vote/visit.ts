@@ -8,16 +8,16 @@ import type { Election, ListedElection, PreparedBallot, Voter, VoterStatus } fro
 import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
 import type { Texts } from '../../locales/compiled/vote.ts'
 import type { Language } from '../../locales/index.ts'
-import type { Child } from '../parts/element.ts'
-import type { Frame, Letterhead, Screen } from '../parts/frame.ts'
-import type { Translation } from '../parts/translation.ts'
-import type { Choice } from './choices.ts'
-import type { Enrolment, Enrolments, View } from './enrolment/part.ts'
-import type { Kinds, MethodOf } from './kinds/kind.ts'
-import type { Arrival, OwnBallot, OwnBallots } from './receipts.ts'
+import type { ElementChild } from '../parts/element.ts'
+import type { PageFrame, PageLetterhead, PageScreen } from '../parts/frame.ts'
+import type { PageTranslation } from '../parts/translation.ts'
+import type { VoterChoice } from './choices.ts'
+import type { EnrolmentModule, EnrolmentLoader, EnrolmentView } from './enrolment/part.ts'
+import type { QuestionRenderers, MethodOf } from './kinds/kind.ts'
+import type { ArrivedBallot, OwnBallot, OwnBallots } from './receipts.ts'
 
 /** A screen to which the browser's Back button can return. */
-export type Step =
+export type VoteStep =
   | { readonly name: 'start' | 'code' | 'standing' | 'check' | 'casting' | 'done' | 'receipt' }
   /**
    * `isChange` is set if the voter came from the check screen to change this answer. The voter then goes back
@@ -30,16 +30,16 @@ export type Step =
       readonly isChange?: boolean
       readonly paper?: string
     }
-  | { readonly name: 'enrolment'; readonly view: View }
+  | { readonly name: 'enrolment'; readonly view: EnrolmentView }
 
 /**
  * A function that picks one text from the current language's texts. Screens store this function instead of a
  * string, so that the text changes when the voter switches language.
  */
-export type Say = (texts: Texts) => string
+export type TextPicker = (texts: Texts) => string
 
 /** The state of a ballot that is being cast. */
-export type Casting =
+export type CastingState =
   | { readonly kind: 'under-way'; readonly step: keyof Texts['steps'] }
   /** The ballot was sent, but the page does not know whether it has arrived. */
   | { readonly kind: 'unknown'; readonly error: unknown }
@@ -48,11 +48,11 @@ export type Casting =
 
 /** How an attempt to cast a ballot has ended. */
 export type CastOutcome =
-  | Exclude<Casting, { readonly kind: 'under-way' }>
-  | { readonly kind: 'arrived'; readonly arrival: Arrival; readonly counts: boolean }
+  | Exclude<CastingState, { readonly kind: 'under-way' }>
+  | { readonly kind: 'arrived'; readonly arrival: ArrivedBallot; readonly counts: boolean }
 
 /** The voter's input so far, and the results that depend on it. */
-export interface Memory {
+export interface SessionMemory {
   /** The voting code as typed. */
   typed: string
   /** Whether the voting code came from the link in a letter, instead of being typed. */
@@ -67,14 +67,14 @@ export interface Memory {
   standing?: 'struck-off' | 'voted' | undefined
   /** The tracker of the ballot that the voter was told about. The new ballot replaces only this one. */
   replaces?: string | undefined
-  choices: readonly Choice[]
+  choices: readonly VoterChoice[]
   /** This voter's random order of the answers, for each question. */
   orders?: readonly (readonly number[])[] | undefined
   /** The encrypted ballot for the choices on the check screen. */
   prepared?: Promise<PreparedBallot> | undefined
   /** Resolves to a function that says who can decrypt. */
   custody?: Promise<() => CustodyLines> | undefined
-  casting?: Casting | undefined
+  casting?: CastingState | undefined
   /** The ballot's tracker, set once the ballot has been sent. */
   sent?: string | undefined
   /** Whether the network has just certified that the ballot counts, and no screen has said so yet. */
@@ -85,7 +85,7 @@ export interface Memory {
  * The election to open: its id, or a function that finds the id once the client is loaded. If undefined, the
  * page looks for an open election.
  */
-export type Wanted = string | undefined | (() => Promise<string | undefined>)
+export type WantedElection = string | undefined | (() => Promise<string | undefined>)
 
 /** The methods of the client that the page uses. */
 export type VotersClient = Pick<
@@ -117,100 +117,100 @@ export type VotersClient = Pick<
 
 /** Draws the rules of the current election. `place` is the index of a question. */
 export interface ShownRules {
-  quorum(): Child
+  quorum(): ElementChild
   /** Returns the instruction for a question that fills several seats. */
-  task(place: number): string | undefined
+  task(index: number): string | undefined
   /** Says which answer carries a motion, if that is not plain. It is never folded. */
-  sides(place: number): Child
-  counting(place: number): Child
+  sides(index: number): ElementChild
+  counting(index: number): ElementChild
   /** Draws the cost of an answer, if the question is a budget. */
-  cost(place: number, answer: number): Child
+  cost(index: number, answer: number): ElementChild
   /** Says what the chosen answers cost together, if the question is a budget. */
-  sum(place: number, choice: Choice): string | undefined
+  sum(index: number, choice: VoterChoice): string | undefined
 }
 
 /** Draws the appearance of an election. `place` is the index of a question of the current election. */
 export interface ShownAppearance {
   /** Starts to load all pictures and statements. */
   preload(election: Election): void
-  letterhead(election: Election): Letterhead | undefined
+  letterhead(election: Election): PageLetterhead | undefined
   /** Returns the answers' indexes as this voter sees them; undefined if the order is the draft's. */
-  order(place: number): readonly number[] | undefined
+  order(index: number): readonly number[] | undefined
   /** Draws the question's document, and the note on its order. */
-  notes(place: number): readonly Child[]
+  notes(index: number): readonly ElementChild[]
   /** Says if pictures and statements are still missing. */
-  progress(place: number): Child
-  withProfile(place: number, answer: number, row: HTMLElement): HTMLElement
+  progress(index: number): ElementChild
+  withProfile(index: number, answer: number, row: HTMLElement): HTMLElement
 }
 
 /** Draws what voters must know about changes of plans. `place` is the index of a question. */
-export interface Notices {
+export interface ChangeNotices {
   /** Returns the texts that replace the usual ones in the current election. */
   wording(): Partial<Texts>
   /** Draws a correction and a moved closing, with their reasons, and warns of an early closing. */
-  changes(election: Election): readonly Child[]
+  changes(election: Election): readonly ElementChild[]
   /** Says how many ballots a count needs, if the election has a minimum. */
-  minimum(): Child
+  minimum(): ElementChild
   /** Returns the call to vote again, if a correction has voided ballots. */
   voteAgain(election: Election): string | undefined
   /** Returns the sentences that follow the deadline, if it has moved or can come earlier. */
   deadline(election: Election): string
   /** Says that an election is on hold or waits to be opened by hand; undefined if neither is the case. */
-  waiting(election: Election): readonly Child[] | undefined
+  waiting(election: Election): readonly ElementChild[] | undefined
   /** Names the withdrawn answers, or only those among `chosen`, and says what becomes of votes for them. */
-  withdrawals(place: number, chosen?: readonly number[]): Child
+  withdrawals(index: number, chosen?: readonly number[]): ElementChild
   /** Marks the withdrawn answers among the controls of a question. */
-  mark(place: number, root: ParentNode): void
+  mark(index: number, root: ParentNode): void
 }
 
 /** Shows the check numbers of elections with return codes. */
-export interface Digits {
+export interface ShownCheckNumbers {
   /** Keeps the opening of a ballot that is being sent, in this tab only. */
   keep(own: OwnBallot, tracker: string, opening: string): void
   /** If this tab sent the ballot that counts and can still check it, records and returns its arrival. */
-  claim(status: VoterStatus, owner: string | undefined): Arrival | undefined
+  claim(status: VoterStatus, owner: string | undefined): ArrivedBallot | undefined
   /** Returns the screen for those of these elections in which the voter has a ballot to check. */
-  screen(elections: readonly Election[]): Screen | undefined
+  screen(elections: readonly Election[]): PageScreen | undefined
   /** Removes this owner's openings and numbers from the tab; without an owner, all of the election. */
   remove(election: string, owner: string | undefined): void
   /** Tells the voter to call, if the numbers of one of these elections are unconfirmed. */
-  reminder(elections?: readonly Election[]): Child
+  reminder(elections?: readonly Election[]): ElementChild
 }
 
 /** Leads a voter through several ballot papers, or through the motions of a meeting. */
-export interface Guide {
+export interface SeriesGuide {
   /** The id of the series. */
   readonly id: string
   /** Looks up a voting code and goes on, unless the voter has left. Returns the reason for a refusal. */
-  admit(code: string, isGone: () => boolean): Promise<Say | undefined>
+  admit(code: string, isGone: () => boolean): Promise<TextPicker | undefined>
   /**
    * Finishes the ballots that were being sent when the page closed. Returns whether the overview should
    * appear in place of `step`.
    */
-  resume(step: Step): Promise<boolean>
+  resume(step: VoteStep): Promise<boolean>
   /** Returns the step to show in place of `step`; undefined if the rules of a single election apply. */
-  possible(step: Step): Step | undefined
+  possible(step: VoteStep): VoteStep | undefined
   /** Casts the ballots that the voter has reviewed and that have not arrived. */
   cast(): Promise<void>
   /** Draws a step. `ordinary` draws it as for a single election. */
-  draw(step: Step, ordinary: () => Screen): Screen
-  shown(step: Step): void
+  draw(step: VoteStep, ordinary: () => PageScreen): PageScreen
+  shown(step: VoteStep): void
   /** Goes on after the ballot for a motion has arrived and counts. */
-  arrived(election: string, arrival: Arrival): void
+  arrived(election: string, arrival: ArrivedBallot): void
   restart(): Promise<void>
   stop(): void
 }
 
 /** A voter's visit to the page. Each of several ballot papers has its own view of it (`series/forms.ts`). */
-export interface Visit {
+export interface VoterSession {
   readonly language: () => Language
   readonly texts: () => Texts
   /** Returns the texts without the changes that the election's provisions make. */
   readonly usualTexts: () => Texts
   readonly common: () => CommonTexts
   /** Adds the texts of a module that the page loads on demand. */
-  readonly addTexts: Translation<Texts>['add']
-  readonly frame: Frame
+  readonly addTexts: PageTranslation<Texts>['add']
+  readonly frame: PageFrame
   /** Writes a time in the chosen language. */
   time(at: number): string
   readonly ownBallots: OwnBallots
@@ -222,13 +222,13 @@ export interface Visit {
   /** Returns the client once it is loaded. Tries again if opening it failed before. */
   voter(): Promise<VotersClient>
   /** The step on the screen. Check it again after each `await`, because it may have changed. */
-  step: Step
+  step: VoteStep
   /** Shows a step, and adds it to the history. */
-  go(step: Step): void
+  go(step: VoteStep): void
   /** Shows a step in place of the current one in the history. */
-  replace(step: Step): void
+  replace(step: VoteStep): void
   /** Loads the given election, or looks for the open one, and shows its start screen. */
-  begin(election?: Wanted): Promise<void>
+  begin(election?: WantedElection): Promise<void>
   /** Reads the current election or series again, and shows its start screen or overview. */
   restart(): Promise<void>
   /** Shows the step that is saved in the current history entry, for example after a reload. */
@@ -240,32 +240,32 @@ export interface Visit {
   clockAheadMs?: number
   election?: Election | undefined
   /** The handlers for rankings, grades, points and lists. Loaded only if the election has such a question. */
-  kinds?: Kinds
+  kinds?: QuestionRenderers
   /** Loaded only if the election has rules. */
   rules?: ShownRules
   /** Loaded only if the election has an appearance. */
   appearance?: ShownAppearance
   /** Loaded only if the election has provisions, is a corrected copy or belongs to a series. */
-  notices?: Notices
+  notices?: ChangeNotices
   /** Says why a count waits or has failed, or whether its result is declared. Loaded only after the closing. */
-  count?: (election: Election) => Child
+  count?: (election: Election) => ElementChild
   /** Loaded only if the election has return codes. */
-  digits?: Digits
+  digits?: ShownCheckNumbers
   /** Set while the page shows a series. `election` is then its first member, or the current motion. */
-  guide?: Guide | undefined
+  guide?: SeriesGuide | undefined
   /** Loads the enrolment module if it is needed. */
-  readonly enrolments?: Enrolments | undefined
+  readonly enrolments?: EnrolmentLoader | undefined
   /** Handles enrolment. Set only if the election needs it. */
-  enrolment?: Enrolment | undefined
+  enrolment?: EnrolmentModule | undefined
   /** The ids of elections that may have had an exchange, judging by the list, the history or a refusal. */
   exchangeHints?: readonly string[]
   /** The elections to choose from, if there are several. */
   elections: readonly ListedElection[]
-  memory: Memory
+  memory: SessionMemory
 }
 
-/** Returns the `Memory` for a voter who has not entered anything yet. */
-export function emptyMemory(): Memory {
+/** Returns the `SessionMemory` for a voter who has not entered anything yet. */
+export function emptyMemory(): SessionMemory {
   return { typed: '', isFromLink: false, isAdmitted: false, choices: [] }
 }
 
@@ -273,7 +273,7 @@ export function emptyMemory(): Memory {
  * Discards the prepared ballot. Call it when the code or a choice changes, so that a retry cannot cast a
  * ballot that the voter has not checked.
  */
-export function forgetBallot(memory: Memory): void {
+export function forgetBallot(memory: SessionMemory): void {
   memory.prepared = undefined
   memory.sent = undefined
   if (memory.casting?.kind !== 'under-way') memory.casting = undefined
@@ -282,36 +282,36 @@ export function forgetBallot(memory: Memory): void {
 /**
  * Returns the stored ballots of the voter who is using the page, never those of another voter on this device.
  */
-export function ownBallot({ ownBallots, election, owner }: Visit): OwnBallot | undefined {
+export function ownBallot({ ownBallots, election, owner }: VoterSession): OwnBallot | undefined {
   return election === undefined || owner === undefined ? undefined : ownBallots.of(election.uuid, owner)
 }
 
 /** Returns the visit's election. Throws if called before an election has been chosen. */
-export function electionOf({ election }: Visit): Election {
+export function electionOf({ election }: VoterSession): Election {
   if (election === undefined) throw new Error('no election is chosen yet')
   return election
 }
 
 /** Whether a voter's first ballot in the current election is final. */
-export function isOneBallot({ election }: Visit): boolean {
+export function isOneBallot({ election }: VoterSession): boolean {
   return election?.provisions?.oneBallot === true
 }
 
 /** Removes the voter's receipt from the device, and whatever the tab holds for the check numbers. */
-export function removeReceipt({ ownBallots, digits, owner }: Visit, election: string): void {
+export function removeReceipt({ ownBallots, digits, owner }: VoterSession, election: string): void {
   ownBallots.remove(election, owner)
   digits?.remove(election, owner)
 }
 
 /** Reads an election again, in case its plans have changed; undefined if the network does not answer. */
-export function currentElection({ voter }: Visit, uuid: string): Promise<Election | undefined> {
+export function currentElection({ voter }: VoterSession, uuid: string): Promise<Election | undefined> {
   return voter()
     .then((client) => client.election(uuid))
     .catch(() => undefined)
 }
 
 /** Forgets the current voter, and asks for a voting code. */
-export function askForOtherCode(visit: Visit): void {
+export function promptOtherCode(visit: VoterSession): void {
   visit.memory = emptyMemory()
   visit.owner = undefined
   visit.go({ name: 'code' })
@@ -321,7 +321,7 @@ export function askForOtherCode(visit: Visit): void {
 const REST_MS = 600_000
 
 /** Estimates the network's time, also if the device's clock is wrong. */
-export function networkTime({ clockAheadMs = 0 }: Visit): number {
+export function networkTime({ clockAheadMs = 0 }: VoterSession): number {
   const proved = Date.now() - clockAheadMs
   return Math.min(Math.max(proved, Date.now()), proved + REST_MS)
 }

@@ -21,7 +21,7 @@ import {
 } from '@chainsafe/ssz'
 import { AssertionFailure, assert } from '../assert.ts'
 import { equalBytes } from '../bytes.ts'
-import { ok, type Refusal, type Result, refuse } from '../result.ts'
+import { ok, type CodedError, type Result, refuse } from '../result.ts'
 import { ByteListType, ListBasicType, ListCompositeType } from './lists.ts'
 
 try {
@@ -32,13 +32,13 @@ try {
 }
 
 /** Encodes a value. Each value has exactly one encoding. */
-export type Encode<V> = (value: V) => Uint8Array
+export type SszEncode<V> = (value: V) => Uint8Array
 /** Decodes a value, or refuses the bytes as `malformed` with the reason. Never throws. */
-export type Decode<V> = (bytes: Uint8Array) => Result<V, Refusal<'malformed'>>
+export type SszDecode<V> = (bytes: Uint8Array) => Result<V, CodedError<'malformed'>>
 
-export interface Codec<V> {
-  readonly encode: Encode<V>
-  readonly decode: Decode<V>
+export interface SszCodec<V> {
+  readonly encode: SszEncode<V>
+  readonly decode: SszDecode<V>
   /** SSZ `hash_tree_root`, 32 bytes. */
   readonly root: (value: V) => Uint8Array
 }
@@ -47,7 +47,7 @@ export interface Codec<V> {
  * Describes the format of a value. It holds an SSZ type and two functions that convert the value to and from
  * the plain form that the library encodes.
  */
-export interface Schema<V> {
+export interface SszSchema<V> {
   // biome-ignore lint/suspicious/noExplicitAny: only the two functions know the type of the plain value
   readonly type: Type<any>
   readonly toSsz: (value: V) => unknown
@@ -65,7 +65,7 @@ export interface Schema<V> {
  * Thrown during decoding if the bytes encode no valid value. The codec converts this error to the refusal
  * `malformed`.
  */
-export class Unreadable extends Error {
+export class SszDecodeError extends Error {
   override readonly name = 'Unreadable'
 }
 
@@ -73,7 +73,7 @@ export class Unreadable extends Error {
  * Makes the codec of a schema. `decode` refuses any input longer than `maxBytes`. `encode` checks no limits;
  * see {@link checkedCodecOf}.
  */
-export function codecOf<V>({ type, toSsz, fromSsz, ...options }: Schema<V>, maxBytes: number): Codec<V> {
+export function codecOf<V>({ type, toSsz, fromSsz, ...options }: SszSchema<V>, maxBytes: number): SszCodec<V> {
   return {
     encode: (value) => type.serialize(toSsz(value)),
     decode: (bytes) => {
@@ -98,7 +98,7 @@ export function codecOf<V>({ type, toSsz, fromSsz, ...options }: Schema<V>, maxB
  * Like {@link codecOf}, but `encode` asserts that the value is within all limits of the schema. `what` names
  * the value in error messages.
  */
-export function checkedCodecOf<V>(what: string, schema: Schema<V>, maxBytes: number): Codec<V> {
+export function checkedCodecOf<V>(what: string, schema: SszSchema<V>, maxBytes: number): SszCodec<V> {
   const { type, toSsz } = schema
   return {
     ...codecOf(schema, maxBytes),
@@ -134,6 +134,6 @@ function isWithin(type: Type<unknown>, plain: any): boolean {
 export function codec<S extends Type<any> | CompositeType<any, any, any>, T = ValueOf<S>>(
   type: S,
   maxBytes: number,
-): Codec<T> {
+): SszCodec<T> {
   return codecOf<T>({ type, toSsz: (value) => value, fromSsz: (plain) => plain }, maxBytes)
 }

@@ -3,14 +3,14 @@
  * libraries.
  */
 export {
-  type Codec,
+  type SszCodec,
   checkedCodecOf,
   codec,
   codecOf,
-  type Decode,
-  type Encode,
-  type Schema,
-  Unreadable,
+  type SszDecode,
+  type SszEncode,
+  type SszSchema,
+  SszDecodeError,
 } from './codec.ts'
 export { ByteListType, ListBasicType, ListCompositeType } from './lists.ts'
 export {
@@ -21,7 +21,7 @@ export {
   constant,
   container,
   converted,
-  type Fields,
+  type SszFields,
   fixedBytes,
   listOf,
   oneOf,

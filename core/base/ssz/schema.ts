@@ -31,47 +31,47 @@ import {
 } from '@chainsafe/ssz'
 import { assert } from '../assert.ts'
 import { fromUtf8, utf8 } from '../bytes.ts'
-import { remembered } from '../remembered.ts'
-import { type Schema, Unreadable } from './codec.ts'
+import { memoize } from '../remembered.ts'
+import { type SszSchema, SszDecodeError } from './codec.ts'
 import { ByteListType, ListBasicType, ListCompositeType } from './lists.ts'
 
 /** A schema for each property of `T`, in encoding order. An absent property is treated as `undefined`. */
-export type Fields<T> = { readonly [K in keyof T]-?: Schema<T[K]> }
+export type SszFields<T> = { readonly [K in keyof T]-?: SszSchema<T[K]> }
 
 const same = <V>(value: V): V => value
-const plain = <V>(type: Type<V>): Schema<V> => ({ type, toSsz: same, fromSsz: same })
+const plain = <V>(type: Type<V>): SszSchema<V> => ({ type, toSsz: same, fromSsz: same })
 
-export const BOOLEAN: Schema<boolean> = plain(new BooleanType())
-export const UINT8: Schema<number> = plain(new UintNumberType(1))
-export const UINT16: Schema<number> = plain(new UintNumberType(2))
-export const UINT32: Schema<number> = plain(new UintNumberType(4))
+export const BOOLEAN: SszSchema<boolean> = plain(new BooleanType())
+export const UINT8: SszSchema<number> = plain(new UintNumberType(1))
+export const UINT16: SszSchema<number> = plain(new UintNumberType(2))
+export const UINT32: SszSchema<number> = plain(new UintNumberType(4))
 /**
  * A number of 8 bytes. Unlike {@link SAFE_UINT64}, it also decodes values above 2^53 - 1, although they lose
  * precision.
  */
-export const UINT64: Schema<number> = plain(new UintNumberType(8))
-export const BIG_UINT64: Schema<bigint> = plain(new UintBigintType(8))
+export const UINT64: SszSchema<number> = plain(new UintNumberType(8))
+export const BIG_UINT64: SszSchema<bigint> = plain(new UintBigintType(8))
 /** A number of 8 bytes. Values above 2^53 - 1 are refused. */
-export const SAFE_UINT64: Schema<number> = converted(UINT64, same, (value) => {
-  if (!Number.isSafeInteger(value)) throw new Unreadable('a number is out of range')
+export const SAFE_UINT64: SszSchema<number> = converted(UINT64, same, (value) => {
+  if (!Number.isSafeInteger(value)) throw new SszDecodeError('a number is out of range')
   return value
 })
 /** A hash or a public key. */
-export const BYTES32: Schema<Uint8Array> = fixedBytes(32)
+export const BYTES32: SszSchema<Uint8Array> = fixedBytes(32)
 
-export function fixedBytes(length: number): Schema<Uint8Array> {
+export function fixedBytes(length: number): SszSchema<Uint8Array> {
   return plain<Uint8Array>(new ByteVectorType(length))
 }
 
-export function bytesUpTo(limit: number): Schema<Uint8Array> {
+export function bytesUpTo(limit: number): SszSchema<Uint8Array> {
   return plain<Uint8Array>(new ByteListType(limit))
 }
 
 /** Declares a text of at most `limit` bytes of UTF-8. */
-export function textUpTo(limit: number): Schema<string> {
+export function textUpTo(limit: number): SszSchema<string> {
   return converted(bytesUpTo(limit), utf8, (bytes) => {
     const text = fromUtf8(bytes)
-    if (text === undefined) throw new Unreadable('a text is not UTF-8')
+    if (text === undefined) throw new SszDecodeError('a text is not UTF-8')
     return text
   })
 }
@@ -80,19 +80,19 @@ export function textUpTo(limit: number): Schema<string> {
  * Declares a value that is one of `names`, encoded as one byte: the name's index plus `first`. `what` names
  * the value in error messages.
  */
-export function oneOf<N extends string>(what: string, names: readonly N[], first = 0): Schema<N> {
+export function oneOf<N extends string>(what: string, names: readonly N[], first = 0): SszSchema<N> {
   return converted(
     UINT8,
     (name: N) => names.indexOf(name) + first,
     (number) => {
       const name = names[number - first]
-      if (name === undefined) throw new Unreadable(`no ${what} is numbered ${number}`)
+      if (name === undefined) throw new SszDecodeError(`no ${what} is numbered ${number}`)
       return name
     },
   )
 }
 
-export function listOf<V>({ type, toSsz, fromSsz }: Schema<V>, limit: number): Schema<readonly V[]> {
+export function listOf<V>({ type, toSsz, fromSsz }: SszSchema<V>, limit: number): SszSchema<readonly V[]> {
   return {
     type: type.isBasic
       ? new ListBasicType(type as never, limit)
@@ -103,11 +103,11 @@ export function listOf<V>({ type, toSsz, fromSsz }: Schema<V>, limit: number): S
 }
 
 /** Declares a vector of exactly `length` elements. The elements must not be numbers. */
-export function vectorOf<V>(element: Schema<V>, length: number): Schema<readonly V[]> {
+export function vectorOf<V>(element: SszSchema<V>, length: number): SszSchema<readonly V[]> {
   return { ...listOf(element, length), type: new VectorCompositeType(element.type as never, length) }
 }
 
-export function optional<V>(element: Schema<V>): Schema<V | undefined> {
+export function optional<V>(element: SszSchema<V>): SszSchema<V | undefined> {
   return converted(
     listOf(element, 1),
     (value) => (value === undefined ? [] : [value]),
@@ -118,8 +118,8 @@ export function optional<V>(element: Schema<V>): Schema<V | undefined> {
 /**
  * Declares a record. TypeScript infers its type from the context; otherwise write `container<Party>({...})`.
  */
-export function container<T extends object>(fields: Fields<NoInfer<T>>, isRootKept = false): Schema<T> {
-  const all = Object.entries(fields) as [keyof T & string, Schema<unknown>][]
+export function container<T extends object>(fields: SszFields<NoInfer<T>>, isRootKept = false): SszSchema<T> {
+  const all = Object.entries(fields) as [keyof T & string, SszSchema<unknown>][]
   const types = Object.fromEntries(all.map(([name, { type }]) => [name, type]))
   return {
     // Errors show this name. The library's default name would list all fields.
@@ -151,17 +151,17 @@ export function container<T extends object>(fields: Fields<NoInfer<T>>, isRootKe
  * that it hashes, which is the converted copy. Without a conversion there is no copy, so the library would
  * write into the original object.
  */
-export function constant<T extends object>(fields: Fields<NoInfer<T>>): Schema<T> {
+export function constant<T extends object>(fields: SszFields<NoInfer<T>>): SszSchema<T> {
   const schema = container<T>(fields, true)
   assert(schema.toSsz !== same, 'the root is not stored in the value itself')
-  return { ...schema, toSsz: remembered(schema.toSsz) }
+  return { ...schema, toSsz: memoize(schema.toSsz) }
 }
 
 /**
  * Declares a value that is converted with `to` and then encoded with another schema. `back` reverses the
  * conversion, and may throw {@link Unreadable}.
  */
-export function converted<V, W>(schema: Schema<W>, to: (value: V) => W, back: (encoded: W) => V): Schema<V> {
+export function converted<V, W>(schema: SszSchema<W>, to: (value: V) => W, back: (encoded: W) => V): SszSchema<V> {
   const { type, toSsz, fromSsz } = schema
   return { type, toSsz: (value) => toSsz(to(value)), fromSsz: (read) => back(fromSsz(read)) }
 }

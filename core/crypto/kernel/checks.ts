@@ -3,20 +3,20 @@
  * explains the subgroup test.
  */
 import { assert } from '../../base/index.ts'
-import { GOOD_POINT, MALFORMED_POINT, OUTSIDE_SUBGROUP, type PointVerdict } from '../arithmetic.ts'
+import { GOOD_POINT, MALFORMED_POINT, OUTSIDE_SUBGROUP, type PointValidity } from '../arithmetic.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'
 import { POINT_BYTES } from '../group.ts'
 import { POINTS_AT_ONCE } from './limits.ts'
 import type { KernelMemory } from './memory.ts'
 
-export function checkPoints(memory: KernelMemory, encoded: Uint8Array): readonly PointVerdict[] {
+export function checkPoints(memory: KernelMemory, encoded: Uint8Array): readonly PointValidity[] {
   assert(encoded.length % POINT_BYTES === 0, 'every point has 32 bytes')
-  const verdicts: PointVerdict[] = []
+  const verdicts: PointValidity[] = []
   for (let at = 0; at < encoded.length; at += POINTS_AT_ONCE * POINT_BYTES) {
     memory.release()
-    for (const verdict of decodeChecked(memory, encoded.subarray(at, at + POINTS_AT_ONCE * POINT_BYTES))
+    for (const validity of decodeChecked(memory, encoded.subarray(at, at + POINTS_AT_ONCE * POINT_BYTES))
       .verdicts)
-      verdicts.push(verdict)
+      verdicts.push(validity)
   }
   return verdicts
 }
@@ -42,7 +42,7 @@ export function coordinatesOf(memory: KernelMemory, encoded: Uint8Array): Uint8A
 export function decodeChecked(
   memory: KernelMemory,
   encoded: Uint8Array,
-): { readonly pairs: number; readonly verdicts: readonly PointVerdict[] } {
+): { readonly pairs: number; readonly verdicts: readonly PointValidity[] } {
   const { functions, sizes } = memory
   const count = encoded.length / POINT_BYTES
   const pairCount = Math.ceil(count / 2)
@@ -53,15 +53,15 @@ export function decodeChecked(
   functions.checkSubgroup(results, pairs, pairCount)
   const malformed = memory.read(flags, count)
   const inside = memory.read(results, pairCount)
-  const verdicts = Array.from({ length: count }, (_, i) => verdictOn(malformed[i]!, inside[i >> 1]!, i & 1))
+  const verdicts = Array.from({ length: count }, (_, i) => validityOf(malformed[i]!, inside[i >> 1]!, i & 1))
   return { pairs, verdicts }
 }
 
 /**
- * Converts the kernel's flags for a decoded point to a `PointVerdict`. `flag` is non-zero if the point is
+ * Converts the kernel's flags for a decoded point to a `PointValidity`. `flag` is non-zero if the point is
  * malformed. `inside` has one bit per lane, set if that lane's point is in the subgroup.
  */
-export function verdictOn(flag: number, inside: number, lane: number): PointVerdict {
+export function validityOf(flag: number, inside: number, lane: number): PointValidity {
   if (flag !== 0) return MALFORMED_POINT
   return (inside & (1 << lane)) !== 0 ? GOOD_POINT : OUTSIDE_SUBGROUP
 }

@@ -11,13 +11,13 @@ const SCALAR_BYTES = 32
  * Where a ciphertext (alpha, beta) is in a record. `place` is alpha's number among the record's points, and
  * `halves` holds the byte offsets of alpha and beta.
  */
-export interface PlacedCiphertext {
+export interface CiphertextLocation {
   readonly place: number
   readonly halves: readonly [number, number]
 }
 
 /** Lists the ciphertexts that the records of a plan contain, sorted by place. */
-export function ciphertextsOf({ written }: BatchPlan): readonly PlacedCiphertext[] {
+export function ciphertextsOf({ written }: BatchPlan): readonly CiphertextLocation[] {
   const offsets = new Map(written.map(({ place, at }) => [place, at]))
   return [...offsets]
     .filter(([place]) => place % 2 === 0 && offsets.has(place + 1))
@@ -31,7 +31,7 @@ export function ciphertextsOf({ written }: BatchPlan): readonly PlacedCiphertext
  */
 export function sumsOf(
   memory: KernelMemory,
-  ciphertexts: readonly PlacedCiphertext[],
+  ciphertexts: readonly CiphertextLocation[],
   weights: readonly bigint[],
   pairsOf: (index: number) => number,
 ): Uint8Array {

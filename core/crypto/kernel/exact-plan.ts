@@ -5,18 +5,18 @@
  */
 import { assert } from '../../base/index.ts'
 import type { BatchEquation, BatchPlan, BatchProof } from '../batch.ts'
-import { ciphertextsOf, type PlacedCiphertext } from './ciphertexts.ts'
+import { ciphertextsOf, type CiphertextLocation } from './ciphertexts.ts'
 import type { KernelMemory } from './memory.ts'
 
 /** The addresses in the kernel's memory of a record's bytes (`record`) and of its pairs of points (`own`). */
-export interface PlacedRecord {
+export interface RecordAddresses {
   readonly record: number
   readonly own: number
 }
 
 /** A plan in which each equation refers to its ciphertext or sum by index. */
 export interface ExactPlan {
-  readonly ciphertexts: readonly PlacedCiphertext[]
+  readonly ciphertexts: readonly CiphertextLocation[]
   /** Each sum adds up a range of `ciphertexts`, given by their indexes. */
   readonly sums: readonly (readonly [from: number, to: number])[]
   /**

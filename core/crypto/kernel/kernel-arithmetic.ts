@@ -1,5 +1,5 @@
 /**
- * Implements the `Arithmetic` interface with the kernel. The kernel always works on a pair of points. If the
+ * Implements the `GroupArithmetic` interface with the kernel. The kernel always works on a pair of points. If the
  * pair is the two halves of a ciphertext, or g and the public key, both points have the same exponent. A pair
  * may also consist of two unrelated points, each with its own exponents.
  *
@@ -9,10 +9,10 @@
  */
 import { assert } from '../../base/index.ts'
 import type {
-  Arithmetic,
+  GroupArithmetic,
   CiphertextCommitments,
   CiphertextGroup,
-  PointVerdict,
+  PointValidity,
   PowerCommitments,
   SchnorrCommitment,
   SchnorrStatement,
@@ -28,8 +28,8 @@ import {
   pointFromCoordinates,
   writeCoordinates,
 } from '../group.ts'
-import { checkPoints, coordinatesOf, decodeChecked, verdictOn } from './checks.ts'
-import type { ExactPlan, PlacedRecord } from './exact-plan.ts'
+import { checkPoints, coordinatesOf, decodeChecked, validityOf } from './checks.ts'
+import type { ExactPlan, RecordAddresses } from './exact-plan.ts'
 import { createKernelBatch } from './kernel-batch.ts'
 import { createKernelBulk } from './kernel-bulk.ts'
 import { hashText, proveTexts, readTexts } from './kernel-texts.ts'
@@ -40,7 +40,7 @@ import { sumOfMultiples } from './multiples.ts'
 import { commitInPairs } from './pair-commitments.ts'
 import { powerCommitments } from './powers.ts'
 import { addWeighted } from './sums.ts'
-import { createTables, type Tables } from './tables.ts'
+import { createTables, type FixedBaseTables } from './tables.ts'
 import type { WideKernel } from './wide-kernel.ts'
 
 const SCALAR_BYTES = 32
@@ -48,19 +48,19 @@ const COORDINATES_BYTES = 4 * SCALAR_BYTES
 const NO_BYTES = new Uint8Array()
 
 /**
- * Creates the `Arithmetic` implementation for a kernel instance. Pass `commitWide` if `memory` has the
+ * Creates the `GroupArithmetic` implementation for a kernel instance. Pass `commitWide` if `memory` has the
  * functions of the wide kernel.
  */
 export function createKernelArithmetic(
   memory: KernelMemory,
-  tables: Tables = createTables(memory),
+  tables: FixedBaseTables = createTables(memory),
   commitWide?: WideKernel['commit'],
-): Arithmetic {
+): GroupArithmetic {
   const { functions, sizes } = memory
 
   /** Returns the check results for both points of a decoded pair. */
-  const verdictsOf = (flags: number, inside: number): readonly PointVerdict[] =>
-    [0, 1].map((lane) => verdictOn(memory.byte(flags + lane), inside, lane))
+  const verdictsOf = (flags: number, inside: number): readonly PointValidity[] =>
+    [0, 1].map((lane) => validityOf(memory.byte(flags + lane), inside, lane))
 
   /** Encodes the points of `count` pairs. The pairs themselves are normalised in place. */
   const encodings = (pairs: number, count: number): Uint8Array => {
@@ -135,7 +135,7 @@ export function createKernelArithmetic(
     const pairs = memory.reserve(count * sizes.point)
     const flags = memory.reserve(2 * count)
     functions.decode(pairs, flags, memory.put(encoded), statements.length)
-    const verdicts: PointVerdict[] = []
+    const verdicts: PointValidity[] = []
     for (let first = 0; first < statements.length; first += 2) {
       for (const lane of [0, 1]) {
         const statement = statements[first + lane]
@@ -150,14 +150,14 @@ export function createKernelArithmetic(
     }
     const commitments = encodings(results, count)
     return statements.map((_, i) => {
-      const verdict = verdicts[i]!
+      const validity = verdicts[i]!
       const commitment =
-        verdict === GOOD_POINT ? commitments.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES) : NO_BYTES
-      return { verdict, commitment }
+        validity === GOOD_POINT ? commitments.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES) : NO_BYTES
+      return { verdict: validity, commitment }
     })
   }
 
-  const ciphertextCommitments: Arithmetic['ciphertextCommitments'] = (key, groups) => {
+  const ciphertextCommitments: GroupArithmetic['ciphertextCommitments'] = (key, groups) => {
     const answers: CiphertextCommitments[] = []
     let some: CiphertextGroup[] = []
     let equations = 0
@@ -175,7 +175,7 @@ export function createKernelArithmetic(
     flush()
     return answers
   }
-  const someCiphertexts: Arithmetic['ciphertextCommitments'] = (key, groups) => {
+  const someCiphertexts: GroupArithmetic['ciphertextCommitments'] = (key, groups) => {
     memory.release()
     const table = tables.key(key)
     // `results` holds each group's sums, followed by that group's commitments.
@@ -197,7 +197,7 @@ export function createKernelArithmetic(
       const start = from
       const middle = start + 2 * POINT_BYTES * sums.length
       from = start + 2 * POINT_BYTES * counts[index]!
-      const isGood = verdicts[index]!.every((verdict) => verdict === GOOD_POINT)
+      const isGood = verdicts[index]!.every((validity) => validity === GOOD_POINT)
       return {
         verdicts: verdicts[index]!,
         sums: isGood ? encoded.subarray(start, middle) : NO_BYTES,
@@ -207,7 +207,7 @@ export function createKernelArithmetic(
   }
 
   /** Computes the sums and commitments of a group and writes them to `results`. */
-  const oneGroup = (table: number, group: CiphertextGroup, results: number): readonly PointVerdict[] => {
+  const oneGroup = (table: number, group: CiphertextGroup, results: number): readonly PointValidity[] => {
     const { ciphertexts, sums, equations } = group
     const count = ciphertexts.length
     const encoded = memory.reserve(2 * count * POINT_BYTES)
@@ -263,7 +263,7 @@ export function createKernelArithmetic(
     withBatch: (groups, random, work) => memory.lend(() => work(createKernelBatch(memory, groups, random))),
     proveTexts: (plan, key, records) => {
       memory.release()
-      const commit = (exact: ExactPlan, placed: readonly PlacedRecord[]): readonly boolean[] =>
+      const commit = (exact: ExactPlan, placed: readonly RecordAddresses[]): readonly boolean[] =>
         commitWide?.(memory, tables, key, exact, placed) ??
         commitInPairs(memory, tables.key(key), exact, placed)
       return proveTexts(memory, commit, plan, records)

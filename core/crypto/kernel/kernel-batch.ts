@@ -20,7 +20,7 @@ const WIDE_BYTES = 64
 const LISTED_BYTES = 4
 
 /** The addresses of a batch's parts in the kernel's memory. */
-export interface Places {
+export interface BatchAddresses {
   readonly program: number
   readonly records: number
   /**
@@ -39,7 +39,7 @@ export interface Places {
 interface Group extends BatchGroup {
   readonly from: number
   readonly program: BatchProgram
-  readonly places: Places
+  readonly places: BatchAddresses
   readonly isFaithful: readonly boolean[]
 }
 
@@ -55,7 +55,7 @@ export function createKernelBatch(
   const opened = groups.map((group): Group => {
     const program = batchProgram(group.plan)
     const { places, flags } = openRecords(memory, group, program)
-    const isFaithful = keepFaithful(memory, group.plan, program, places, flags)
+    const isFaithful = checkRecords(memory, group.plan, program, places, flags)
     const first = from
     from += flags.length
     return { ...group, from: first, program, places, isFaithful }
@@ -87,7 +87,7 @@ function openRecords(
   memory: KernelMemory,
   { plan, key, records }: BatchGroup,
   program: BatchProgram,
-): { readonly places: Places; readonly flags: readonly boolean[] } {
+): { readonly places: BatchAddresses; readonly flags: readonly boolean[] } {
   const { functions, sizes } = memory
   const { recordBytes, points } = plan
   const count = records.length
@@ -129,11 +129,11 @@ function openRecords(
  * - If the record was given as text, the callback `isText` accepts that text. The callback receives the
  *   address of the record's message hashes.
  */
-export function keepFaithful(
+export function checkRecords(
   memory: KernelMemory,
   { recordBytes, messages }: BatchPlan,
   { pairs, messageBytes }: BatchProgram,
-  { program, records, encodings }: Places,
+  { program, records, encodings }: BatchAddresses,
   flags: readonly boolean[],
   isText: (index: number, hashes: number) => boolean = () => true,
 ): readonly boolean[] {

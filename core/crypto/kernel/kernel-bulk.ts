@@ -1,6 +1,6 @@
-/** Implements the `Bulk` operations on the kernel. */
+/** Implements the `BulkArithmetic` operations on the kernel. */
 import { assert, sha256Hex, writeSha256 } from '../../base/index.ts'
-import type { Bulk, PairSums, WeightedPoints } from '../arithmetic.ts'
+import type { BulkArithmetic, PairSums, WeightedPoints } from '../arithmetic.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'
 import { ORDER, POINT_BYTES, pointFromCoordinates } from '../group.ts'
 import { MAX_BULK_PAIRS } from '../limits.ts'
@@ -13,7 +13,7 @@ const SUBSETS = 128
 /** The result of `checkSubgroup` for a pair with both points in the subgroup. */
 const BOTH_INSIDE = 3
 
-export function createKernelBulk(memory: KernelMemory): Bulk {
+export function createKernelBulk(memory: KernelMemory): BulkArithmetic {
   const { functions, sizes } = memory
   return {
     sumsOfPairs: (encoded, lists, within) => {

@@ -11,8 +11,8 @@ import type { BatchPlan, ProvenTexts, TextRecord } from '../batch.ts'
 import { POINT_BYTES } from '../group.ts'
 import { batchProgram } from './batch-program.ts'
 import { sumsOf } from './ciphertexts.ts'
-import { type ExactPlan, exactPlan, type PlacedRecord } from './exact-plan.ts'
-import { keepFaithful, type Places } from './kernel-batch.ts'
+import { type ExactPlan, exactPlan, type RecordAddresses } from './exact-plan.ts'
+import { checkRecords, type BatchAddresses } from './kernel-batch.ts'
 import type { KernelMemory } from './memory.ts'
 
 const HASH_BYTES = 32
@@ -23,7 +23,7 @@ const HASH_BYTES = 32
  */
 export function proveTexts(
   memory: KernelMemory,
-  commit: (exact: ExactPlan, records: readonly PlacedRecord[]) => readonly boolean[],
+  commit: (exact: ExactPlan, records: readonly RecordAddresses[]) => readonly boolean[],
   plan: BatchPlan,
   records: readonly TextRecord[],
 ): ProvenTexts {
@@ -31,7 +31,7 @@ export function proveTexts(
   const program = batchProgram(plan)
   const exact = exactPlan(plan)
   const pairCount = 1 + records.length * program.pairs
-  const places: Places = {
+  const places: BatchAddresses = {
     program: memory.put(program.bytes),
     records: memory.reserve(records.length * plan.recordBytes),
     pairs: memory.reserve(pairCount * sizes.point),
@@ -56,7 +56,7 @@ export function proveTexts(
   functions.normalise(places.pairs, pairCount, memory.reserve(pairCount * sizes.field))
   functions.encode(places.encodings, places.pairs, 2 * pairCount)
   const written = memory.reserve(program.messageBytes)
-  const isProven = keepFaithful(memory, plan, program, places, areInside, (index, hashes) => {
+  const isProven = checkRecords(memory, plan, program, places, areInside, (index, hashes) => {
     const own = places.encodings + 2 * (1 + index * program.pairs) * POINT_BYTES
     const text = plan.messages.length
     const length = functions.writeMessage(places.program, text, recordAt(index), own, hashes, written)

@@ -5,7 +5,7 @@
  * The table of baby steps is kept in a separate instance of the kernel, so that its memory can be freed after
  * the search.
  */
-import type { Logarithms } from '../arithmetic.ts'
+import type { DiscreteLogs } from '../arithmetic.ts'
 import { GENERATOR, type Point, writeCoordinates } from '../group.ts'
 import { type LogarithmPlan, planLogarithms } from '../logarithm-plan.ts'
 import { STRIDE_PAIRS } from './limits.ts'
@@ -20,9 +20,9 @@ const NEW_CURSOR = new Uint8Array(12)
  * Prepares the search for `count` logarithms in 0..bound. The first search creates a separate kernel instance
  * and the table of baby steps.
  */
-export function createKernelLogarithms(kernel: KernelMemory, bound: bigint, count: number): Logarithms {
+export function createKernelLogarithms(kernel: KernelMemory, bound: bigint, count: number): DiscreteLogs {
   const plan = planLogarithms(bound, count)
-  let find: Logarithms['find'] | undefined
+  let find: DiscreteLogs['find'] | undefined
   return {
     find: (point) => {
       find ??= createSearch(createWalker(kernel.sibling()), plan)
@@ -113,7 +113,7 @@ function createWalker(memory: KernelMemory): Walker {
   }
 }
 
-function createSearch(walker: Walker, { bound, size, width, giants }: LogarithmPlan): Logarithms['find'] {
+function createSearch(walker: Walker, { bound, size, width, giants }: LogarithmPlan): DiscreteLogs['find'] {
   const { memory, keys } = walker
   const { functions, sizes } = memory
   // At least half of the slots stay empty.

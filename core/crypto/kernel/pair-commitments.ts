@@ -5,7 +5,7 @@
  */
 import { concatAll } from '../../base/index.ts'
 import { POINT_BYTES } from '../group.ts'
-import { copier, type ExactPlan, type PlacedRecord } from './exact-plan.ts'
+import { copier, type ExactPlan, type RecordAddresses } from './exact-plan.ts'
 import type { KernelMemory } from './memory.ts'
 
 const SCALAR_BYTES = 32
@@ -20,7 +20,7 @@ export function commitInPairs(
   memory: KernelMemory,
   table: number,
   exact: ExactPlan,
-  records: readonly PlacedRecord[],
+  records: readonly RecordAddresses[],
 ): readonly boolean[] {
   const commitGroup = createGroup(memory, table, exact)
   const areGood = records.map(({ record, own }) => commitGroup(record, own))
@@ -104,7 +104,7 @@ function commitSignatures(
   memory: KernelMemory,
   table: number,
   { at, challenge, response }: ExactPlan['signature'],
-  records: readonly [PlacedRecord, PlacedRecord],
+  records: readonly [RecordAddresses, RecordAddresses],
 ): readonly boolean[] {
   const { functions, sizes } = memory
   const mark = memory.mark()

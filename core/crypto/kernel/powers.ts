@@ -4,7 +4,7 @@
  */
 import { GOOD_POINT, type PowerCommitments, type PowerStatement } from '../arithmetic.ts'
 import { POINT_BYTES, type Point, writeCoordinates } from '../group.ts'
-import { verdictOn } from './checks.ts'
+import { validityOf } from './checks.ts'
 import type { KernelMemory } from './memory.ts'
 
 const SCALAR_BYTES = 32
@@ -73,7 +73,7 @@ export function powerCommitments(
     addLanes(second)
     functions.spreadPoint(spread, second, 0)
     functions.blendPoint(results + i * sizes.point, first, spread)
-    return [0, 1].every((lane) => verdictOn(memory.byte(flags + 2 * i + lane), inside, lane) === GOOD_POINT)
+    return [0, 1].every((lane) => validityOf(memory.byte(flags + 2 * i + lane), inside, lane) === GOOD_POINT)
   })
   functions.normalise(results, count, memory.reserve(count * sizes.field))
   const commitments = memory.reserve(count * PAIR_BYTES)

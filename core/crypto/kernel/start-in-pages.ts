@@ -3,13 +3,13 @@
  * to verify, because just starting it takes longer than casting a whole ballot without it. The kernel for
  * secrets is much smaller, and is loaded before a ballot is created.
  */
-import type { Arithmetic } from '../arithmetic.ts'
+import type { GroupArithmetic } from '../arithmetic.ts'
 import type { BulkSecrets, PublicWork, SecretSums } from '../plain-secrets.ts'
 import { compileSecretKernel } from './secret-kernel.ts'
 
-export const startKernel = (): Arithmetic | undefined => undefined
+export const startKernel = (): GroupArithmetic | undefined => undefined
 
-export async function loadKernel(): Promise<Arithmetic | undefined> {
+export async function loadKernel(): Promise<GroupArithmetic | undefined> {
   try {
     const { fastestKernel } = await import('./fastest.ts')
     return fastestKernel()

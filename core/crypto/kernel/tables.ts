@@ -7,13 +7,13 @@ import { MAX_KEY_TABLES } from './limits.ts'
 import type { KernelMemory } from './memory.ts'
 
 /** Each function returns the address of a table, and builds the table first if it is missing. */
-export interface Tables {
+export interface FixedBaseTables {
   readonly generator: () => number
   readonly key: (key: Point) => number
 }
 
 /** Creates the manager of a kernel's tables. A kernel must have only one. */
-export function createTables(memory: KernelMemory): Tables {
+export function createTables(memory: KernelMemory): FixedBaseTables {
   const { functions, sizes } = memory
   const build = (slot: number, first: Point, second: Point): number => {
     const table = memory.table(slot)

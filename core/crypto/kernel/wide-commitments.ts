@@ -9,9 +9,9 @@
  */
 import { assert } from '../../base/index.ts'
 import { modOrder, POINT_BYTES, type Point } from '../group.ts'
-import { copier, type ExactPlan, type PlacedRecord } from './exact-plan.ts'
+import { copier, type ExactPlan, type RecordAddresses } from './exact-plan.ts'
 import type { KernelMemory } from './memory.ts'
-import type { Tables } from './tables.ts'
+import type { FixedBaseTables } from './tables.ts'
 
 const SCALAR_BYTES = 32
 /**
@@ -32,10 +32,10 @@ interface Points {
  */
 export function commitWide(
   memory: KernelMemory,
-  tables: Tables,
+  tables: FixedBaseTables,
   key: Point,
   exact: ExactPlan,
-  records: readonly PlacedRecord[],
+  records: readonly RecordAddresses[],
 ): readonly boolean[] {
   const { areGood, ciphertexts, credentials } = decodeAll(memory, exact, records)
   commitEquations(memory, tables.key(key), exact, records, ciphertexts)
@@ -56,7 +56,7 @@ export function combine(memory: KernelMemory, table: number, numbers: readonly n
 function decodeAll(
   memory: KernelMemory,
   { ciphertexts, signature }: ExactPlan,
-  records: readonly PlacedRecord[],
+  records: readonly RecordAddresses[],
 ): Points & { readonly areGood: readonly boolean[] } {
   const { functions, sizes } = memory
   const halves = ciphertexts.flatMap((ciphertext) => ciphertext.halves)
@@ -95,7 +95,7 @@ function commitEquations(
   memory: KernelMemory,
   table: number,
   exact: ExactPlan,
-  records: readonly PlacedRecord[],
+  records: readonly RecordAddresses[],
   received: number,
 ): void {
   const { ciphertexts, hashed } = exact
@@ -157,7 +157,7 @@ function commitSignatures(
   memory: KernelMemory,
   table: number,
   { signature: { challenge, response } }: ExactPlan,
-  records: readonly PlacedRecord[],
+  records: readonly RecordAddresses[],
   credentials: number,
 ): void {
   const { functions, sizes } = memory

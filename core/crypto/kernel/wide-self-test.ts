@@ -7,7 +7,7 @@ import { bigEndian, sha256Hex } from '../../base/index.ts'
 import { GENERATOR, modOrder, POINT_BYTES, writeCoordinates } from '../group.ts'
 import { sha256 } from '../hash.ts'
 import type { KernelMemory } from './memory.ts'
-import type { Tables } from './tables.ts'
+import type { FixedBaseTables } from './tables.ts'
 import { combine } from './wide-commitments.ts'
 
 /** The expected SHA-256 of the encoded results. */
@@ -27,7 +27,7 @@ const SCALAR_BYTES = 32
  * Q is (g, g) too, and there is no shift. In the second call, each result of the first call is the Q of one
  * group.
  */
-export function combinesRightly(memory: KernelMemory, tables: Tables): boolean {
+export function combinesRightly(memory: KernelMemory, tables: FixedBaseTables): boolean {
   const { functions, sizes } = memory
   memory.release()
   const [first, second] = COMBINATIONS

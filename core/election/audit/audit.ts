@@ -22,13 +22,13 @@
  * Each of these changes, except the first, alters the hash of the board's last event. That is why validators
  * certify this hash as the board grows, and why `compareArchives` compares two copies of an archive.
  */
-import { weightRefusal } from '../roll.ts'
+import { weightRejection } from '../roll.ts'
 import { type ByteSource, sourceOf } from '../tar.ts'
 import { type BallotAudit, openBallots } from './ballots.ts'
 import { type BoardEnd, openBoard } from './board.ts'
-import { createExaminer, type Verify } from './examine.ts'
-import type { FilePlace } from './files.ts'
-import { CHECK_IDS, createFindings, type Findings } from './findings.ts'
+import { createExaminer, type AuditVerifier } from './examine.ts'
+import type { FileLocation } from './files.ts'
+import { CHECK_IDS, createFindings, type AuditFindings } from './findings.ts'
 import { auditOutcome } from './outcome.ts'
 import { outcomesOf } from './outcomes.ts'
 import type { AuditReport } from './report.ts'
@@ -36,14 +36,14 @@ import { type BadCredential, findBadCredential, rollAt } from './roll.ts'
 import { auditSetup, failRoll } from './setup.ts'
 import { BALLOTS_AT_ONCE, type BallotWork, ballotCount, ballotWork } from './work.ts'
 
-export type Progress = (ballotsVerified: number, ballots: number) => void
+export type AuditProgress = (ballotsVerified: number, ballots: number) => void
 
 /** An audit whose ballots are still to be examined. */
-export interface Audit extends Omit<BallotAudit, 'counted' | 'dropRoll'> {
+export interface OpenAudit extends Omit<BallotAudit, 'counted' | 'dropRoll'> {
   /** The board's last event; undefined if the archive has no events. */
   readonly head: BoardEnd | undefined
   /** The position of the roll in the archive; undefined if the roll is missing or unreadable. */
-  readonly roll: FilePlace | undefined
+  readonly roll: FileLocation | undefined
   /** Receives the result of `findBadCredential` for the roll. Call this only if `rollElsewhere` was set. */
   judgeRoll(bad: BadCredential | undefined): void
   /**
@@ -70,8 +70,8 @@ export interface AuditHelp {
  */
 export function auditArchive(
   archive: Uint8Array | ByteSource,
-  onProgress?: Progress,
-  verify?: Verify,
+  onProgress?: AuditProgress,
+  verify?: AuditVerifier,
   proofs?: Uint8Array,
 ): AuditReport {
   const audit = openAudit(archive)
@@ -88,7 +88,7 @@ export function auditArchive(
 export function openAudit(
   archive: Uint8Array | ByteSource,
   { onWork, rollElsewhere = false }: AuditHelp = {},
-): Audit {
+): OpenAudit {
   const findings = createFindings()
   const source = archive instanceof Uint8Array ? sourceOf(archive) : archive
   const board = openBoard(source, findings)
@@ -103,7 +103,7 @@ export function openAudit(
   onWork?.(ballots.work)
   const { roll } = setup
   const judgeRoll = (bad: BadCredential | undefined): void => {
-    const refused = bad?.refused ?? (roll && weightRefusal(roll.totalWeight))
+    const refused = bad?.refused ?? (roll && weightRejection(roll.totalWeight))
     if (refused === undefined || refused.ok) return
     failRoll(refused.error, findings)
     ballots.dropRoll()
@@ -150,7 +150,7 @@ export function openAudit(
   }
 }
 
-function reportOf(findings: Findings, found: Partial<AuditReport>): AuditReport {
+function reportOf(findings: AuditFindings, found: Partial<AuditReport>): AuditReport {
   const checks = findings.checks()
   const ok = checks.every((check) => check.ok)
   return { ok, election: '', name: '', ballots: 0, counted: 0, questions: [], outcomes: [], ...found, checks }

@@ -41,7 +41,7 @@ export interface RunFinder {
  * Minimum number of tar blocks per ballot: the headers of its two files, and one block for the event's
  * content.
  */
-const LEAST_BLOCKS = 3
+const MIN_BLOCKS = 3
 
 export function createRunFinder(source: ByteSource): RunFinder {
   /**
@@ -49,7 +49,7 @@ export function createRunFinder(source: ByteSource): RunFinder {
    * many ballots as the archive could hold. This is cheap, because memory pages that are never written use no
    * physical memory.
    */
-  const headers = new Uint32Array(source.length / TAR_BLOCK_BYTES / LEAST_BLOCKS)
+  const headers = new Uint32Array(source.length / TAR_BLOCK_BYTES / MIN_BLOCKS)
   let [files, count] = [0, 0]
   let from = 0
   /** The hash of the last event, as hexadecimal digits; undefined before the run begins and after it ends. */

@@ -15,9 +15,9 @@ import { type AnyBallot, type AnyElection, isNumbers, isNumbersAnswer } from '..
 import { addBallots, emptyTally } from '../tally.ts'
 import { TAR_BLOCK_BYTES } from '../tar.ts'
 import type { EncryptedTally } from '../types.ts'
-import { type Board, MISNAMED } from './board.ts'
-import { addSums, type BallotsSeen, ballotParser } from './examine.ts'
-import type { Findings } from './findings.ts'
+import { type AuditedBoard, MISNAMED } from './board.ts'
+import { addSums, type ExaminedBallots, ballotParser } from './examine.ts'
+import type { AuditFindings } from './findings.ts'
 import { createOwners } from './owners.ts'
 import { type ArchivedRoll, rollAt } from './roll.ts'
 import type { SetupParts } from './setup.ts'
@@ -42,7 +42,7 @@ export interface BallotAudit {
   /** Number of consecutive ballots, starting with the first, whose findings have been recorded. */
   readonly done: number
   /** Records the findings for a range of ballots. Ranges may come in any order, but each ballot only once. */
-  take(seen: BallotsSeen): void
+  take(seen: ExaminedBallots): void
   /** Continues the audit without the roll, because the roll is invalid. Call this only before `take`. */
   dropRoll(): void
   /** Adds up the ballots that count; undefined if the election or the roll is unknown. */
@@ -51,7 +51,7 @@ export interface BallotAudit {
 
 const [UNREADABLE, WRONG, GOOD] = [1, 2, 3] as const
 
-export function openBallots(board: Board, setup: SetupParts, findings: Findings): BallotAudit {
+export function openBallots(board: AuditedBoard, setup: SetupParts, findings: AuditFindings): BallotAudit {
   const { election } = setup
   let { roll } = setup
   const { archive, files, ballotCount } = board
@@ -63,16 +63,16 @@ export function openBallots(board: Board, setup: SetupParts, findings: Findings)
   if (roll === undefined) dropRoll()
   const isWeighted = roll?.weights !== undefined
   const work = ballotWork(archive, election, ballotCount, files.run.headers, isWeighted)
-  placeBallots(board, work, findings)
+  locateBallots(board, work, findings)
   const voters = roll && findVoters(work, rollAt(archive, roll.place))
   if (roll !== undefined && voters !== undefined)
     for (const [voter, index] of lastOf(roll, voters, () => true).entries())
       if (index !== NONE) work.weights[index] = weightOf(roll, voter)
   const states = new Uint8Array(ballotCount)
-  const early = new Map<number, BallotsSeen>()
+  const early = new Map<number, ExaminedBallots>()
   let tally = emptyTally(election?.questions ?? [])
   let done = 0
-  const report = ({ from, to, faults, misnamed, sums }: BallotsSeen): void => {
+  const report = ({ from, to, faults, misnamed, sums }: ExaminedBallots): void => {
     const placeOf = (index: number): string => board.eventOf(index).place
     for (const name of misnamed) findings.fail('A02', `${name}: ${MISNAMED}`)
     states.fill(election === undefined ? WRONG : GOOD, from, to)
@@ -169,10 +169,10 @@ function count(
  * Checks that no ballot is cast twice (A13), and records the positions of ballots outside the run
  * (`ballot-run.ts`).
  */
-function placeBallots(
-  { ballotCount, files, eventAt, eventOf, takeBallot, takeFile }: Board,
+function locateBallots(
+  { ballotCount, files, eventAt, eventOf, takeBallot, takeFile }: AuditedBoard,
   { headers }: BallotWork,
-  findings: Findings,
+  findings: AuditFindings,
 ): void {
   /** For each data file, the first Ballot event that refers to it. */
   const firsts = createOwners(files)

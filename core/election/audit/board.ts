@@ -16,12 +16,12 @@ import { type BoardEvent, hasPayload, parseEvent } from '../events.ts'
 import { MAX_ARCHIVE_TEXT_BYTES } from '../limits.ts'
 import type { ByteSource } from '../tar.ts'
 import type { EventType } from '../types.ts'
-import { type FilePlace, type FileTable, fileAt, readFiles } from './files.ts'
-import type { CheckId, Findings } from './findings.ts'
+import { type FileLocation, type FileTable, fileAt, readFiles } from './files.ts'
+import type { AuditCheckId, AuditFindings } from './findings.ts'
 import { createOwners } from './owners.ts'
 import { NOT_YET } from './report.ts'
 
-export interface PlacedEvent {
+export interface LocatedEvent {
   readonly event: BoardEvent
   /** The event's name in findings, such as "event 3 (Ballot)". */
   readonly place: string
@@ -35,17 +35,17 @@ export interface BoardEnd {
   readonly hash: string
 }
 
-export interface Board {
+export interface AuditedBoard {
   readonly archive: ByteSource
   readonly files: FileTable
   /** All events except Ballot events, which are left out because there may be millions. */
-  readonly events: readonly PlacedEvent[]
+  readonly events: readonly LocatedEvent[]
   readonly ballotCount: number
   readonly head: BoardEnd | undefined
   /** Reads an event, given its index among the archive's files. */
-  eventAt(index: number): PlacedEvent
+  eventAt(index: number): LocatedEvent
   /** Reads a ballot's event, given the ballot's index among all ballots. */
-  eventOf(ballot: number): PlacedEvent
+  eventOf(ballot: number): LocatedEvent
   /**
    * Marks a ballot's data file as used. Returns false if the ballot is not in the run (`ballot-run.ts`), or
    * if its file is already marked. In that case the caller must call {@link takeFile} instead.
@@ -55,10 +55,10 @@ export interface Board {
    * Marks the data file that an event refers to as used, and returns the file's index. Check A06 fails if the
    * file is missing, comes after the event, or belongs to another event.
    */
-  takeFile(hash: Uint8Array, by: PlacedEvent, what: string): number | undefined
-  takeText(hash: Uint8Array, by: PlacedEvent, what: string): string | undefined
+  takeFile(hash: Uint8Array, by: LocatedEvent, what: string): number | undefined
+  takeText(hash: Uint8Array, by: LocatedEvent, what: string): string | undefined
   /** Like `takeText`, for a file that must be ASCII and may be too long for memory. */
-  takeLongText(hash: Uint8Array, by: PlacedEvent, what: string): Iterable<string>
+  takeLongText(hash: Uint8Array, by: LocatedEvent, what: string): Iterable<string>
   /**
    * Checks that the files with indexes from..to-1 are named after the hash of their content. Reports a
    * failure of check A02 for each file that is not. No other check depends on A02.
@@ -68,7 +68,7 @@ export interface Board {
   reportUnused(): void
 }
 
-export function openBoard(archive: ByteSource, findings: Findings): Board | undefined {
+export function openBoard(archive: ByteSource, findings: AuditFindings): AuditedBoard | undefined {
   const read = readFiles(archive)
   if (!read.ok) {
     findings.fail('A01', read.error.detail)
@@ -77,7 +77,7 @@ export function openBoard(archive: ByteSource, findings: Findings): Board | unde
   const files = read.value
   const inRun = files.run.headers.length
   const runEnd = files.run.from + 2 * inRun
-  const events: PlacedEvent[] = []
+  const events: LocatedEvent[] = []
   /** The file indexes of the Ballot events outside the run (`ballot-run.ts`). Valid archives have none. */
   const others: number[] = []
   const chain = checkChain(findings)
@@ -86,10 +86,10 @@ export function openBoard(archive: ByteSource, findings: Findings): Board | unde
   const goOnTo = (hash: string, more: number): void => {
     head = { height: (head?.height ?? -1) + more, hash }
   }
-  const eventAt = (index: number): PlacedEvent => {
+  const eventAt = (index: number): LocatedEvent => {
     const event = parseEvent(fromUtf8(fileAt(archive, files, index).content) ?? '')
     assert(event.ok, 'an event that was read can be read again')
-    return placedEvent(event.value, index)
+    return locatedEvent(event.value, index)
   }
   for (let index = 0; index < files.count; index++) {
     if (inRun > 0 && index === files.run.from) {
@@ -109,7 +109,7 @@ export function openBoard(archive: ByteSource, findings: Findings): Board | unde
       findings.fail('A03', `${nameOf(file)}: ${event.error.detail}`)
       continue
     }
-    const placed = placedEvent(event.value, index)
+    const placed = locatedEvent(event.value, index)
     if (event.value.type === 'Ballot') others.push(index)
     else events.push(placed)
     chain.next(placed, file.hash)
@@ -130,7 +130,7 @@ export function openBoard(archive: ByteSource, findings: Findings): Board | unde
       const index = data.takeFile(hash, by, what)
       if (index === undefined) return []
       const place = files.place(index)
-      return place.length > PIECE_BYTES
+      return place.length > CHUNK_BYTES
         ? textsAt(archive, place)
         : [textOf(fileAt(archive, files, index), findings) ?? '']
     },
@@ -141,16 +141,16 @@ export function openBoard(archive: ByteSource, findings: Findings): Board | unde
   }
 }
 
-function placedEvent(event: BoardEvent, index: number): PlacedEvent {
+function locatedEvent(event: BoardEvent, index: number): LocatedEvent {
   return { event, place: `event ${event.height} (${event.type})`, index }
 }
 
-export function payloadOf(board: Board, by: PlacedEvent): string | undefined {
+export function payloadOf(board: AuditedBoard, by: LocatedEvent): string | undefined {
   return by.event.payload === undefined ? undefined : board.takeText(by.event.payload, by, 'payload')
 }
 
 /** Decodes a file as text. Reports a failure of check A02 if the file is too long or not UTF-8. */
-export function textOf(file: ArchiveFile, findings: Findings): string | undefined {
+export function textOf(file: ArchiveFile, findings: AuditFindings): string | undefined {
   if (file.content.length > MAX_ARCHIVE_TEXT_BYTES)
     return void findings.fail('A02', `${nameOf(file)}: more than ${MAX_ARCHIVE_TEXT_BYTES} bytes`)
   const text = fromUtf8(file.content)
@@ -160,14 +160,14 @@ export function textOf(file: ArchiveFile, findings: Findings): string | undefine
 
 /** Checks the heights and parents of events. `hash` is an event's own hash, in hexadecimal. */
 interface Chain {
-  next(placed: PlacedEvent, hash: string): void
+  next(placed: LocatedEvent, hash: string): void
   /**
    * Skips the given number of events, which have already been checked. `hash` is the hash of the last one.
    */
   follow(hash: string, events: number): void
 }
 
-function checkChain(findings: Findings): Chain {
+function checkChain(findings: AuditFindings): Chain {
   let parent = ''
   let height = 0
   const follow = (hash: string, events: number): void => {
@@ -209,11 +209,11 @@ const PREREQUISITES: Readonly<Partial<Record<EventType, EventType>>> = {
 const STAGES: readonly EventType[] = ['EndBallots', 'EncryptedTally', 'Result']
 
 interface Order {
-  next(placed: PlacedEvent): void
+  next(placed: LocatedEvent): void
   end(): void
 }
 
-function checkOrder(findings: Findings): Order {
+function checkOrder(findings: AuditFindings): Order {
   const seen = new Set<EventType>()
   let last: EventType | undefined
   return {
@@ -244,10 +244,10 @@ const NOT_SETUP = 'the first event is not Setup'
 function dataFiles(
   archive: ByteSource,
   files: FileTable,
-  eventAt: (index: number) => PlacedEvent,
-  findings: Findings,
-): Pick<Board, 'takeBallot' | 'takeFile' | 'checkNames' | 'reportUnused'> {
-  const id: CheckId = 'A06'
+  eventAt: (index: number) => LocatedEvent,
+  findings: AuditFindings,
+): Pick<AuditedBoard, 'takeBallot' | 'takeFile' | 'checkNames' | 'reportUnused'> {
+  const id: AuditCheckId = 'A06'
   const { from, headers } = files.run
   /**
    * The event that refers to each data file. If several files have the same hash, the first file's entry
@@ -305,19 +305,19 @@ function dataFiles(
 export const MISNAMED = 'its content has another hash'
 
 /** Maximum number of bytes hashed or parsed at once. A roll or a shuffle can have a hundred megabytes. */
-const PIECE_BYTES: number = 1024 * 1024
+const CHUNK_BYTES: number = 1024 * 1024
 
-function* piecesAt(archive: ByteSource, { at, length }: FilePlace): Generator<Uint8Array, void> {
-  for (let done = 0; done < length; done += PIECE_BYTES)
-    yield archive.read(at + done, Math.min(PIECE_BYTES, length - done))
+function* chunksAt(archive: ByteSource, { at, length }: FileLocation): Generator<Uint8Array, void> {
+  for (let done = 0; done < length; done += CHUNK_BYTES)
+    yield archive.read(at + done, Math.min(CHUNK_BYTES, length - done))
 }
 
 /** Decodes a file piece by piece. A piece that is not UTF-8 becomes a character that the parsers refuse. */
-function* textsAt(archive: ByteSource, place: FilePlace): Generator<string, void> {
-  for (const piece of piecesAt(archive, place)) yield fromUtf8(piece) ?? '\ufffd'
+function* textsAt(archive: ByteSource, place: FileLocation): Generator<string, void> {
+  for (const chunk of chunksAt(archive, place)) yield fromUtf8(chunk) ?? '\ufffd'
 }
 
-function contentHash(archive: ByteSource, place: FilePlace): string {
+function contentHash(archive: ByteSource, place: FileLocation): string {
   const { at, length } = place
-  return length > PIECE_BYTES ? sha256HexOf(piecesAt(archive, place)) : sha256Hex(archive.read(at, length))
+  return length > CHUNK_BYTES ? sha256HexOf(chunksAt(archive, place)) : sha256Hex(archive.read(at, length))
 }

@@ -9,29 +9,29 @@ import { parseAnyElection } from '../formats/election-json.ts'
 import { type AnyBallot, type AnyElection, type AnyQuestion, isHomomorphic } from '../question-types.ts'
 import { addBallots, emptyTally, tallyOf, tallyPoints } from '../tally.ts'
 import type { Ballot, BallotRefusal, Election, EncryptedTally } from '../types.ts'
-import { anyBallotProblems, verifyBallots } from '../verify-ballot.ts'
-import type { CheckId } from './findings.ts'
-import { createProver, type Hints } from './prove.ts'
+import { anyBallotRejections, verifyBallots } from '../verify-ballot.ts'
+import type { AuditCheckId } from './findings.ts'
+import { createBatchVerifier, type AuditHints } from './prove.ts'
 import { type BallotWork, ballotWeight, readBallot } from './work.ts'
 
-export interface BallotFault {
+export interface BallotFinding {
   readonly index: number
-  readonly check: Extract<CheckId, 'A11' | 'A14'>
+  readonly check: Extract<AuditCheckId, 'A11' | 'A14'>
   readonly detail: string
   readonly isUnread: boolean
 }
 
-export interface BallotsSeen {
+export interface ExaminedBallots {
   readonly from: number
   readonly to: number
-  readonly faults: readonly BallotFault[]
+  readonly faults: readonly BallotFinding[]
   /** The names of these ballots' files that do not match the hash of their content. */
   readonly misnamed: readonly string[]
   /** The encrypted sums of the valid ballots that count, as input for {@link addSums}. */
   readonly sums: readonly Uint8Array[]
 }
 
-export type Verify = typeof verifyBallots
+export type AuditVerifier = typeof verifyBallots
 
 /**
  * Returns a function that examines the ballots from..to-1. By default, that function first tries to verify
@@ -40,13 +40,13 @@ export type Verify = typeof verifyBallots
  */
 export function createExaminer(
   work: BallotWork,
-  verify?: Verify,
-  hints?: Hints,
-): (from: number, to: number) => BallotsSeen {
+  verify?: AuditVerifier,
+  hints?: AuditHints,
+): (from: number, to: number) => ExaminedBallots {
   const parsed = work.election === undefined ? undefined : parseAnyElection(work.election)
   const election = parsed?.ok === true ? parsed.value : undefined
   const isPlain = election !== undefined && isHomomorphic(election)
-  const prove = isPlain && verify === undefined ? createProver(work, election, hints) : undefined
+  const prove = isPlain && verify === undefined ? createBatchVerifier(work, election, hints) : undefined
   const parse = ballotParser(election?.questions)
   return (from, to) => {
     const ballots = Array.from({ length: to - from }, (_, i) => readBallot(work, from + i))
@@ -55,7 +55,7 @@ export function createExaminer(
       from,
       ballots.map(({ json }) => json ?? NO_BYTES),
     )
-    const faults: BallotFault[] = []
+    const faults: BallotFinding[] = []
     const read: { readonly ballot: AnyBallot; readonly index: number }[] = []
     for (let index = from; index < to; index++) {
       if (proven?.isProven[index - from] === 1) continue
@@ -68,7 +68,7 @@ export function createExaminer(
       }
     }
     if (election === undefined) return { from, to, faults, misnamed, sums: [] }
-    const found = faultsOf(election, read, verify ?? verifyBallots)
+    const found = findingsOf(election, read, verify ?? verifyBallots)
     const counting = read.flatMap(({ ballot, index }, i) => {
       const weight = ballotWeight(work, index)
       return found[i]!.length === 0 && weight > 0n ? [{ ballot, weight }] : []
@@ -97,28 +97,28 @@ export function ballotParser(
 }
 
 /** Verifies parsed ballots, and returns each ballot's faults. */
-function faultsOf(
+function findingsOf(
   election: AnyElection,
   read: readonly { readonly ballot: AnyBallot; readonly index: number }[],
-  verify: Verify,
-): readonly (readonly BallotFault[])[] {
+  verify: AuditVerifier,
+): readonly (readonly BallotFinding[])[] {
   const ballots = read.map(({ ballot }) => ballot)
   const problems = isHomomorphic(election)
-    ? ballots.map((ballot) => homomorphicFaults(election, ballot as Ballot, verify))
-    : anyBallotProblems(election, ballots)
+    ? ballots.map((ballot) => homomorphicFindings(election, ballot as Ballot, verify))
+    : anyBallotRejections(election, ballots)
   return problems.map((some, i) =>
-    some.map(({ code, detail }): BallotFault => {
+    some.map(({ code, detail }): BallotFinding => {
       const check = code === 'wrong-election' || code === 'wrong-shape' ? 'A11' : 'A14'
       return { index: read[i]!.index, check, detail: `${code}: ${detail}`, isUnread: false }
     }),
   )
 }
 
-function homomorphicFaults(election: Election, ballot: Ballot, verify: Verify): readonly BallotRefusal[] {
-  const verdict = verify(election, [ballot])[0]!
-  if (verdict.ok) return []
-  const faults = anyBallotProblems(election, [ballot])[0]!
-  return faults.length === 0 ? [verdict.error] : faults
+function homomorphicFindings(election: Election, ballot: Ballot, verify: AuditVerifier): readonly BallotRefusal[] {
+  const validation = verify(election, [ballot])[0]!
+  if (validation.ok) return []
+  const faults = anyBallotRejections(election, [ballot])[0]!
+  return faults.length === 0 ? [validation.error] : faults
 }
 
 /**

@@ -13,7 +13,7 @@ import { ALPHA, columnOf, joined } from '../mixnet/stored.ts'
 import { isEncodedNumbers } from '../numbers/points.ts'
 import { type AnyElection, type AnyQuestion, isNumbers } from '../question-types.ts'
 import { verificationKeys } from '../trustees.ts'
-import type { Findings } from './findings.ts'
+import type { AuditFindings } from './findings.ts'
 import { decodeProofsFile, type OwnedFactorProof } from './proofs-file.ts'
 import type { AuditReport } from './report.ts'
 import type { SetupParts } from './setup.ts'
@@ -22,7 +22,7 @@ import type { SetupParts } from './setup.ts'
  * The parts of an archive that are needed to check the decryption factors. A part is undefined if it is
  * missing or invalid.
  */
-export interface Decrypting extends Omit<SetupParts, 'roll'> {
+export interface FactorAuditInput extends Omit<SetupParts, 'roll'> {
   readonly tally: FlatTally | undefined
   /** The factors of the partial decryptions whose Belenios proofs (specification 4.20) are valid. */
   readonly decryptions: readonly FlatDecryption[]
@@ -34,9 +34,9 @@ export interface Decrypting extends Omit<SetupParts, 'roll'> {
  * Verifies the factor proofs in `file`, and adds a note to the report about decryptions without such a proof.
  */
 export function auditFactors(
-  { election, trustees, tally, decryptions, points }: Decrypting,
+  { election, trustees, tally, decryptions, points }: FactorAuditInput,
   file: Uint8Array | undefined,
-  findings: Findings,
+  findings: AuditFindings,
 ): Pick<AuditReport, 'unproven' | 'irregular'> {
   if (election === undefined || trustees === undefined) return {}
   const read = file === undefined ? ok([]) : proofsFor(election, file)

@@ -3,7 +3,7 @@
  * archive, the list takes four bytes of memory per ballot (`ballot-run.ts`), and about 50 bytes for each
  * other file.
  */
-import { equalBytes, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
+import { equalBytes, fromHex, ok, type CodedError, type Result, refuse, toHex } from '../../base/index.ts'
 import { type ArchiveFile, archiveParts, nameOf } from '../archive.ts'
 import { MAX_ARCHIVE_FILES } from '../limits.ts'
 import { type ByteSource, TAR_BLOCK_BYTES } from '../tar.ts'
@@ -17,7 +17,7 @@ export interface FileTable {
   isData(index: number): boolean
   hash(index: number): Uint8Array
   /** Returns the position of a file's content. */
-  place(index: number): FilePlace
+  place(index: number): FileLocation
   /** Finds the first data file with this hash in its name. */
   dataOf(hash: Uint8Array): number | undefined
   /**
@@ -27,7 +27,7 @@ export interface FileTable {
   readonly more: ReadonlyMap<string, readonly number[]>
 }
 
-export interface FilePlace {
+export interface FileLocation {
   readonly at: number
   readonly length: number
 }
@@ -42,7 +42,7 @@ const MAX_STEPS = 1024
 const NO_RUN: BallotRun = { from: 0, headers: new Uint32Array() }
 
 /** Reads the names of all files. Refuses duplicate events but not duplicate data, like `archiveDirectory`. */
-export function readFiles(source: ByteSource): Result<FileTable, Refusal<'archive-malformed'>> {
+export function readFiles(source: ByteSource): Result<FileTable, CodedError<'archive-malformed'>> {
   const files = readWithRun(source) ?? readPlain(source)
   if (files !== undefined) return ok(files)
   // The fast readers gave up. Fall back to the slow reader, which can read every well-formed archive and says

@@ -2,7 +2,7 @@
  * Defines the numbers and names of the audit's checks, and collects the findings for each check. The meaning
  * of a check number never changes.
  */
-import { MAX_AUDIT_PLACES } from '../limits.ts'
+import { MAX_AUDIT_FINDINGS } from '../limits.ts'
 import type { AuditCheck } from './report.ts'
 
 export const AUDIT_CHECKS = {
@@ -28,21 +28,21 @@ export const AUDIT_CHECKS = {
   A20: 'the ballots were shuffled before they were decrypted',
 } as const
 
-export type CheckId = keyof typeof AUDIT_CHECKS
+export type AuditCheckId = keyof typeof AUDIT_CHECKS
 
 /** The checks that apply only to elections whose ballots are shuffled. */
-const OF_SHUFFLES: readonly CheckId[] = ['A19', 'A20']
+const OF_SHUFFLES: readonly AuditCheckId[] = ['A19', 'A20']
 
 /** The checks that apply to every archive. */
-export const CHECK_IDS: readonly CheckId[] = (Object.keys(AUDIT_CHECKS) as CheckId[]).filter(
+export const CHECK_IDS: readonly AuditCheckId[] = (Object.keys(AUDIT_CHECKS) as AuditCheckId[]).filter(
   (id) => !OF_SHUFFLES.includes(id),
 )
 
-export interface Findings {
-  fail(id: CheckId, detail: string): void
-  unchecked(id: CheckId, why: string): void
+export interface AuditFindings {
+  fail(id: AuditCheckId, detail: string): void
+  unchecked(id: AuditCheckId, why: string): void
   /** Adds a note to a check. The report shows the note only if the check passes. */
-  note(id: CheckId, detail: string): void
+  note(id: AuditCheckId, detail: string): void
   /** Adds the shuffle checks (A19 and A20) to the report. */
   withShuffles(): void
   /**
@@ -52,17 +52,17 @@ export interface Findings {
   checks(): readonly AuditCheck[]
 }
 
-export function createFindings(): Findings {
-  const failures = new Map<CheckId, { readonly details: string[]; count: number }>()
-  const notes = new Map<CheckId, readonly string[]>()
+export function createFindings(): AuditFindings {
+  const failures = new Map<AuditCheckId, { readonly details: string[]; count: number }>()
+  const notes = new Map<AuditCheckId, readonly string[]>()
   let ids = CHECK_IDS
-  const fail = (id: CheckId, detail: string): void => {
+  const fail = (id: AuditCheckId, detail: string): void => {
     const known = failures.get(id) ?? { details: [], count: 0 }
     failures.set(id, known)
     known.count += 1
-    if (known.details.length < MAX_AUDIT_PLACES) known.details.push(detail)
+    if (known.details.length < MAX_AUDIT_FINDINGS) known.details.push(detail)
   }
-  const checksOf = (id: CheckId): readonly AuditCheck[] => {
+  const checksOf = (id: AuditCheckId): readonly AuditCheck[] => {
     const name = AUDIT_CHECKS[id]
     const failed = failures.get(id)
     const note = notes.get(id)?.join('; ')

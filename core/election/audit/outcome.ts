@@ -12,15 +12,15 @@
  * decryption, or if the decryption has the wrong shape.
  */
 import { concatAll, equalBytes } from '../../base/index.ts'
-import { combination, encodePoint, GENERATOR } from '../../crypto/index.ts'
-import { type DecryptionRefusal, decryptionProblems, type StatedDecryption } from '../decryption.ts'
+import { linearCombination, encodePoint, GENERATOR } from '../../crypto/index.ts'
+import { type DecryptionRejection, decryptionRejections, type StatedDecryption } from '../decryption.ts'
 import { parseOwned } from '../events.ts'
 import { credentialsAmong, exchangeIn } from '../exchange/exchange.ts'
-import type { AnyResult, Decrypted } from '../formats/tally-json.ts'
+import type { AnyResult, DecryptedValue } from '../formats/tally-json.ts'
 import { type FlatDecryption, plaintextsOf } from '../mixnet/plaintexts.ts'
 import type { ListedDecryption } from '../mixnet/read-texts.ts'
 import { countOf, type FlatTally } from '../mixnet/rows.ts'
-import { joined, pieceIn, type Stored, scalarsIn, WORD_BYTES, wholeOf, wordAt } from '../mixnet/stored.ts'
+import { joined, chunkIn, type StoredBytes, scalarsIn, WORD_BYTES, wholeOf, wordAt } from '../mixnet/stored.ts'
 import { decodeNumbers } from '../numbers/points.ts'
 import { isNumbers } from '../question-types.ts'
 import { canCombine, missingDecryptions } from '../result.ts'
@@ -28,9 +28,9 @@ import { parseSizedTally } from '../tally.ts'
 import { verificationKeys } from '../trustees.ts'
 import type { EventType, TrusteeKind } from '../types.ts'
 import type { CountedBallots } from './ballots.ts'
-import { type Board, type PlacedEvent, payloadOf } from './board.ts'
+import { type AuditedBoard, type LocatedEvent, payloadOf } from './board.ts'
 import { auditFactors } from './factors.ts'
-import type { Findings } from './findings.ts'
+import type { AuditFindings } from './findings.ts'
 import { formsOf } from './forms.ts'
 import { type AuditReport, NOT_YET } from './report.ts'
 import type { SetupParts } from './setup.ts'
@@ -48,13 +48,13 @@ export interface AuditedOutcome extends Pick<AuditReport, 'unproven' | 'irregula
  * decryption factors correct (`proofs-file.ts`), if there is one.
  */
 export function auditOutcome(
-  board: Board,
+  board: AuditedBoard,
   setup: SetupParts,
   counted: CountedBallots | undefined,
   proofs: Uint8Array | undefined,
-  findings: Findings,
+  findings: AuditFindings,
 ): AuditedOutcome {
-  const all = (type: EventType): readonly PlacedEvent[] =>
+  const all = (type: EventType): readonly LocatedEvent[] =>
     board.events.filter(({ event }) => event.type === type)
   const tallies = all('EncryptedTally')
   if (tallies.length === 0) findings.note('A15', NOT_YET)
@@ -85,11 +85,11 @@ export function auditOutcome(
 }
 
 function auditTally(
-  board: Board,
-  by: PlacedEvent,
+  board: AuditedBoard,
+  by: LocatedEvent,
   { election }: SetupParts,
   counted: CountedBallots | undefined,
-  findings: Findings,
+  findings: AuditFindings,
 ): FlatTally | undefined {
   const fail = (what: string): void => findings.fail('A15', `${by.place}: ${what}`)
   const sized = parseSizedTally(payloadOf(board, by) ?? '')
@@ -130,12 +130,12 @@ function* differingCiphertexts(
     const rowOf = (tally: FlatTally): Uint8Array => wholeOf(tally[question] ?? new Uint8Array())
     const [one, other] = [rowOf(a), rowOf(b)]
     for (let choice = 0; choice < Math.max(countOf(one), countOf(other)); choice++)
-      if (!equalBytes(pieceIn(one, [choice, choice + 1], 2), pieceIn(other, [choice, choice + 1], 2)))
+      if (!equalBytes(chunkIn(one, [choice, choice + 1], 2), chunkIn(other, [choice, choice + 1], 2)))
         yield { question, choice }
   }
 }
 
-const lengthsOf = (rows: readonly Stored[], words: number): readonly number[] =>
+const lengthsOf = (rows: readonly StoredBytes[], words: number): readonly number[] =>
   rows.map(({ length }) => length / (words * WORD_BYTES))
 
 function stated(tally: FlatTally, { factors, proofs }: ListedDecryption): StatedDecryption {
@@ -143,9 +143,9 @@ function stated(tally: FlatTally, { factors, proofs }: ListedDecryption): Stated
     ciphertexts: lengthsOf(tally, 2),
     factors: lengthsOf(factors, 1),
     proofs: lengthsOf(proofs, 2),
-    statements: (piece) => {
-      const [ciphertexts, powers] = [pieceIn(joined(tally), piece, 2), pieceIn(joined(factors), piece)]
-      const scalars = scalarsIn(pieceIn(joined(proofs), piece, 2))
+    statements: (chunk) => {
+      const [ciphertexts, powers] = [chunkIn(joined(tally), chunk, 2), chunkIn(joined(factors), chunk)]
+      const scalars = scalarsIn(chunkIn(joined(proofs), chunk, 2))
       return Array.from({ length: countOf(ciphertexts) }, (_, i) => ({
         base: wordAt(ciphertexts, 2 * i),
         power: wordAt(powers, i),
@@ -157,11 +157,11 @@ function stated(tally: FlatTally, { factors, proofs }: ListedDecryption): Stated
 }
 
 function auditDecryptions(
-  board: Board,
-  events: readonly PlacedEvent[],
+  board: AuditedBoard,
+  events: readonly LocatedEvent[],
   { election, trustees, isDecrypted }: SetupParts & { readonly isDecrypted: boolean },
   tally: FlatTally | undefined,
-  findings: Findings,
+  findings: AuditFindings,
 ): readonly FlatDecryption[] {
   const good: FlatDecryption[] = []
   const wrong: WrongDecryption[] = []
@@ -185,7 +185,7 @@ function auditDecryptions(
     if (election === undefined || keys === undefined || tally === undefined)
       findings.unchecked('A16', `${by.place}: the election, the trustees or the tally cannot be used`)
     else if (decryption.ok && key !== undefined) {
-      const problems = [...decryptionProblems(election, key, stated(tally, decryption.value))]
+      const problems = [...decryptionRejections(election, key, stated(tally, decryption.value))]
       if (problems.length > 0) wrong.push({ owner, place: by.place, problems })
       else if (first === undefined) good.push({ owner, decryption: joined(decryption.value.factors) })
     }
@@ -197,7 +197,7 @@ function auditDecryptions(
 interface WrongDecryption {
   readonly owner: number
   readonly place: string
-  readonly problems: readonly DecryptionRefusal[]
+  readonly problems: readonly DecryptionRejection[]
 }
 
 /**
@@ -208,7 +208,7 @@ function reportWrong(
   good: readonly FlatDecryption[],
   wrong: readonly WrongDecryption[],
   isDecrypted: boolean,
-  findings: Findings,
+  findings: AuditFindings,
 ): void {
   // Until there is a result, assume that every trustee will send a correct decryption, unless it has already
   // sent a wrong one.
@@ -225,11 +225,11 @@ function reportWrong(
 }
 
 function auditResult(
-  board: Board,
-  by: PlacedEvent,
+  board: AuditedBoard,
+  by: LocatedEvent,
   { election }: SetupParts,
   points: readonly Uint8Array[] | undefined,
-  findings: Findings,
+  findings: AuditFindings,
 ): AuditedOutcome {
   const fail = (what: string): void => findings.fail('A18', `${by.place}: ${what}`)
   const result = formsOf(election).result(payloadOf(board, by) ?? '')
@@ -245,7 +245,7 @@ function auditResult(
   const [found, expected] = [counts.map(({ length }) => length).join(), lengthsOf(points, 1).join()]
   if (found !== expected) fail(`${found} counts for ${expected} choices`)
   for (const [question, row] of points.entries())
-    for (const choice of wrongPlaces(counts[question] ?? [], row))
+    for (const choice of wrongLocations(counts[question] ?? [], row))
       fail(
         `question ${question + 1}, choice ${choice + 1}: ${counts[question]![choice]} is not what was decrypted`,
       )
@@ -257,13 +257,13 @@ function auditResult(
  * Finds the indexes at which a row of the claimed result differs from the decrypted points. Ignores indexes
  * that are missing from the row.
  */
-function wrongPlaces(row: readonly Decrypted[], points: Uint8Array): readonly number[] {
+function wrongLocations(row: readonly DecryptedValue[], points: Uint8Array): readonly number[] {
   return row.slice(0, points.length / WORD_BYTES).flatMap((claimed, place) => {
     const point = wordAt(points, place)
     // The parser has checked that a ranking has one number for each answer.
     const isRight =
       typeof claimed === 'bigint'
-        ? equalBytes(encodePoint(combination([[GENERATOR, claimed]])), point)
+        ? equalBytes(encodePoint(linearCombination([[GENERATOR, claimed]])), point)
         : decodeNumbers(point, claimed.length).join() === claimed.join()
     return isRight ? [] : [place]
   })

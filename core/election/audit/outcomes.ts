@@ -1,6 +1,6 @@
 /** Pairs each question of an archive with its votes, for the audit's report. */
 import { byList } from '../formats/rows.ts'
-import type { AnyResult, Decrypted } from '../formats/tally-json.ts'
+import type { AnyResult, DecryptedValue } from '../formats/tally-json.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
 import type { AuditReport, QuestionOutcome } from './report.ts'
 
@@ -21,7 +21,7 @@ export function outcomesOf(
   }
 }
 
-function outcomeOf(question: AnyQuestion, row: readonly Decrypted[] | undefined): QuestionOutcome {
+function outcomeOf(question: AnyQuestion, row: readonly DecryptedValue[] | undefined): QuestionOutcome {
   const counts = row?.filter((value) => typeof value === 'bigint')
   if (isNumbers(question)) {
     const votes = row?.filter((value) => typeof value !== 'bigint')

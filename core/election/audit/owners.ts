@@ -5,7 +5,7 @@
  */
 import type { FileTable } from './files.ts'
 
-export interface Owners {
+export interface FileOwners {
   get(file: number): number | undefined
   set(file: number, event: number): void
   /**
@@ -15,7 +15,7 @@ export interface Owners {
   ownBallots(ballots: number): void
 }
 
-export function createOwners({ count, run: { from, headers } }: Pick<FileTable, 'count' | 'run'>): Owners {
+export function createOwners({ count, run: { from, headers } }: Pick<FileTable, 'count' | 'run'>): FileOwners {
   const inRun = 2 * headers.length
   /**
    * For each file outside the run of ballots, the index of its event plus 1, or 0 if no event refers to it.

@@ -10,7 +10,7 @@ import {
   fromHex,
   fromJson,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   sha256Hex,
@@ -81,13 +81,13 @@ export function encodeProofsFile(proofs: FactorProofs): Uint8Array {
  * Parses the file from untrusted bytes, without verifying the proofs. If the file is refused, the error's
  * `detail` is a complete sentence.
  */
-export function decodeProofsFile(bytes: Uint8Array): Result<FactorProofs, Refusal<'proofs-malformed'>> {
-  const fault = (what: string): Result<never, Refusal<'proofs-malformed'>> =>
+export function decodeProofsFile(bytes: Uint8Array): Result<FactorProofs, CodedError<'proofs-malformed'>> {
+  const error = (what: string): Result<never, CodedError<'proofs-malformed'>> =>
     refuse('proofs-malformed', `the file of proofs ${what}`)
   const json = fieldsOf(bytes.length > MAX_PROOFS_FILE_BYTES ? undefined : fromJson(bytes))
   if (json.format !== FORMAT)
-    return fault('is damaged, or is another kind of file; export the election again')
-  if (json.version !== VERSION) return fault(`is not of version ${VERSION}; use a newer release of psephos`)
+    return error('is damaged, or is another kind of file; export the election again')
+  if (json.version !== VERSION) return error(`is not of version ${VERSION}; use a newer release of psephos`)
   const { election: uuid, checksum } = json
   const electionHash = bytesOf(json.electionHash, HASH_BYTES)
   const proofs = proofsIn(json.proofs)
@@ -95,7 +95,7 @@ export function decodeProofsFile(bytes: Uint8Array): Result<FactorProofs, Refusa
     const read = { uuid, electionHash, proofs }
     if (checksum === checksumOf(read)) return ok(read)
   }
-  return fault('is damaged; export the election again')
+  return error('is damaged; export the election again')
 }
 
 /** Parses the list of proofs. The trustees' numbers must be in ascending order. */

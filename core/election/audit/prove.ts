@@ -16,7 +16,7 @@ import {
   type Random,
 } from '../../crypto/index.ts'
 import { type BallotPlan, ballotValues, planBallots } from '../batch-plan.ts'
-import { findWrong } from '../halving.ts'
+import { findInvalid } from '../halving.ts'
 import { MAX_SEARCH_PASSES } from '../limits.ts'
 import type { ByteSource } from '../tar.ts'
 import type { Election } from '../types.ts'
@@ -27,12 +27,12 @@ import { BALLOTS_AT_ONCE, type BallotWork, ballotWeight } from './work.ts'
  * A file of hints (`hints.ts`), and the randomness for the batch verification. An attacker who can predict
  * the randomness can make invalid ballots pass.
  */
-export interface Hints {
+export interface AuditHints {
   readonly source: ByteSource
   readonly random: Random
 }
 
-export interface Proven {
+export interface ProvenBallots {
   /** 1 for each ballot that is proven valid. 0 does not mean that the ballot is invalid. */
   readonly isProven: Uint8Array
   /** The weighted sums of the proven ballots, for `addSums`. */
@@ -43,11 +43,11 @@ export interface Proven {
  * Returns a function that finds the valid ballots in a list of JSON texts. The texts are consecutive ballots
  * of the archive, starting at index `from`. Hints that belong to another election are ignored.
  */
-export function createProver(
+export function createBatchVerifier(
   work: BallotWork,
   election: Election,
-  hints?: Hints,
-): (from: number, texts: readonly Uint8Array[]) => Proven {
+  hints?: AuditHints,
+): (from: number, texts: readonly Uint8Array[]) => ProvenBallots {
   const plan = planBallots(election, ballotValues)
   const given = hints !== undefined && areHintsOf(hints.source, election) ? hints : undefined
   return (from, texts) => {
@@ -73,17 +73,17 @@ export function createProver(
 }
 
 /**
- * Divides the unproven ballots into groups of at most `most` ballots. Groups are smaller if that many ballots
+ * Divides the unproven ballots into groups of at most `max` ballots. Groups are smaller if that many ballots
  * would exceed MAX_BATCH_POINTS.
  */
 function groupsOf(
   plan: BallotPlan,
   from: number,
   to: number,
-  most: number,
+  max: number,
   isProven: Uint8Array,
 ): readonly (readonly number[])[] {
-  let size = most
+  let size = max
   while (size > 0 && batchPoints(plan, size) > MAX_BATCH_POINTS) size--
   const left = Array.from({ length: to - from }, (_, i) => from + i).filter(
     (index) => isProven[index - from] === 0,
@@ -97,7 +97,7 @@ function proveByHints(
   work: BallotWork,
   { publicKey }: Election,
   plan: BallotPlan,
-  { source, random }: Hints,
+  { source, random }: AuditHints,
   indexes: readonly number[],
   texts: readonly Uint8Array[],
   note: (indexes: readonly number[], found: readonly boolean[], sum: Uint8Array) => void,
@@ -115,7 +115,7 @@ function proveByHints(
   by.withBatch([{ plan, key: publicKey, records }], random, (batch) => {
     const faithful = [...records.keys()].filter((number) => batch.isFaithful[number] === true)
     // The random weights are drawn here, after all contents of the batch are fixed.
-    const found = findWrong(faithful, (part) => batch.vanishes(part), MAX_SEARCH_PASSES)
+    const found = findInvalid(faithful, (part) => batch.vanishes(part), MAX_SEARCH_PASSES)
     const isRight = records.map(() => false)
     for (const [i, number] of faithful.entries()) isRight[number] = found[i] === 'right'
     const weights = some.map((index, number) => (isRight[number] === true ? ballotWeight(work, index) : 0n))

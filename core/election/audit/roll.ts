@@ -5,14 +5,14 @@
 import { fromUtf8, ok, type Result, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
 import { parseEvent, parseSetup } from '../events.ts'
-import { credentialsRefusal } from '../roll.ts'
-import { type RollRefusal, rollPieces } from '../roll-pieces.ts'
+import { credentialsRejection } from '../roll.ts'
+import { type RollRejection, streamRoll } from '../roll-pieces.ts'
 import type { ByteSource } from '../tar.ts'
-import type { FilePlace } from './files.ts'
+import type { FileLocation } from './files.ts'
 import { readPlainFiles } from './plain-files.ts'
 
 export interface ArchivedRoll {
-  readonly place: FilePlace
+  readonly place: FileLocation
   readonly voters: number
   readonly totalWeight: bigint
   /** The weight of each voter. Undefined if every voter has the weight 1. */
@@ -20,31 +20,31 @@ export interface ArchivedRoll {
 }
 
 /** Reads a roll without checking its credentials: {@link findBadCredential} does that. */
-export function readRoll(archive: ByteSource, place: FilePlace): Result<ArchivedRoll, RollRefusal> {
+export function readRoll(archive: ByteSource, place: FileLocation): Result<ArchivedRoll, RollRejection> {
   let [voters, totalWeight] = [0, 0n]
   let weights: Float64Array | undefined
-  for (const piece of rollPieces(rollAt(archive, place), 0)) {
-    if (!piece.ok) return piece
-    const { isWeighted } = piece.value
+  for (const chunk of streamRoll(rollAt(archive, place), 0)) {
+    if (!chunk.ok) return chunk
+    const { isWeighted } = chunk.value
     // Each line is longer than a credential's 64 digits, so this size is an upper bound on the number of
     // voters.
     if (isWeighted) weights ??= new Float64Array(place.length / (2 * POINT_BYTES))
-    weights?.set(piece.value.weights, voters)
-    voters += piece.value.voters
-    totalWeight += piece.value.totalWeight
+    weights?.set(chunk.value.weights, voters)
+    voters += chunk.value.voters
+    totalWeight += chunk.value.totalWeight
   }
   return ok({ place, voters, totalWeight, weights: weights?.slice(0, voters) })
 }
 
 /** Returns the part of the archive that holds the roll's text. */
-export function rollAt(archive: ByteSource, { at, length }: FilePlace): ByteSource {
+export function rollAt(archive: ByteSource, { at, length }: FileLocation): ByteSource {
   return { length, read: (from, bytes) => archive.read(at + from, bytes) }
 }
 
 /** Why a credential was refused, and the index of the roll's piece (`roll-pieces.ts`) that contains it. */
 export interface BadCredential {
   readonly piece: number
-  readonly refused: Result<never, RollRefusal>
+  readonly refused: Result<never, RollRejection>
 }
 
 /**
@@ -55,10 +55,10 @@ export interface BadCredential {
 export function findBadCredential(roll: ByteSource, share = 0, of = 1): BadCredential | undefined {
   let [number, line] = [0, 0]
   let last: Uint8Array | undefined
-  for (const piece of rollPieces(roll, 0)) {
-    if (!piece.ok) return undefined
-    const { credentials, voters } = piece.value
-    const refused = number % of === share ? credentialsRefusal(credentials, line, last) : undefined
+  for (const chunk of streamRoll(roll, 0)) {
+    if (!chunk.ok) return undefined
+    const { credentials, voters } = chunk.value
+    const refused = number % of === share ? credentialsRejection(credentials, line, last) : undefined
     if (refused !== undefined) return { piece: number, refused }
     number += 1
     line += voters
@@ -77,11 +77,11 @@ const FIRST_FILES = 5
  * Locates the roll by reading only the first files of an archive, so that other threads can check the roll
  * while this thread lists the remaining files. Returns undefined if the first files are unusual.
  */
-export function findRoll(archive: ByteSource): FilePlace | undefined {
-  const places = new Map<string, FilePlace>()
-  const textOf = (place: FilePlace | undefined): string =>
+export function findRoll(archive: ByteSource): FileLocation | undefined {
+  const places = new Map<string, FileLocation>()
+  const textOf = (place: FileLocation | undefined): string =>
     (place && fromUtf8(archive.read(place.at, place.length))) ?? ''
-  let roll: FilePlace | undefined
+  let roll: FileLocation | undefined
   readPlainFiles(archive, ({ kind, hash, at, length }) => {
     if (kind === 'data') return places.set(toHex(hash), { at, length }).size <= FIRST_FILES
     const event = parseEvent(textOf({ at, length }))

@@ -6,12 +6,12 @@ import type { Result } from '../../base/index.ts'
 import { parseSetup } from '../events.ts'
 import { parseAnyElection } from '../formats/election-json.ts'
 import type { AnyElection } from '../question-types.ts'
-import type { RollRefusal } from '../roll-pieces.ts'
-import { electionKey, parseTrustees, trusteesProblems } from '../trustees.ts'
+import type { RollRejection } from '../roll-pieces.ts'
+import { electionKey, parseTrustees, trusteesErrors } from '../trustees.ts'
 import type { TrusteeKind } from '../types.ts'
-import { type Board, type PlacedEvent, textOf } from './board.ts'
+import { type AuditedBoard, type LocatedEvent, textOf } from './board.ts'
 import { fileAt } from './files.ts'
-import type { CheckId, Findings } from './findings.ts'
+import type { AuditCheckId, AuditFindings } from './findings.ts'
 import { type ArchivedRoll, readRoll } from './roll.ts'
 
 export interface SetupParts {
@@ -21,7 +21,7 @@ export interface SetupParts {
   readonly trustees: readonly TrusteeKind[] | undefined
 }
 
-export function auditSetup(board: Board, findings: Findings): SetupParts {
+export function auditSetup(board: AuditedBoard, findings: AuditFindings): SetupParts {
   const placed = board.events.find(({ event }) => event.type === 'Setup')
   const json =
     placed?.event.payload === undefined ? undefined : board.takeText(placed.event.payload, placed, 'payload')
@@ -31,9 +31,9 @@ export function auditSetup(board: Board, findings: Findings): SetupParts {
     for (const id of ['A08', 'A09', 'A10'] as const) findings.unchecked(id, 'no setup')
     return { election: undefined, roll: undefined, trustees: undefined }
   }
-  const failMissing = (what: string, id: CheckId): void =>
+  const failMissing = (what: string, id: AuditCheckId): void =>
     findings.fail(id, `${placed.place}: ${what} is missing`)
-  const file = (hash: Uint8Array, what: string, id: CheckId): string | undefined => {
+  const file = (hash: Uint8Array, what: string, id: AuditCheckId): string | undefined => {
     const text = board.takeText(hash, placed, what)
     if (text === undefined) failMissing(what, id)
     return text
@@ -61,7 +61,7 @@ export function auditSetup(board: Board, findings: Findings): SetupParts {
   }
 }
 
-function readElection(json: string | undefined, findings: Findings): AnyElection | undefined {
+function readElection(json: string | undefined, findings: AuditFindings): AnyElection | undefined {
   if (json === undefined) return undefined
   const election = parseAnyElection(json)
   if (election.ok) return election.value
@@ -71,11 +71,11 @@ function readElection(json: string | undefined, findings: Findings): AnyElection
 
 /** Reads and checks the roll; undefined if its file is missing or is not UTF-8. */
 function auditRoll(
-  board: Board,
+  board: AuditedBoard,
   hash: Uint8Array,
-  by: PlacedEvent,
-  findings: Findings,
-): Result<ArchivedRoll, RollRefusal> | undefined {
+  by: LocatedEvent,
+  findings: AuditFindings,
+): Result<ArchivedRoll, RollRejection> | undefined {
   const index = board.takeFile(hash, by, 'the roll')
   if (index === undefined) return undefined
   const roll = readRoll(board.archive, board.files.place(index))
@@ -84,18 +84,18 @@ function auditRoll(
   return roll
 }
 
-export function failRoll({ code, detail }: RollRefusal, findings: Findings): void {
+export function failRoll({ code, detail }: RollRejection, findings: AuditFindings): void {
   findings.fail('A08', `${code}: ${detail}`)
 }
 
-function readTrustees(json: string | undefined, findings: Findings): readonly TrusteeKind[] | undefined {
+function readTrustees(json: string | undefined, findings: AuditFindings): readonly TrusteeKind[] | undefined {
   if (json === undefined) return undefined
   const trustees = parseTrustees(json)
   if (!trustees.ok) {
     findings.fail('A09', `the trustees: ${trustees.error.detail}`)
     return undefined
   }
-  const problems = trusteesProblems(trustees.value)
-  for (const problem of problems) findings.fail('A09', problem)
+  const problems = trusteesErrors(trustees.value)
+  for (const error of problems) findings.fail('A09', error)
   return problems.length === 0 ? trustees.value : undefined
 }

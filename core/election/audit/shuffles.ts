@@ -16,28 +16,28 @@ import { listText } from '../../base/index.ts'
 import { parseOwned } from '../events.ts'
 import { compactRows, type ListedShuffle, parseLongShuffle } from '../mixnet/read-texts.ts'
 import { type FlatTally, hasValidPoints } from '../mixnet/rows.ts'
-import type { Stored } from '../mixnet/stored.ts'
-import { shuffleFault } from '../mixnet/verify-shuffle.ts'
+import type { StoredBytes } from '../mixnet/stored.ts'
+import { shuffleError } from '../mixnet/verify-shuffle.ts'
 import { type AnyElection, isNumbers } from '../question-types.ts'
 import { missingDecryptions } from '../result.ts'
 import { verificationKeys } from '../trustees.ts'
 import type { TrusteeKind } from '../types.ts'
-import { type Board, type PlacedEvent, payloadOf } from './board.ts'
-import type { Findings } from './findings.ts'
+import { type AuditedBoard, type LocatedEvent, payloadOf } from './board.ts'
+import type { AuditFindings } from './findings.ts'
 import { NOT_YET } from './report.ts'
 import type { SetupParts } from './setup.ts'
 
-type Rows = readonly Stored[]
+type Rows = readonly StoredBytes[]
 
 /**
  * Verifies the shuffles. Returns the tally that the trustees decrypt, in which the last shuffle's ciphertexts
  * replace the unshuffled ones.
  */
 export function auditShuffles(
-  board: Board,
+  board: AuditedBoard,
   { election, trustees }: SetupParts,
   tally: FlatTally | undefined,
-  findings: Findings,
+  findings: AuditFindings,
 ): FlatTally | undefined {
   const events = board.events.filter(({ event: { type } }) => type === 'Shuffle' || type === 'EndShuffles')
   if (election === undefined) {
@@ -64,7 +64,7 @@ export function auditShuffles(
   for (const by of shuffles) {
     const shuffle = readShuffle(board, by, trustees, owners, findings)
     if (rows === undefined) findings.unchecked('A19', `${by.place}: what it shuffles cannot be used`)
-    const faults = rows && shuffle && faultsOf(election, rows, shuffle)
+    const faults = rows && shuffle && findingsOf(election, rows, shuffle)
     for (const fault of faults ?? []) findings.fail('A19', `${by.place}: ${fault}`)
     isVerified = faults?.length === 0
     rows = shuffle?.ciphertexts
@@ -82,11 +82,11 @@ function withRows({ questions }: AnyElection, tally: FlatTally, rows: Rows): Fla
 }
 
 function readShuffle(
-  board: Board,
-  by: PlacedEvent,
+  board: AuditedBoard,
+  by: LocatedEvent,
   trustees: readonly TrusteeKind[] | undefined,
   owners: Map<number, string>,
-  findings: Findings,
+  findings: AuditFindings,
 ): ListedShuffle | undefined {
   const fail = (what: string): void => findings.fail('A19', `${by.place}: ${what}`)
   const owned = parseOwned(payloadOf(board, by) ?? '')
@@ -105,11 +105,11 @@ function readShuffle(
   return shuffle.ok ? shuffle.value : undefined
 }
 
-function faultsOf(election: AnyElection, before: Rows, shuffle: ListedShuffle): readonly string[] {
+function findingsOf(election: AnyElection, before: Rows, shuffle: ListedShuffle): readonly string[] {
   const rows = compactRows(shuffle, before)
   if (!rows.ok) return [rows.error.detail]
   return rows.value.flatMap((row, i) => {
-    const fault = shuffleFault(election, [before[i]!], row)
+    const fault = shuffleError(election, [before[i]!], row)
     return fault === undefined ? [] : [`the shuffle of row ${i + 1}: ${fault}`]
   })
 }
@@ -118,7 +118,7 @@ function checkShufflers(
   trustees: readonly TrusteeKind[] | undefined,
   owners: ReadonlySet<number>,
   isOver: boolean,
-  findings: Findings,
+  findings: AuditFindings,
 ): void {
   if (!isOver) findings.note('A20', NOT_YET)
   else if (owners.size === 0) findings.fail('A20', 'nobody shuffled the ballots')

@@ -7,7 +7,7 @@ import { assert } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
 import { writtenCredential } from '../formats/ballot-json.ts'
 import { compareCredentials } from '../roll.ts'
-import { readHex, rollPieces } from '../roll-pieces.ts'
+import { readHex, streamRoll } from '../roll-pieces.ts'
 import type { ByteSource } from '../tar.ts'
 import { type BallotWork, ballotBytes, ballotCount } from './work.ts'
 
@@ -43,9 +43,9 @@ export function findVoters(work: BallotWork, roll: ByteSource, atOnce: number = 
     const sorted = inOrder(credentials, keys.subarray(0, read).sort())
     let next = 0
     let line = 0
-    for (const piece of rollPieces(roll, 0)) {
-      assert(piece.ok, 'a roll that was read can be read again')
-      const { credentials: listed, voters: lines } = piece.value
+    for (const chunk of streamRoll(roll, 0)) {
+      assert(chunk.ok, 'a roll that was read can be read again')
+      const { credentials: listed, voters: lines } = chunk.value
       for (let i = 0; i < lines && next < read; i++)
         for (; next < read; next++) {
           const ballot = sorted[next]! % BALLOTS_AT_ONCE

@@ -12,7 +12,7 @@
  */
 import { assert, bigEndian } from '../../base/index.ts'
 import { GENERATOR, modOrder, multiplySecrets, type Point, type Random, sha256 } from '../../crypto/index.ts'
-import { compactForm, type Decode, type Encode } from '../compact.ts'
+import { compactForm, type CompactDecode, type CompactEncode } from '../compact.ts'
 import { base58Digits } from '../credentials.ts'
 import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES } from '../limits.ts'
 import { signMessage, verifyMessage } from '../schnorr.ts'
@@ -92,5 +92,5 @@ export function verifyCertificate(
 }
 
 /** Encodes a certificate in 128 bytes: verification key, encryption key and signature. */
-export const encodeTrusteeCertificate: Encode<TrusteeCertificate> = FORM.encode
-export const decodeTrusteeCertificate: Decode<TrusteeCertificate, 'certificate-malformed'> = FORM.decode
+export const encodeTrusteeCertificate: CompactEncode<TrusteeCertificate> = FORM.encode
+export const decodeTrusteeCertificate: CompactDecode<TrusteeCertificate, 'certificate-malformed'> = FORM.decode

@@ -22,7 +22,7 @@ import {
   type Random,
   sha256,
 } from '../../crypto/index.ts'
-import { compactForm, type Decode, type Encode } from '../compact.ts'
+import { compactForm, type CompactDecode, type CompactEncode } from '../compact.ts'
 import { proveSamePower, verifySamePower } from '../schnorr.ts'
 import { shareWithin } from './share.ts'
 import type { Complaint, EncryptedShare, SharePlace } from './types.ts'
@@ -63,5 +63,5 @@ function complaintText(
   return (commitments) => prefix + pointsToHex([key, alpha, beta, sharedSecret, ...commitments]).join(',')
 }
 
-export const encodeComplaint: Encode<Complaint> = FORM.encode
-export const decodeComplaint: Decode<Complaint, 'complaint-malformed'> = FORM.decode
+export const encodeComplaint: CompactEncode<Complaint> = FORM.encode
+export const decodeComplaint: CompactDecode<Complaint, 'complaint-malformed'> = FORM.decode

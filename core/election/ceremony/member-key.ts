@@ -6,9 +6,9 @@
  * The specification also has each member publish `private_key`, which is S_j encrypted to the member itself.
  * Here members omit that field, because the ledger keeps the shares.
  */
-import { assert, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
+import { assert, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
 import { type Point, pointToHex, type Random } from '../../crypto/index.ts'
-import { compactForm, type Decode } from '../compact.ts'
+import { compactForm, type CompactDecode } from '../compact.ts'
 import { signMessage, verifyMessage } from '../schnorr.ts'
 import { createTrusteeKey, verifyTrusteeKey } from '../trustees.ts'
 import type { TrusteePublicKey } from '../types.ts'
@@ -44,7 +44,7 @@ export function createMemberKey(signing: bigint, share: bigint, random: Random):
 export function verifyMemberKey(
   { certificate, index, combined }: MemberKeyPlace,
   key: TrusteePublicKey,
-): Result<void, Refusal<'member-key-invalid'>> {
+): Result<void, CodedError<'member-key-invalid'>> {
   const { publicKey, signature } = key
   if (!commitmentAt(combined, index).equals(publicKey))
     return refuse('member-key-invalid', 'the key does not follow from the coefficients')
@@ -61,4 +61,4 @@ export function encodeMemberKey({ publicKey, proof, signature }: TrusteePublicKe
   return FORM.encode({ publicKey, proof, signature })
 }
 
-export const decodeMemberKey: Decode<TrusteePublicKey, 'member-key-malformed'> = FORM.decode
+export const decodeMemberKey: CompactDecode<TrusteePublicKey, 'member-key-malformed'> = FORM.decode

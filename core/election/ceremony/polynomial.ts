@@ -9,7 +9,7 @@
  *   own key. The dealer can derive the polynomial again from its seed.
  * - A commitment must not be the neutral element.
  */
-import { assert, concat, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
+import { assert, concat, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
 import { decodePoint, POINT_BYTES, type Point, type Random } from '../../crypto/index.ts'
 import { compactForm } from '../compact.ts'
 import { MAX_TRUSTEES } from '../limits.ts'
@@ -55,7 +55,7 @@ export function createPublicPolynomial(
 export function verifyPublicPolynomial(
   { context, certificates, index }: PolynomialPlace,
   polynomial: PublicPolynomial,
-): Result<void, Refusal<'polynomial-invalid'>> {
+): Result<void, CodedError<'polynomial-invalid'>> {
   const { coefficients, signature, certificatesSignature } = polynomial
   const dealer = certificates[index - 1]
   if (dealer === undefined || certificates.length !== context.size)
@@ -86,7 +86,7 @@ export function encodePublicPolynomial(polynomial: PublicPolynomial): Uint8Array
  */
 export function decodePublicPolynomial(
   bytes: Uint8Array,
-): Result<PublicPolynomial, Refusal<'polynomial-malformed'>> {
+): Result<PublicPolynomial, CodedError<'polynomial-malformed'>> {
   const count = (bytes.length - SIGNATURES.bytes) / POINT_BYTES
   if (!Number.isInteger(count) || count < 1 || count > MAX_TRUSTEES)
     return refuse(

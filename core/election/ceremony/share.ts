@@ -15,7 +15,7 @@
  * the validators without revealing its decryption key dk. The decrypted content is untrusted, and must be
  * canonical JSON.
  */
-import { assert, concat, fromUtf8, ok, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
+import { assert, concat, fromUtf8, ok, type CodedError, type Result, refuse, utf8 } from '../../base/index.ts'
 import {
   CCM_NONCE_BYTES,
   CCM_TAG_BYTES,
@@ -47,7 +47,7 @@ import type { CeremonyKeys, EncryptedMessage, EncryptedShare, SharePlace } from 
  * - `share-undecryptable`: the bytes are not a message from this dealer to this member.
  * - `share-wrong`: the message decrypts, but the share does not match the dealer's coefficients.
  */
-export type ShareRefusal = Refusal<'share-undecryptable' | 'share-wrong'>
+export type ShareRefusal = CodedError<'share-undecryptable' | 'share-wrong'>
 
 const CIPHERTEXT = compactForm('ciphertext', 'share-malformed', { alpha: 'point', beta: 'point' })
 const MIN_SHARE_BYTES = CIPHERTEXT.bytes + CCM_TAG_BYTES
@@ -111,7 +111,7 @@ export function encodeShare(share: EncryptedShare): Uint8Array {
 /**
  * Decodes an encrypted share from its compact form. Checks the share's points, but not its encrypted data.
  */
-export function decodeShare(bytes: Uint8Array): Result<EncryptedShare, Refusal<'share-malformed'>> {
+export function decodeShare(bytes: Uint8Array): Result<EncryptedShare, CodedError<'share-malformed'>> {
   if (bytes.length < MIN_SHARE_BYTES || bytes.length > MAX_SHARE_BYTES)
     return refuse(
       'share-malformed',

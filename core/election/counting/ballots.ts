@@ -3,18 +3,18 @@
  * only needs to know how often each ballot occurs.
  */
 import { assert } from '../../base/index.ts'
-import type { Ballot, Outcome, Settings } from './types.ts'
+import type { NumbersBallot, CountOutcome, MethodSettings } from './types.ts'
 
 /**
  * A group of identical ballots: their content, as converted by the counting method, and how many there are.
  */
-export interface Group<T> {
+export interface BallotGroup<T> {
   readonly content: T
   readonly count: number
 }
 
-export interface SortedBallots<T> extends Pick<Outcome, 'valid' | 'blank' | 'invalid'> {
-  readonly groups: readonly Group<T>[]
+export interface SortedBallots<T> extends Pick<CountOutcome, 'valid' | 'blank' | 'invalid'> {
+  readonly groups: readonly BallotGroup<T>[]
 }
 
 /**
@@ -22,17 +22,17 @@ export interface SortedBallots<T> extends Pick<Outcome, 'valid' | 'blank' | 'inv
  * never called for a blank ballot.
  */
 export function sortBallots<T>(
-  ballots: readonly Ballot[],
-  settings: Settings,
-  read: (ballot: Ballot) => T | undefined,
+  ballots: readonly NumbersBallot[],
+  settings: MethodSettings,
+  read: (ballot: NumbersBallot) => T | undefined,
 ): SortedBallots<T> {
   const groups = new Map<string, { readonly content: T | undefined; count: number }>()
   const invalid: number[] = []
-  const standing = standingAnswers(settings)
+  const remaining = remainingAnswers(settings)
   let blank = 0
   for (const [place, ballot] of ballots.entries()) {
     assert(ballot.length === settings.answers, 'a ballot has a number for each answer')
-    if (standing.every((answer) => ballot[answer] === 0)) {
+    if (remaining.every((answer) => ballot[answer] === 0)) {
       blank++
       continue
     }
@@ -43,7 +43,7 @@ export function sortBallots<T>(
     if (group.content === undefined) invalid.push(place)
   }
   return {
-    groups: [...groups.values()].filter((group): group is Group<T> => group.content !== undefined),
+    groups: [...groups.values()].filter((group): group is BallotGroup<T> => group.content !== undefined),
     valid: ballots.length - blank - invalid.length,
     blank,
     invalid,
@@ -51,11 +51,11 @@ export function sortBallots<T>(
 }
 
 /** Lists the answers that are not withdrawn. */
-export function standingAnswers({ answers, withdrawn = [] }: Settings): readonly number[] {
+export function remainingAnswers({ answers, withdrawn = [] }: MethodSettings): readonly number[] {
   return Array.from({ length: answers }, (_, answer) => answer).filter((one) => !withdrawn.includes(one))
 }
 
 /** Returns each answer's place on a ballot. Unranked answers share a place after all others. */
-export function placesOf(ballot: Ballot): readonly number[] {
+export function ranksOf(ballot: NumbersBallot): readonly number[] {
   return ballot.map((place) => (place === 0 ? Number.POSITIVE_INFINITY : place))
 }

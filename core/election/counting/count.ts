@@ -6,7 +6,7 @@ import { countBorda, countScore, type PointsOutcome } from './points.ts'
 import { countSchulze, type PairsOutcome } from './schulze.ts'
 import { countScottishStv } from './scottish-stv.ts'
 import { countStv, type StvSettings } from './stv.ts'
-import type { Ballot } from './types.ts'
+import type { NumbersBallot } from './types.ts'
 
 /** The names of the methods, in the order in which they are shown to users. */
 export const METHODS = [
@@ -20,7 +20,7 @@ export const METHODS = [
   'score',
   'approval',
 ] as const
-export type Method = (typeof METHODS)[number]
+export type CountingMethod = (typeof METHODS)[number]
 
 export interface CountSettings extends StvSettings {
   /** Number of grades, for majority judgment. */
@@ -40,8 +40,8 @@ export type MethodOutcome =
   | ({ readonly kind: 'points' } & PointsOutcome)
 
 /** A finished count, with the method and settings that gave it. */
-export interface Count {
-  readonly method: Method
+export interface MethodCount {
+  readonly method: CountingMethod
   readonly settings: CountSettings
   readonly outcome: MethodOutcome
 }
@@ -51,8 +51,8 @@ const NUMBER_MAX = 255
 
 /** Counts ballots with the given method. Ignores settings that only apply to other methods. */
 export function countBallots(
-  method: Method,
-  ballots: readonly Ballot[],
+  method: CountingMethod,
+  ballots: readonly NumbersBallot[],
   settings: CountSettings,
 ): MethodOutcome {
   const { grades = NUMBER_MAX, most = Number.POSITIVE_INFINITY } = settings

@@ -4,11 +4,11 @@
  * In a count with rounds, one tie can lead to others, and most ties change nothing. So this module counts
  * again for each way in which one order can break them all.
  */
-import { standingAnswers } from './ballots.ts'
-import { type Count, countBallots } from './count.ts'
+import { remainingAnswers } from './ballots.ts'
+import { type MethodCount, countBallots } from './count.ts'
 import { MAX_TIE_BALLOTS, MAX_TIE_COUNTS } from './limits.ts'
 import { winnersStand } from './margins.ts'
-import type { Ballot, Outcome } from './types.ts'
+import type { NumbersBallot, CountOutcome } from './types.ts'
 
 export interface DecisiveTie {
   /** The answers whose order decides who wins. The places of all others in the order change nothing. */
@@ -27,25 +27,25 @@ interface Course {
 }
 
 /** Returns the tie that changes who wins, if any. It has all answers if there are too many ties to tell. */
-export function decisiveTie(count: Count, ballots: readonly Ballot[]): DecisiveTie | undefined {
+export function decisiveTie(count: MethodCount, ballots: readonly NumbersBallot[]): DecisiveTie | undefined {
   const { kind, winners, ties } = count.outcome
   const tie = ties.find(({ by }) => by === 'order')
   if (tie === undefined) return undefined
   if (kind !== 'rounds')
     return { answers: tie.answers, certain: winners.filter((answer) => !tie.answers.includes(answer)) }
   if (winnersStand(count, ballots, { tooMany: 0, tooFew: 0 })) return undefined
-  const standing = standingAnswers(count.settings)
+  const remaining = remainingAnswers(count.settings)
   const courses = allCourses(count, ballots)
-  if (courses === undefined) return { answers: standing, certain: [] }
+  if (courses === undefined) return { answers: remaining, certain: [] }
   const certain = winners.filter((answer) => courses.every((course) => course.winners.includes(answer)))
-  return certain.length === winners.length ? undefined : { answers: deciding(standing, courses), certain }
+  return certain.length === winners.length ? undefined : { answers: deciding(remaining, courses), certain }
 }
 
 /** Lists every course that the count can take; undefined if there are too many. */
-function allCourses({ method, settings, outcome }: Count, ballots: readonly Ballot[]): Course[] | undefined {
+function allCourses({ method, settings, outcome }: MethodCount, ballots: readonly NumbersBallot[]): Course[] | undefined {
   const courses: Course[] = []
   let countsLeft = Math.min(MAX_TIE_COUNTS, MAX_TIE_BALLOTS / ballots.length)
-  const follow = (precedence: Precedence, { ties, winners }: Outcome, broken: number): boolean => {
+  const follow = (precedence: Precedence, { ties, winners }: CountOutcome, broken: number): boolean => {
     const tie = ties.filter(({ by }) => by === 'order')[broken]
     if (tie === undefined) {
       courses.push({ precedence, winners })

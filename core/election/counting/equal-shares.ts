@@ -10,16 +10,16 @@
  * currency, counts again, and repeats. The last count before the first one that overspends is the result.
  * All arithmetic is exact. A ballot that is blank or has only withdrawn projects gets no share.
  */
-import { type Group, standingAnswers } from './ballots.ts'
+import { type BallotGroup, remainingAnswers } from './ballots.ts'
 import { compareFractions } from './fraction.ts'
 import { tieOrderOf } from './ties.ts'
-import type { Fraction, Settings, Tie } from './types.ts'
+import type { Fraction, MethodSettings, BrokenTie } from './types.ts'
 
 /** The projects that a ballot approves, each once. */
-export type Approvals = readonly number[]
+export type ApprovalBallot = readonly number[]
 
 /** All amounts are integers, for example cents. */
-export interface SharesSettings extends Pick<Settings, 'tieOrder' | 'withdrawn'> {
+export interface SharesSettings extends Pick<MethodSettings, 'tieOrder' | 'withdrawn'> {
   readonly amount: number
   readonly costs: readonly number[]
   /** A project with fewer votes is not funded, but its supporters keep their shares. The default is 1. */
@@ -35,7 +35,7 @@ export interface SharesOutcome {
   /** Each voter's share. Missing if there was nothing to decide. */
   readonly share?: Fraction
   /** The ties that `tieOrder` decided. */
-  readonly ties: readonly Tie[]
+  readonly ties: readonly BrokenTie[]
 }
 
 /** The voters with identical ballots. Each of them has `money` left, in the current unit of the count. */
@@ -68,7 +68,7 @@ interface Count {
 
 /** Funds projects by Equal Shares. Blank ballots get no share. Undefined if the count exceeds `stepsMax`. */
 export function countEqualShares(
-  ballots: readonly Approvals[],
+  ballots: readonly ApprovalBallot[],
   settings: SharesSettings,
 ): SharesOutcome | undefined {
   const { amount, costs, raise } = settings
@@ -90,22 +90,22 @@ export function countEqualShares(
 
 /** Counts the ballots that approve more projects of `one` than of `other`. */
 export function ballotsPreferring(
-  ballots: readonly Approvals[],
+  ballots: readonly ApprovalBallot[],
   one: readonly number[],
   other: readonly number[],
 ): number {
-  const approved = (ballot: Approvals, funded: readonly number[]): number =>
+  const approved = (ballot: ApprovalBallot, funded: readonly number[]): number =>
     ballot.filter((project) => funded.includes(project)).length
   return ballots.filter((ballot) => approved(ballot, one) > approved(ballot, other)).length
 }
 
-function prepare(ballots: readonly Approvals[], settings: SharesSettings): Count {
+function prepare(ballots: readonly ApprovalBallot[], settings: SharesSettings): Count {
   const { amount, costs, minimumVotes = 1, stepsMax } = settings
   const question = { ...settings, answers: costs.length }
-  const standing = new Set(standingAnswers(question))
-  const groups = new Map<string, Group<Approvals>>()
+  const remaining = new Set(remainingAnswers(question))
+  const groups = new Map<string, BallotGroup<ApprovalBallot>>()
   for (const ballot of ballots) {
-    const content = ballot.filter((project) => standing.has(project)).sort((one, other) => one - other)
+    const content = ballot.filter((project) => remaining.has(project)).sort((one, other) => one - other)
     const key = content.join()
     if (content.length > 0) groups.set(key, { content, count: (groups.get(key)?.count ?? 0) + 1 })
   }
@@ -137,7 +137,7 @@ function spend(count: Count, share: Fraction): SharesOutcome | undefined {
   const funded = count.projects.filter(({ cost }) => cost === 0n).map(({ number }) => number)
   const open = count.projects.filter(({ cost }) => cost > 0n)
   const rates = new Map(open.map((project) => [project, { numerator: 1n, denominator: project.votes }]))
-  const ties: Tie[] = []
+  const ties: BrokenTie[] = []
   while (count.stepsLeft >= 0) {
     count.stepsLeft -= count.voters.length + count.projects.length
     const bids = bestBids(count, rates, unit)

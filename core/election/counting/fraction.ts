@@ -1,11 +1,11 @@
 /** Computes with exact numbers of votes, and writes them as decimals. */
 import type { Fraction } from './types.ts'
 
-/** Writes a non-negative fraction with `places` decimal places, rounded down. */
-export function decimalText({ numerator, denominator }: Fraction, places: number): string {
-  const digits = String((numerator * 10n ** BigInt(places)) / denominator).padStart(places + 1, '0')
-  const point = digits.length - places
-  return places === 0 ? digits : `${digits.slice(0, point)}.${digits.slice(point)}`
+/** Writes a non-negative fraction with `decimals` decimal places, rounded down. */
+export function decimalText({ numerator, denominator }: Fraction, decimals: number): string {
+  const digits = String((numerator * 10n ** BigInt(decimals)) / denominator).padStart(decimals + 1, '0')
+  const point = digits.length - decimals
+  return decimals === 0 ? digits : `${digits.slice(0, point)}.${digits.slice(point)}`
 }
 
 /** Compares two fractions for sorting, so that the smaller comes first. */

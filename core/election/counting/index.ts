@@ -3,11 +3,11 @@
  * integers and fractions.
  */
 
-export { standingAnswers } from './ballots.ts'
-export { type CountSettings, countBallots, METHODS, type Method, type MethodOutcome } from './count.ts'
+export { remainingAnswers } from './ballots.ts'
+export { type CountSettings, countBallots, METHODS, type CountingMethod, type MethodOutcome } from './count.ts'
 export { type DecisiveTie, decisiveTie } from './decisive-tie.ts'
 export {
-  type Approvals,
+  type ApprovalBallot,
   ballotsPreferring,
   countEqualShares,
   type SharesOutcome,
@@ -16,10 +16,10 @@ export {
 export { addFractions, compareFractions, decimalText } from './fraction.ts'
 export { countMajorityJudgment, type GradeSettings, type GradesOutcome } from './majority-judgment.ts'
 export { winnersStand } from './margins.ts'
-export type { Round, RoundsOutcome, Transfer } from './papers.ts'
+export type { CountRound, RoundsOutcome, VoteTransfer } from './papers.ts'
 export { countBorda, countScore, type PointsOutcome, type ScoreSettings } from './points.ts'
-export { MISTAKES, type Mistakes, preferencesOf } from './preferences.ts'
-export { countSchulze, type PairsOutcome, type Strength } from './schulze.ts'
+export { MISTAKES, type MistakeRule, preferencesOf } from './preferences.ts'
+export { countSchulze, type PairsOutcome, type DefeatStrength } from './schulze.ts'
 export { countScottishStv } from './scottish-stv.ts'
 export { countStv, type StvSettings } from './stv.ts'
 export type * from './types.ts'

@@ -7,23 +7,23 @@
  * ballots, so its last round can include the votes of the runner-up.
  */
 import { sortBallots } from './ballots.ts'
-import { Papers, pick, type Round, type RoundsOutcome } from './papers.ts'
+import { BallotPiles, pick, type CountRound, type RoundsOutcome } from './papers.ts'
 import { preferencesOf } from './preferences.ts'
 import type { StvSettings } from './stv.ts'
 import { tieOrderOf } from './ties.ts'
-import type { Ballot, Tie } from './types.ts'
+import type { NumbersBallot, BrokenTie } from './types.ts'
 
 /** Counts rankings by instant runoff, for one seat. */
-export function countInstantRunoff(ballots: readonly Ballot[], settings: StvSettings): RoundsOutcome {
+export function countInstantRunoff(ballots: readonly NumbersBallot[], settings: StvSettings): RoundsOutcome {
   const { answers, looksBack = false, mistakes = 'invalid', withdrawn } = settings
   const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
     preferencesOf(ballot, mistakes, withdrawn),
   )
   const tieOrder = tieOrderOf(settings)
-  const papers = new Papers(groups, 1n)
+  const papers = new BallotPiles(groups, 1n)
   const open = new Set(groups.flatMap(({ content }) => content).sort((one, other) => one - other))
-  const rounds: Round[] = []
-  const ties: Tie[] = []
+  const rounds: CountRound[] = []
+  const ties: BrokenTie[] = []
   while (open.size > 0) {
     const totals = papers.votes(answers)
     const votes = totals.map((total, answer) => (open.has(answer) ? papers.fraction(total) : undefined))

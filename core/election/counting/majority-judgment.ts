@@ -6,11 +6,11 @@
  * differ. With an even number of ballots there are two middle grades. Balinski and Laraki take the worse one.
  * Belenios takes the better one, which can lead to a different winner.
  */
-import { sortBallots, standingAnswers } from './ballots.ts'
+import { sortBallots, remainingAnswers } from './ballots.ts'
 import { fillSeats, groupsOf } from './ties.ts'
-import type { Ballot, RankedOutcome, Settings } from './types.ts'
+import type { NumbersBallot, RankedOutcome, MethodSettings } from './types.ts'
 
-export interface GradeSettings extends Settings {
+export interface GradeSettings extends MethodSettings {
   /** Number of grades. Grade 1 is the best. */
   readonly grades: number
   /**
@@ -31,18 +31,18 @@ export interface GradesOutcome extends RankedOutcome {
  * Counts grades. A valid ballot grades every answer. An answer that every ballot gives the worst grade takes
  * no seat.
  */
-export function countMajorityJudgment(ballots: readonly Ballot[], settings: GradeSettings): GradesOutcome {
+export function countMajorityJudgment(ballots: readonly NumbersBallot[], settings: GradeSettings): GradesOutcome {
   const { answers, middle } = settings
-  const standing = standingAnswers(settings)
+  const remaining = remainingAnswers(settings)
   const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
-    standing.every((answer) => ballot[answer]! >= 1 && ballot[answer]! <= settings.grades)
+    remaining.every((answer) => ballot[answer]! >= 1 && ballot[answer]! <= settings.grades)
       ? ballot
       : undefined,
   )
   const grades = Array.from({ length: answers }, () => Array.from({ length: settings.grades }, () => 0))
   for (const { content, count } of groups)
-    for (const answer of standing) grades[answer]![content[answer]! - 1]! += count
-  const ranking = groupsOf(standing, (one, other) => compareGrades(grades[one]!, grades[other]!, middle))
+    for (const answer of remaining) grades[answer]![content[answer]! - 1]! += count
+  const ranking = groupsOf(remaining, (one, other) => compareGrades(grades[one]!, grades[other]!, middle))
   const middles = grades.map((row) => middlesOf(row, middle).next().value ?? 0)
   // If there is only one grade, it is also the best one.
   const worst = Math.max(settings.grades, 2)

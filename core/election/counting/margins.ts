@@ -3,19 +3,19 @@
  * so if these ballots or the order for ties could change them, but it can refuse a firm, close count.
  * Declared results depend on its answers, so a sharper test needs a new protocol version.
  */
-import { sortBallots, standingAnswers } from './ballots.ts'
-import type { Count } from './count.ts'
+import { sortBallots, remainingAnswers } from './ballots.ts'
+import type { MethodCount } from './count.ts'
 import { compareGrades } from './majority-judgment.ts'
 import { preferencesOf } from './preferences.ts'
 import { roundsStand } from './round-margins.ts'
 import { isStronger, type PairsOutcome, strongestChains } from './schulze.ts'
-import type { Ballot, Doubt } from './types.ts'
+import type { NumbersBallot, BallotUncertainty } from './types.ts'
 
 /** Whether one answer is ranked before another one, whatever the uncertain ballots say. */
 type StaysAhead = (one: number, other: number) => boolean
 
 /** Whether the count of `ballots` has the same winners, whatever the uncertain ballots say. */
-export function winnersStand(count: Count, ballots: readonly Ballot[], doubt: Doubt): boolean {
+export function winnersStand(count: MethodCount, ballots: readonly NumbersBallot[], uncertainty: BallotUncertainty): boolean {
   const { method, settings, outcome } = count
   const { winners, seats } = outcome
   const invalid = new Set(outcome.invalid)
@@ -23,35 +23,35 @@ export function winnersStand(count: Count, ballots: readonly Ballot[], doubt: Do
   const { groups } = sortBallots(valid, settings, (ballot) => supportedBy(ballot, count))
   const support = Array.from({ length: settings.answers }, () => 0)
   for (const group of groups) for (const answer of group.content) support[answer]! += group.count
-  if (winners.some((answer) => support[answer]! <= doubt.tooMany)) return false
-  const rivals = standingAnswers(settings).filter(
-    (answer) => !winners.includes(answer) && support[answer]! + doubt.tooFew > 0,
+  if (winners.some((answer) => support[answer]! <= uncertainty.tooMany)) return false
+  const rivals = remainingAnswers(settings).filter(
+    (answer) => !winners.includes(answer) && support[answer]! + uncertainty.tooFew > 0,
   )
   if (rivals.length === 0 || winners.length < seats) return rivals.length === 0
   const allPairs = (staysAhead: StaysAhead): boolean =>
     winners.every((winner) => rivals.every((rival) => staysAhead(winner, rival)))
   switch (outcome.kind) {
     case 'rounds':
-      return roundsStand(groups, outcome, rivals, method === 'scottish-stv', doubt)
+      return roundsStand(groups, outcome, rivals, method === 'scottish-stv', uncertainty)
     case 'pairs':
-      return allPairs(byChains(outcome, doubt))
+      return allPairs(byChains(outcome, uncertainty))
     case 'grades':
       return allPairs((one, other) => {
-        const worst = worsened(outcome.grades[one]!, doubt)
-        const best = worsened([...outcome.grades[other]!].reverse(), doubt).reverse()
+        const worst = worsened(outcome.grades[one]!, uncertainty)
+        const best = worsened([...outcome.grades[other]!].reverse(), uncertainty).reverse()
         return compareGrades(worst, best, method === 'majority-judgment' ? 'worse' : 'better') < 0
       })
     case 'points':
       return allPairs((one, other) => {
         const { numerator, denominator } = outcome.points[one]!
-        const swing = (doubt.tooMany + doubt.tooFew) * maxPoints(count) * Number(denominator)
+        const swing = (uncertainty.tooMany + uncertainty.tooFew) * maxPoints(count) * Number(denominator)
         return numerator - outcome.points[other]!.numerator > swing
       })
   }
 }
 
 /** Lists the answers that a valid ballot supports. For a count in rounds, the best comes first. */
-function supportedBy(ballot: Ballot, { method, settings, outcome }: Count): readonly number[] | undefined {
+function supportedBy(ballot: NumbersBallot, { method, settings, outcome }: MethodCount): readonly number[] | undefined {
   const { mistakes = method === 'scottish-stv' ? 'count-until' : 'invalid', withdrawn } = settings
   if (outcome.kind === 'rounds') return preferencesOf(ballot, mistakes, withdrawn)
   const worst = outcome.kind === 'grades' ? Math.max(outcome.grades[0]!.length, 2) : undefined
@@ -59,14 +59,14 @@ function supportedBy(ballot: Ballot, { method, settings, outcome }: Count): read
 }
 
 /** Compares the weakest that one answer's chain can get with the strongest that the other's can get. */
-function byChains({ pairs }: PairsOutcome, { tooMany, tooFew }: Doubt): StaysAhead {
+function byChains({ pairs }: PairsOutcome, { tooMany, tooFew }: BallotUncertainty): StaysAhead {
   const weakest = strongestChains(pairs, ([won, lost]) => [won - tooMany, lost + tooFew])
   const strongest = strongestChains(pairs, ([won, lost]) => [won + tooFew, Math.max(0, lost - tooMany)])
   return (one, other) => isStronger(weakest[one]![other]!, strongest[other]![one]!)
 }
 
 /** Takes the first grades away from an answer, and gives it the last grade on each missing ballot. */
-function worsened(counts: readonly number[], { tooMany, tooFew }: Doubt): number[] {
+function worsened(counts: readonly number[], { tooMany, tooFew }: BallotUncertainty): number[] {
   let left = tooMany
   return counts.map((count, grade) => {
     const taken = Math.min(count, left)
@@ -75,7 +75,7 @@ function worsened(counts: readonly number[], { tooMany, tooFew }: Doubt): number
   })
 }
 
-function maxPoints({ method, settings }: Count): number {
-  if (method === 'borda') return standingAnswers(settings).length - 1
+function maxPoints({ method, settings }: MethodCount): number {
+  if (method === 'borda') return remainingAnswers(settings).length - 1
   return method === 'approval' ? 1 : (settings.most ?? Number.MAX_SAFE_INTEGER)
 }

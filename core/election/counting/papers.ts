@@ -1,9 +1,9 @@
 /** Moves ballot papers between answers, for the methods that count in rounds. */
-import type { Group } from './ballots.ts'
-import type { Fraction, Outcome, Tie } from './types.ts'
+import type { BallotGroup } from './ballots.ts'
+import type { Fraction, CountOutcome, BrokenTie } from './types.ts'
 
 /** A transfer of votes from an answer that was elected or excluded. */
-export interface Transfer {
+export interface VoteTransfer {
   readonly from: number
   /** The transfer value of each vote: less than 1 if only a surplus is transferred. */
   readonly value: Fraction
@@ -16,7 +16,7 @@ export interface Transfer {
   readonly ended: Fraction
 }
 
-export interface Round {
+export interface CountRound {
   /**
    * Each answer's votes at the start of the round; undefined for an answer that is no longer in the running.
    */
@@ -32,13 +32,13 @@ export interface Round {
   readonly remaining: readonly number[]
   /** The answer that drops out. */
   readonly excluded?: number
-  readonly transfer?: Transfer
+  readonly transfer?: VoteTransfer
 }
 
-export interface RoundsOutcome extends Outcome {
+export interface RoundsOutcome extends CountOutcome {
   /** The number of votes that guarantees a seat. */
   readonly quota: number
-  readonly rounds: readonly Round[]
+  readonly rounds: readonly CountRound[]
 }
 
 interface Pile {
@@ -60,12 +60,12 @@ interface Pile {
 const UNIT_MAX: bigint = 1n << 4096n
 const KEPT_BITS = 1024n
 
-export class Papers {
+export class BallotPiles {
   readonly #piles: readonly Pile[]
   /** The weight of a whole vote. */
   unit: bigint
 
-  constructor(rankings: readonly Group<readonly number[]>[], unit: bigint) {
+  constructor(rankings: readonly BallotGroup<readonly number[]>[], unit: bigint) {
     this.unit = unit
     this.#piles = rankings.map(({ content, count }) => {
       return { ranking: content, count: BigInt(count), at: 0, weight: unit }
@@ -91,7 +91,7 @@ export class Papers {
     isOpen: (answer: number) => boolean,
     answers: number,
     weigh: (weight: bigint) => bigint = (weight) => weight,
-  ): Pick<Transfer, 'from' | 'votes' | 'ended'> {
+  ): Pick<VoteTransfer, 'from' | 'votes' | 'ended'> {
     const votes = Array.from({ length: answers }, () => 0n)
     let ended = 0n
     for (const pile of this.#piles) {
@@ -128,8 +128,8 @@ export function pick(
   among: Iterable<number>,
   votes: readonly bigint[],
   tieOrder: readonly number[],
-  earlier: readonly Round[] = [],
-): { readonly answer: number; readonly tie?: Omit<Tie, 'about'> } {
+  earlier: readonly CountRound[] = [],
+): { readonly answer: number; readonly tie?: Omit<BrokenTie, 'about'> } {
   const equal = extremes(which, [...among], (answer) => votes[answer]!)
   if (equal.length === 1) return { answer: equal[0]! }
   let left = equal

@@ -1,9 +1,9 @@
 /** The methods that add up points: Borda, score and approval. */
-import { placesOf, sortBallots, standingAnswers } from './ballots.ts'
+import { ranksOf, sortBallots, remainingAnswers } from './ballots.ts'
 import { fillSeats, groupsOf } from './ties.ts'
-import type { Ballot, Fraction, RankedOutcome, Settings } from './types.ts'
+import type { NumbersBallot, Fraction, RankedOutcome, MethodSettings } from './types.ts'
 
-export interface ScoreSettings extends Settings {
+export interface ScoreSettings extends MethodSettings {
   /** Maximum points that a ballot can give to an answer. */
   readonly most: number
 }
@@ -17,13 +17,13 @@ export interface PointsOutcome extends RankedOutcome {
  * and half a point for each answer with the same rank. Unranked answers share the last rank. So each ballot
  * gives the same number of points, however many answers it ranks.
  */
-export function countBorda(ballots: readonly Ballot[], settings: Settings): PointsOutcome {
+export function countBorda(ballots: readonly NumbersBallot[], settings: MethodSettings): PointsOutcome {
   return countPoints(ballots, settings, 2, (ballot) => {
-    const places = placesOf(ballot)
-    return places.map(
-      (place) =>
-        2 * places.filter((other) => place < other).length +
-        places.filter((other) => other === place).length -
+    const ranks = ranksOf(ballot)
+    return ranks.map(
+      (rank) =>
+        2 * ranks.filter((other) => rank < other).length +
+        ranks.filter((other) => other === rank).length -
         1,
     )
   })
@@ -33,7 +33,7 @@ export function countBorda(ballots: readonly Ballot[], settings: Settings): Poin
  * Adds up the points that ballots give. A ballot that exceeds the maximum for an answer is invalid. With a
  * maximum of 1, this is approval voting.
  */
-export function countScore(ballots: readonly Ballot[], settings: ScoreSettings): PointsOutcome {
+export function countScore(ballots: readonly NumbersBallot[], settings: ScoreSettings): PointsOutcome {
   return countPoints(ballots, settings, 1, (ballot) =>
     ballot.every((points) => points <= settings.most) ? ballot : undefined,
   )
@@ -41,20 +41,20 @@ export function countScore(ballots: readonly Ballot[], settings: ScoreSettings):
 
 /** Adds up points. `pointsOf` gets a ballot's numbers for the answers that are not withdrawn. */
 function countPoints(
-  ballots: readonly Ballot[],
-  settings: Settings,
+  ballots: readonly NumbersBallot[],
+  settings: MethodSettings,
   denominator: number,
-  pointsOf: (ballot: Ballot) => readonly number[] | undefined,
+  pointsOf: (ballot: NumbersBallot) => readonly number[] | undefined,
 ): PointsOutcome {
-  const standing = standingAnswers(settings)
+  const remaining = remainingAnswers(settings)
   const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) => {
-    const points = pointsOf(standing.map((answer) => ballot[answer]!))
+    const points = pointsOf(remaining.map((answer) => ballot[answer]!))
     return points && { ballot, points }
   })
   const sums = Array.from({ length: settings.answers }, () => 0n)
   for (const { content, count } of groups)
-    for (const [i, answer] of standing.entries()) sums[answer]! += BigInt(count) * BigInt(content.points[i]!)
-  const ranking = groupsOf(standing, (one, other) => Number(sums[other]! - sums[one]!))
+    for (const [i, answer] of remaining.entries()) sums[answer]! += BigInt(count) * BigInt(content.points[i]!)
+  const ranking = groupsOf(remaining, (one, other) => Number(sums[other]! - sums[one]!))
   const points = sums.map((sum) => ({ numerator: sum, denominator: BigInt(denominator) }))
   const isMarked = (answer: number): boolean => groups.some(({ content }) => content.ballot[answer]! > 0)
   return { ...sorted, points, ...fillSeats(ranking, settings, isMarked) }

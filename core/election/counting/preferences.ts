@@ -2,7 +2,7 @@
  * Reads a ballot as a list of preferences, for the methods that count in rounds. A ballot can have two kinds
  * of mistakes: an empty place before a marked one, and a place that several answers share.
  */
-import type { Ballot, Settings } from './types.ts'
+import type { NumbersBallot, MethodSettings } from './types.ts'
 
 /**
  * The rules for a ballot with a mistake:
@@ -14,11 +14,11 @@ import type { Ballot, Settings } from './types.ts'
  * Validators accept only these names in an election's rules, so a new one needs a new protocol version.
  */
 export const MISTAKES = ['invalid', 'count-until', 'skip-empty', 'skip-all'] as const
-export type Mistakes = (typeof MISTAKES)[number]
+export type MistakeRule = (typeof MISTAKES)[number]
 
-export interface RoundsSettings extends Settings {
+export interface RoundsSettings extends MethodSettings {
   /** The rule for a ballot with a mistake. Default: `count-until` for Scottish STV, otherwise `invalid`. */
-  readonly mistakes?: Mistakes
+  readonly mistakes?: MistakeRule
 }
 
 /**
@@ -26,22 +26,22 @@ export interface RoundsSettings extends Settings {
  * withdrawn answer is no mistake.
  */
 export function preferencesOf(
-  ballot: Ballot,
-  mistakes: Mistakes,
+  ballot: NumbersBallot,
+  mistakes: MistakeRule,
   withdrawn: readonly number[] = [],
 ): readonly number[] | undefined {
-  const places = new Map<number, number[]>()
-  for (const [answer, place] of ballot.entries()) {
-    if (place === 0) continue
-    if (!places.has(place)) places.set(place, [])
-    if (!withdrawn.includes(answer)) places.get(place)!.push(answer)
+  const ranks = new Map<number, number[]>()
+  for (const [answer, rank] of ballot.entries()) {
+    if (rank === 0) continue
+    if (!ranks.has(rank)) ranks.set(rank, [])
+    if (!withdrawn.includes(answer)) ranks.get(rank)!.push(answer)
   }
   const skipsEmpty = mistakes === 'skip-empty' || mistakes === 'skip-all'
   const preferences: number[] = []
-  for (const [index, [place, answers]] of [...places].sort(([one], [other]) => one - other).entries()) {
+  for (const [index, [rank, answers]] of [...ranks].sort(([one], [other]) => one - other).entries()) {
     const isShared = answers.length > 1
     if (answers.length === 0 || (isShared && mistakes === 'skip-all')) continue
-    if (isShared || (place !== index + 1 && !skipsEmpty)) {
+    if (isShared || (rank !== index + 1 && !skipsEmpty)) {
       if (mistakes === 'invalid') return undefined
       break
     }

@@ -5,9 +5,9 @@
  * an upper bound. If the bounds allow several elections or exclusions, it follows each. An instant runoff has
  * the winner of STV with one seat.
  */
-import type { Group } from './ballots.ts'
+import type { BallotGroup } from './ballots.ts'
 import { MAX_ROUND_STEPS } from './limits.ts'
-import type { Doubt, Outcome } from './types.ts'
+import type { BallotUncertainty, CountOutcome } from './types.ts'
 
 /** The weight of a whole vote. It is that of Scottish STV, so the bounds also enclose its rounded weights. */
 const UNIT = 100_000
@@ -18,7 +18,7 @@ interface Interval {
 }
 
 /** Equal ballots, each with a weight in the interval. They count for the answer `content[at]`. */
-interface Pile extends Group<readonly number[]>, Interval {
+interface Pile extends BallotGroup<readonly number[]>, Interval {
   readonly at: number
 }
 
@@ -32,7 +32,7 @@ interface Stage {
   readonly history: string
 }
 
-interface Search extends Doubt {
+interface Search extends BallotUncertainty {
   readonly winners: readonly number[]
   readonly quota: Interval
   /** Scottish STV elects all answers with a quota before it moves a surplus. */
@@ -44,16 +44,16 @@ type VotesOf = (...answers: readonly number[]) => Interval
 
 /** Whether no rival can take a seat. The winners must fill all seats. False if the search is too long. */
 export function roundsStand(
-  rankings: readonly Group<readonly number[]>[],
-  { winners, valid, blank }: Outcome,
+  rankings: readonly BallotGroup<readonly number[]>[],
+  { winners, valid, blank }: CountOutcome,
   rivals: readonly number[],
   isScottish: boolean,
-  doubt: Doubt,
+  uncertainty: BallotUncertainty,
 ): boolean {
   const quotaWith = (more: number): number =>
     (Math.floor((valid + (isScottish ? 0 : blank) + more) / (winners.length + 1)) + 1) * UNIT
-  const quota = { min: quotaWith(-doubt.tooMany), max: quotaWith(doubt.tooFew) }
-  const search = { ...doubt, winners, quota, isScottish }
+  const quota = { min: quotaWith(-uncertainty.tooMany), max: quotaWith(uncertainty.tooFew) }
+  const search = { ...uncertainty, winners, quota, isScottish }
   const piles = rankings.map(({ content, count }) => ({ content, count, at: 0, min: UNIT, max: UNIT }))
   const seen = new Set<string>()
   let steps = 0
@@ -99,7 +99,7 @@ function* nextStages(stage: Stage, search: Search): Generator<Stage | 'upset'> {
       yield due.includes(answer) ? 'upset' : exclude(stage, [answer])
 }
 
-function votesAt({ piles }: Stage, { tooMany, tooFew }: Doubt): VotesOf {
+function votesAt({ piles }: Stage, { tooMany, tooFew }: BallotUncertainty): VotesOf {
   const [lower, upper]: [number[], number[]] = [[], []]
   for (const { content, at, count, min, max } of piles) {
     const answer = content[at]!

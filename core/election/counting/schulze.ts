@@ -8,15 +8,15 @@
  * "A beats C, and C beats B". A chain is as strong as its weakest defeat. Answer A is better than answer B if
  * the strongest chain from A to B is stronger than the strongest chain from B to A.
  */
-import { placesOf, sortBallots, standingAnswers } from './ballots.ts'
+import { ranksOf, sortBallots, remainingAnswers } from './ballots.ts'
 import { fillSeats } from './ties.ts'
-import type { Ballot, RankedOutcome, Settings } from './types.ts'
+import type { NumbersBallot, RankedOutcome, MethodSettings } from './types.ts'
 
 /**
  * The strength of a pairwise defeat: the winner's votes, then the loser's votes. If the winners of two
  * defeats have equal votes, the defeat with fewer votes for the loser is stronger.
  */
-export type Strength = readonly [won: number, lost: number]
+export type DefeatStrength = readonly [won: number, lost: number]
 
 export interface PairsOutcome extends RankedOutcome {
   /** In row i and column j: how many ballots rank answer i before answer j. */
@@ -25,31 +25,31 @@ export interface PairsOutcome extends RankedOutcome {
    * In row i and column j: the strength of the strongest chain of defeats from answer i to answer j, or [0,
    * 0] if there is no chain.
    */
-  readonly chains: readonly (readonly Strength[])[]
+  readonly chains: readonly (readonly DefeatStrength[])[]
 }
 
 /**
  * Counts rankings by Schulze's method. Equal ranks and gaps are allowed. Unranked answers come after all
  * ranked answers.
  */
-export function countSchulze(ballots: readonly Ballot[], settings: Settings): PairsOutcome {
-  const standing = standingAnswers(settings)
-  const { groups, ...sorted } = sortBallots(ballots, settings, placesOf)
+export function countSchulze(ballots: readonly NumbersBallot[], settings: MethodSettings): PairsOutcome {
+  const remaining = remainingAnswers(settings)
+  const { groups, ...sorted } = sortBallots(ballots, settings, ranksOf)
   const pairs = square(settings.answers, () => 0)
   for (const { content, count } of groups)
-    for (const i of standing) for (const j of standing) if (content[i]! < content[j]!) pairs[i]![j]! += count
+    for (const i of remaining) for (const j of remaining) if (content[i]! < content[j]!) pairs[i]![j]! += count
   const chains = strongestChains(pairs)
   const isRanked = (answer: number): boolean => groups.some(({ content }) => Number.isFinite(content[answer]))
-  return { ...sorted, pairs, chains, ...fillSeats(rankingOf(standing, chains), settings, isRanked) }
+  return { ...sorted, pairs, chains, ...fillSeats(rankingOf(remaining, chains), settings, isRanked) }
 }
 
 /** Finds the strongest chain between all answers. `adjust` can change the votes of each comparison first. */
 export function strongestChains(
   pairs: PairsOutcome['pairs'],
-  adjust: (votes: Strength) => Strength = (votes) => votes,
+  adjust: (votes: DefeatStrength) => DefeatStrength = (votes) => votes,
 ): PairsOutcome['chains'] {
   const answers = pairs.length
-  const chains = square(answers, (i, j): Strength => {
+  const chains = square(answers, (i, j): DefeatStrength => {
     const [won, lost] = adjust([pairs[i]![j]!, pairs[j]![i]!])
     return won > lost ? [won, lost] : [0, 0]
   })
@@ -79,11 +79,11 @@ function rankingOf(answers: readonly number[], chains: PairsOutcome['chains']): 
 }
 
 /** Whether the first defeat or chain is stronger than the second. */
-export function isStronger([won, lost]: Strength, [otherWon, otherLost]: Strength): boolean {
+export function isStronger([won, lost]: DefeatStrength, [otherWon, otherLost]: DefeatStrength): boolean {
   return won === otherWon ? lost < otherLost : won > otherWon
 }
 
-function weaker(one: Strength, other: Strength): Strength {
+function weaker(one: DefeatStrength, other: DefeatStrength): DefeatStrength {
   return isStronger(one, other) ? other : one
 }
 

@@ -12,16 +12,16 @@
  * so it cannot win a seat that is left over.
  */
 import { sortBallots } from './ballots.ts'
-import { Papers, pick, type Round, type RoundsOutcome } from './papers.ts'
+import { BallotPiles, pick, type CountRound, type RoundsOutcome } from './papers.ts'
 import { preferencesOf, type RoundsSettings } from './preferences.ts'
 import { tieOrderOf } from './ties.ts'
-import type { Ballot, Tie } from './types.ts'
+import type { NumbersBallot, BrokenTie } from './types.ts'
 
 /** The weight of a whole vote. Transferred votes have five decimal places, by rule 48 (3). */
 const UNIT = 100_000n
 
 /** Counts rankings by Scottish STV. Blank ballots do not raise the quota. */
-export function countScottishStv(ballots: readonly Ballot[], settings: RoundsSettings): RoundsOutcome {
+export function countScottishStv(ballots: readonly NumbersBallot[], settings: RoundsSettings): RoundsOutcome {
   const { answers, seats = 1, mistakes = 'count-until', withdrawn } = settings
   const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
     preferencesOf(ballot, mistakes, withdrawn),
@@ -29,14 +29,14 @@ export function countScottishStv(ballots: readonly Ballot[], settings: RoundsSet
   const quota = Math.floor(sorted.valid / (seats + 1)) + 1
   const needed = BigInt(quota) * UNIT
   const tieOrder = tieOrderOf(settings)
-  const papers = new Papers(groups, UNIT)
+  const papers = new BallotPiles(groups, UNIT)
   const ranked = new Set(groups.flatMap(({ content }) => content))
   const open = new Set(tieOrder.filter((answer) => ranked.has(answer)))
   /** Elected answers whose surplus has not been transferred yet. */
   const waiting = new Set<number>()
-  const rounds: Round[] = []
+  const rounds: CountRound[] = []
   const winners: number[] = []
-  const ties: Tie[] = []
+  const ties: BrokenTie[] = []
   const electRemaining = (): readonly number[] => {
     const remaining = open.size <= seats - winners.length ? [...open] : []
     winners.push(...remaining)

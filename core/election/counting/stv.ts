@@ -13,10 +13,10 @@
  */
 import { sortBallots } from './ballots.ts'
 import { lowestTerms } from './fraction.ts'
-import { Papers, pick, type Round, type RoundsOutcome } from './papers.ts'
+import { BallotPiles, pick, type CountRound, type RoundsOutcome } from './papers.ts'
 import { preferencesOf, type RoundsSettings } from './preferences.ts'
 import { tieOrderOf } from './ties.ts'
-import type { Ballot, Tie } from './types.ts'
+import type { NumbersBallot, BrokenTie } from './types.ts'
 
 export interface StvSettings extends RoundsSettings {
   /**
@@ -27,19 +27,19 @@ export interface StvSettings extends RoundsSettings {
 }
 
 /** Counts rankings by Belenios' STV. Blank ballots raise the quota. */
-export function countStv(ballots: readonly Ballot[], settings: StvSettings): RoundsOutcome {
+export function countStv(ballots: readonly NumbersBallot[], settings: StvSettings): RoundsOutcome {
   const { answers, seats = 1, looksBack = false, mistakes = 'invalid', withdrawn } = settings
   const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
     preferencesOf(ballot, mistakes, withdrawn),
   )
   const quota = Math.floor((sorted.valid + sorted.blank) / (seats + 1)) + 1
   const tieOrder = tieOrderOf(settings)
-  const papers = new Papers(groups, 1n)
+  const papers = new BallotPiles(groups, 1n)
   // An answer that no ballot ranks takes no part in the count.
   const open = new Set(groups.flatMap(({ content }) => content).sort((one, other) => one - other))
-  const rounds: Round[] = []
+  const rounds: CountRound[] = []
   const winners: number[] = []
-  const ties: Tie[] = []
+  const ties: BrokenTie[] = []
   while (winners.length < seats && open.size > 0) {
     const totals = papers.votes(answers)
     const votes = totals.map((total, answer) => (open.has(answer) ? papers.fraction(total) : undefined))
@@ -71,13 +71,13 @@ export function countStv(ballots: readonly Ballot[], settings: StvSettings): Rou
 }
 
 function moveSurplus(
-  papers: Papers,
+  papers: BallotPiles,
   from: number,
   total: bigint,
   quota: number,
   open: ReadonlySet<number>,
   answers: number,
-): NonNullable<Round['transfer']> {
+): NonNullable<CountRound['transfer']> {
   const surplus = total - BigInt(quota) * papers.unit
   const value = lowestTerms(surplus, total)
   papers.scale(value.denominator)

@@ -3,10 +3,10 @@
  * of the answers.
  */
 import { assert } from '../../base/index.ts'
-import type { RankedOutcome, Settings, Tie } from './types.ts'
+import type { RankedOutcome, MethodSettings, BrokenTie } from './types.ts'
 
 /** Returns the order in which answers win ties. */
-export function tieOrderOf({ answers, tieOrder }: Settings): readonly number[] {
+export function tieOrderOf({ answers, tieOrder }: MethodSettings): readonly number[] {
   const inOrder = Array.from({ length: answers }, (_, answer) => answer)
   assert(
     tieOrder === undefined || inOrder.every((answer) => tieOrder.includes(answer)),
@@ -21,12 +21,12 @@ export function tieOrderOf({ answers, tieOrder }: Settings): readonly number[] {
  */
 export function fillSeats(
   ranking: RankedOutcome['ranking'],
-  settings: Settings,
+  settings: MethodSettings,
   hasSupport: (answer: number) => boolean,
 ): Pick<RankedOutcome, 'seats' | 'ranking' | 'winners' | 'ties'> {
   const { seats = 1 } = settings
   const winners: number[] = []
-  const ties: Tie[] = []
+  const ties: BrokenTie[] = []
   for (const equals of ranking) {
     const group = equals.filter(hasSupport)
     const left = seats - winners.length

@@ -8,7 +8,7 @@
  * the counting method, the number is a rank (1 is the first), a grade (1 is the best) or points. 0 means that
  * the voter gave this answer no rank, grade or points.
  */
-export type Ballot = readonly number[]
+export type NumbersBallot = readonly number[]
 
 /** An exact number of votes or points. The fraction need not be in lowest terms. */
 export interface Fraction {
@@ -16,7 +16,7 @@ export interface Fraction {
   readonly denominator: bigint
 }
 
-export interface Settings {
+export interface MethodSettings {
   /** How many answers the question has. */
   readonly answers: number
   /** Number of answers that can win. Default: 1. */
@@ -34,7 +34,7 @@ export interface Settings {
 }
 
 /** A tie that had to be broken: `answers` were tied, and the rule in `by` picked the answers in `chosen`. */
-export interface Tie {
+export interface BrokenTie {
   readonly answers: readonly number[]
   readonly chosen: readonly number[]
   /**
@@ -52,12 +52,12 @@ export interface Tie {
 }
 
 /** The maximum numbers of ballots that a count should not have, and that it lacks. */
-export interface Doubt {
+export interface BallotUncertainty {
   readonly tooMany: number
   readonly tooFew: number
 }
 
-export interface Outcome {
+export interface CountOutcome {
   readonly seats: number
   /** Number of ballots that the method can count. Every ballot is either valid, blank or invalid. */
   readonly valid: number
@@ -70,11 +70,11 @@ export interface Outcome {
    * never wins, so seats can stay empty.
    */
   readonly winners: readonly number[]
-  readonly ties: readonly Tie[]
+  readonly ties: readonly BrokenTie[]
 }
 
 /** The outcome of a method that puts all answers in an order. */
-export interface RankedOutcome extends Outcome {
+export interface RankedOutcome extends CountOutcome {
   /** Groups of equally ranked answers, best first, without the withdrawn answers. */
   readonly ranking: readonly (readonly number[])[]
 }

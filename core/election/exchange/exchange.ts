@@ -36,7 +36,7 @@ import { type AnyQuestion, isNumbers, type NumbersQuestion } from '../question-t
 import { compareCredentials } from '../roll.ts'
 
 /** The terms of an exchange, as its question states them. */
-export interface Exchange {
+export interface ExchangeTerms {
   /** The uuid of the election for which this exchange produces the roll. */
   readonly election: string
   /** The weight that every voter of this exchange gets. */
@@ -61,8 +61,8 @@ export interface Exchange {
 
 /** Whether the first exchange is the reserve for the second. Both must have the same weight and group. */
 export function isReserveOf(
-  one: Exchange,
-  { isReserve, weight, group }: Pick<Exchange, 'isReserve' | 'weight' | 'group'>,
+  one: ExchangeTerms,
+  { isReserve, weight, group }: Pick<ExchangeTerms, 'isReserve' | 'weight' | 'group'>,
 ): boolean {
   return one.isReserve && !isReserve && one.weight === weight && one.group === group
 }
@@ -78,14 +78,14 @@ const TEXT = 'Your public credential for the election'
 const ANSWER = 'credential'
 
 /** Builds the only question of an exchange. {@link exchangeIn} reads it. */
-export function exchangeQuestion(exchange: Exchange): NumbersQuestion {
+export function exchangeQuestion(exchange: ExchangeTerms): NumbersQuestion {
   const { election, weight, group, groups, isReserve: reserve, isLarge: large } = exchange
   const stated = { type: TYPE, election, weight: Number(weight), group, groups, reserve, large }
   return { type: 'NonHomomorphic', question: TEXT, answers: [ANSWER], extra: JSON.stringify(stated) }
 }
 
 /** Reads the terms of an exchange from an election's questions; undefined for an ordinary election. */
-export function exchangeIn(questions: readonly AnyQuestion[]): Exchange | undefined {
+export function exchangeIn(questions: readonly AnyQuestion[]): ExchangeTerms | undefined {
   const [question, ...others] = questions
   if (question === undefined || others.length > 0 || !isNumbers(question)) return undefined
   const { answers, extra } = question

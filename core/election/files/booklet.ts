@@ -3,8 +3,8 @@
  * of the pictures, followed by the pictures. The appearance says to which answers they belong. Like a
  * companion, a booklet has exactly one encoding.
  */
-import { concatAll, equalBytes, fromUtf8, type Refusal, type Result, utf8 } from '../../base/index.ts'
-import { checkedJson, fault, list, object, text, wholeNumber } from '../../base/json/index.ts'
+import { concatAll, equalBytes, fromUtf8, type CodedError, type Result, utf8 } from '../../base/index.ts'
+import { checkedJson, throwJsonError, list, object, text, wholeNumber } from '../../base/json/index.ts'
 import {
   type Appearance,
   MAX_BOOKLET_BYTES,
@@ -33,10 +33,10 @@ export function decodeBooklet(
   bytes: Uint8Array,
   { questions = [] }: Appearance,
   asked: readonly { readonly answers: readonly (string | readonly string[])[] }[],
-): Result<Booklet, Refusal<'file-invalid'>> {
+): Result<Booklet, CodedError<'file-invalid'>> {
   return checkedJson('file-invalid', () => {
     if (bytes.length > MAX_BOOKLET_BYTES)
-      fault('statements and pictures', 'have more than 2 MB altogether; leave some pictures out')
+      throwJsonError('statements and pictures', 'have more than 2 MB altogether; leave some pictures out')
     let at = bytes.indexOf(LINE_FEED) + 1
     const json: unknown = JSON.parse(fromUtf8(bytes.subarray(0, at)) ?? '')
     const fields = object(json, 'booklet', ['statements', 'translations', 'pictures'])
@@ -49,13 +49,13 @@ export function decodeBooklet(
       const start = at
       at += wholeNumber(size, where, [1, MAX_PICTURE_BYTES])
       const picture = decodePicture(bytes.slice(start, at))
-      return picture.ok ? picture.value : fault(where, picture.error.detail)
+      return picture.ok ? picture.value : throwJsonError(where, picture.error.detail)
     })
     const translations = translationsIn(fields.translations, statementIn)
     // Otherwise a booklet could translate the name of an answer, and so swap two candidates.
     const known = new Set(statements)
     if (Object.values(translations).some((texts) => Object.keys(texts).some((one) => !known.has(one))))
-      fault('booklet', 'translates a text that is no statement')
+      throwJsonError('booklet', 'translates a text that is no statement')
     const profiles = asked.map(({ answers }, i) =>
       answers.flat().map((_, answer) => ({
         ...(questions[i]?.statements?.includes(answer) && { statement: statements.shift()! }),
@@ -65,7 +65,7 @@ export function decodeBooklet(
     const booklet = { profiles, translations }
     return equalBytes(encodeBooklet(booklet), bytes)
       ? booklet
-      : fault('booklet', 'is not in its canonical form')
+      : throwJsonError('booklet', 'is not in its canonical form')
   })
 }
 
@@ -74,5 +74,5 @@ export function statementIn(json: unknown, where: string): string {
   const statement = text(json, where)
   return statement.length >= 1 && statement.length <= MAX_STATEMENT_LENGTH
     ? statement
-    : fault(where, `has ${statement.length} characters; a statement has 1 to ${MAX_STATEMENT_LENGTH}`)
+    : throwJsonError(where, `has ${statement.length} characters; a statement has 1 to ${MAX_STATEMENT_LENGTH}`)
 }

@@ -3,7 +3,7 @@
  * parts that a still picture needs are allowed: a JPEG (ITU T.81, annex B) has one baseline frame and one
  * scan, and a PNG has no chunk for animation or metadata.
  */
-import { ok, type Refusal, type Result, refuse, toBase64 } from '../../base/index.ts'
+import { ok, type CodedError, type Result, refuse, toBase64 } from '../../base/index.ts'
 import { MAX_PICTURE_BYTES, MAX_PICTURE_SIDE } from '../rules/index.ts'
 import type { Picture } from './types.ts'
 
@@ -21,7 +21,7 @@ const JPEG = {
 const JFIF_LENGTH = 16
 
 /** Returns a picture's type and size. Refuses all other formats, and too many bytes or pixels. */
-export function decodePicture(bytes: Uint8Array): Result<Picture, Refusal<'file-invalid'>> {
+export function decodePicture(bytes: Uint8Array): Result<Picture, CodedError<'file-invalid'>> {
   if (bytes.length > MAX_PICTURE_BYTES)
     return refuse('file-invalid', `a picture has more than ${MAX_PICTURE_BYTES} bytes`)
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)

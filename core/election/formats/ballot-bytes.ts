@@ -4,7 +4,7 @@
  * two forms apart. The larger size of JSON is acceptable, because such ballots are rare, and a ranking takes
  * only 700 bytes.
  */
-import { fromUtf8, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
+import { fromUtf8, type CodedError, type Result, refuse, utf8 } from '../../base/index.ts'
 import { MAX_BALLOT_BYTES } from '../limits.ts'
 import { type AnyBallot, isHomomorphicBallot } from '../question-types.ts'
 import { anyBallotJson, parseAnyBallot } from './ballot-json.ts'
@@ -29,7 +29,7 @@ export function isJsonBallot(bytes: Uint8Array): boolean {
  * Decodes a ballot, and refuses any encoding except the one that `encodeAnyBallot` writes. Points and proofs
  * are not verified. Never throws. The bytes must not change afterwards.
  */
-export function decodeAnyBallot(bytes: Uint8Array): Result<AnyBallot, Refusal<'ballot-malformed'>> {
+export function decodeAnyBallot(bytes: Uint8Array): Result<AnyBallot, CodedError<'ballot-malformed'>> {
   if (!isJsonBallot(bytes)) return decodeBallot(bytes)
   if (bytes.length > MAX_BALLOT_BYTES)
     return refuse('ballot-malformed', `${bytes.length} bytes, at most ${MAX_BALLOT_BYTES}`)

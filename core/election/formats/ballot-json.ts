@@ -6,7 +6,7 @@
  * A parsed ballot therefore omits this field, and the writer recomputes it. JSON with a wrong `hash` is
  * refused as not canonical.
  */
-import { equalBytes, ok, type Refusal, type Result, refuse, toBase64, utf8 } from '../../base/index.ts'
+import { equalBytes, ok, type CodedError, type Result, refuse, toBase64, utf8 } from '../../base/index.ts'
 import { POINT_BYTES, sha256 } from '../../crypto/index.ts'
 import { MAX_BALLOT_JSON, MAX_CHOICES, MAX_QUESTIONS, MAX_UUID_LENGTH } from '../limits.ts'
 import {
@@ -62,7 +62,7 @@ interface BallotForm<A> {
   readonly unsigned: Shape<UnsignedOf<A>>
   write(ballot: SignedOf<A>): string
   /** Parses canonical JSON. Points and proofs are not verified. */
-  parse(json: string): Result<SignedOf<A>, Refusal<'ballot-malformed'>>
+  parse(json: string): Result<SignedOf<A>, CodedError<'ballot-malformed'>>
 }
 
 const SIGNATURE = ',"signature":'
@@ -157,7 +157,7 @@ export function anyBallotJson(ballot: AnyBallot): string {
 }
 
 /** Parses a ballot from its canonical JSON. Its points and proofs are not verified. */
-export function parseAnyBallot(json: string): Result<AnyBallot, Refusal<'ballot-malformed'>> {
+export function parseAnyBallot(json: string): Result<AnyBallot, CodedError<'ballot-malformed'>> {
   return formOfAny().parse(json)
 }
 
@@ -167,7 +167,7 @@ export function unsignedAnyBallotJson(ballot: UnsignedAnyBallot): string {
 }
 
 /** Parses the canonical JSON of a ballot without its signature. Its points and proofs are not verified. */
-export function parseUnsignedAnyBallot(json: string): Result<UnsignedAnyBallot, Refusal<'ballot-malformed'>> {
+export function parseUnsignedAnyBallot(json: string): Result<UnsignedAnyBallot, CodedError<'ballot-malformed'>> {
   return decodeJson(formOfAny().unsigned, json, MAX_BALLOT_JSON, 'ballot-malformed')
 }
 
@@ -192,7 +192,7 @@ export function unsignedBallotJson(ballot: UnsignedBallot): string {
 }
 
 /** Parses the canonical JSON of a ballot without its signature. Its points and proofs are not verified. */
-export function parseUnsignedBallot(json: string): Result<UnsignedBallot, Refusal<'ballot-malformed'>> {
+export function parseUnsignedBallot(json: string): Result<UnsignedBallot, CodedError<'ballot-malformed'>> {
   return decodeJson(FORM.unsigned, json, MAX_BALLOT_JSON, 'ballot-malformed')
 }
 
@@ -212,7 +212,7 @@ export function signatureText(ballot: UnsignedAnyBallot): string {
 /** Parses a ballot from its canonical JSON. Its points and proofs are not verified. */
 export function parseBallot(
   json: string,
-): Result<Ballot, Refusal<'ballot-malformed' | 'question-type-unsupported'>> {
+): Result<Ballot, CodedError<'ballot-malformed' | 'question-type-unsupported'>> {
   const ballot = FORM.parse(json)
   const type = ballot.ok ? undefined : unsupportedAnswer(parseJson(json, MAX_BALLOT_JSON))
   return type === undefined

@@ -14,10 +14,10 @@
  */
 import {
   fromUtf8,
-  lazily,
+  lazyProperties,
   littleEndian,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   utf8,
@@ -97,7 +97,7 @@ function writeProofs(view: DataView, from: number, proofs: readonly Proof[]): vo
  * This function does not use the SSZ library, whose decoder was too slow: it was the second-largest cost per
  * ballot, after verifying the proofs.
  */
-export function decodeBallot(bytes: Uint8Array): Result<Ballot, Refusal<'ballot-malformed'>> {
+export function decodeBallot(bytes: Uint8Array): Result<Ballot, CodedError<'ballot-malformed'>> {
   if (bytes.length > MAX_BALLOT_BYTES)
     return refuse('ballot-malformed', `${bytes.length} bytes, at most ${MAX_BALLOT_BYTES}`)
   if (bytes.length < FIXED_BYTES)
@@ -129,12 +129,12 @@ export function uuidBytesOf(bytes: Uint8Array): Uint8Array | undefined {
   return end > FIXED_BYTES && end <= bytes.length ? bytes.subarray(FIXED_BYTES, end) : undefined
 }
 
-const withSignature = lazily<Pick<Ballot, 'signature'>>('signature')
+const withSignature = lazyProperties<Pick<Ballot, 'signature'>>('signature')
 type Proofs = Required<Omit<EncryptedAnswer, 'choices'>>
-const withProofs = lazily<Omit<Proofs, 'blankProof'>>('individualProofs', 'overallProof')
-const withBlankProofs = lazily<Proofs>('individualProofs', 'overallProof', 'blankProof')
+const withProofs = lazyProperties<Omit<Proofs, 'blankProof'>>('individualProofs', 'overallProof')
+const withBlankProofs = lazyProperties<Proofs>('individualProofs', 'overallProof', 'blankProof')
 
-type Fault = typeof MISSHAPEN | typeof UNREDUCED
+type DecodeFailure = typeof MISSHAPEN | typeof UNREDUCED
 const MISSHAPEN = 'the offsets or lengths of its answers are wrong'
 const UNREDUCED = 'a scalar is not reduced modulo the order'
 
@@ -146,7 +146,7 @@ interface Source {
 /**
  * Reads the SSZ list of answers, which consists of the answers' offsets followed by the answers without gaps.
  */
-function readAnswers(source: Source, from: number, to: number): readonly EncryptedAnswer[] | Fault {
+function readAnswers(source: Source, from: number, to: number): readonly EncryptedAnswer[] | DecodeFailure {
   if (from === to) return []
   if (to - from < 4) return MISSHAPEN
   const { view } = source
@@ -166,7 +166,7 @@ function readAnswers(source: Source, from: number, to: number): readonly Encrypt
   return answers
 }
 
-function readAnswer({ bytes, view }: Source, from: number, to: number): EncryptedAnswer | Fault {
+function readAnswer({ bytes, view }: Source, from: number, to: number): EncryptedAnswer | DecodeFailure {
   if (to - from < FIXED_ANSWER_BYTES || view.getUint32(from, true) !== FIXED_ANSWER_BYTES) return MISSHAPEN
   const choicesAt = from + FIXED_ANSWER_BYTES
   const overallAt = from + view.getUint32(from + 4, true)

@@ -1,5 +1,5 @@
 /** Encodes and decodes the compact (SSZ) form of partial decryptions. */
-import { type Refusal, type Result, refuse } from '../../base/index.ts'
+import { type CodedError, type Result, refuse } from '../../base/index.ts'
 import {
   BYTES32,
   codecOf,
@@ -7,26 +7,26 @@ import {
   converted,
   fixedBytes,
   listOf,
-  type Schema,
-  Unreadable,
+  type SszSchema,
+  SszDecodeError,
 } from '../../base/ssz/index.ts'
-import { decodeProof, type Encode, encodeProof, PROOF_BYTES } from '../compact.ts'
+import { decodeProof, type CompactEncode, encodeProof, PROOF_BYTES } from '../compact.ts'
 import { MAX_CHOICES, MAX_DECRYPTION_BYTES, MAX_QUESTIONS } from '../limits.ts'
 import type { PartialDecryption, Proof } from '../types.ts'
 
-const PROOF: Schema<Proof> = converted(fixedBytes(PROOF_BYTES), encodeProof, (bytes) => {
+const PROOF: SszSchema<Proof> = converted(fixedBytes(PROOF_BYTES), encodeProof, (bytes) => {
   const proof = decodeProof(bytes)
-  if (proof === undefined) throw new Unreadable('a scalar is not reduced modulo the order')
+  if (proof === undefined) throw new SszDecodeError('a scalar is not reduced modulo the order')
   return proof
 })
-const table = <V>(element: Schema<V>): Schema<readonly (readonly V[])[]> =>
+const table = <V>(element: SszSchema<V>): SszSchema<readonly (readonly V[])[]> =>
   listOf(listOf(element, MAX_CHOICES), MAX_QUESTIONS)
 const CODEC = codecOf(
   container<PartialDecryption>({ factors: table(BYTES32), proofs: table(PROOF) }),
   MAX_DECRYPTION_BYTES,
 )
 
-export const encodePartialDecryption: Encode<PartialDecryption> = CODEC.encode
+export const encodePartialDecryption: CompactEncode<PartialDecryption> = CODEC.encode
 
 /**
  * Decodes a partial decryption, and checks that its scalars are less than the group order. Checks neither its
@@ -34,7 +34,7 @@ export const encodePartialDecryption: Encode<PartialDecryption> = CODEC.encode
  */
 export function decodePartialDecryption(
   bytes: Uint8Array,
-): Result<PartialDecryption, Refusal<'decryption-malformed'>> {
+): Result<PartialDecryption, CodedError<'decryption-malformed'>> {
   const decoded = CODEC.decode(bytes)
   return decoded.ok ? decoded : refuse('decryption-malformed', decoded.error.detail)
 }

@@ -1,5 +1,5 @@
 /** Parses and creates elections with questions of any type (specification 4.10). */
-import { assert, type Refusal, type Result } from '../../base/index.ts'
+import { assert, type CodedError, type Result } from '../../base/index.ts'
 import { electionJson, parseElectionWith } from '../election.ts'
 import type { AnyElection, AnyQuestion } from '../question-types.ts'
 import type { ElectionParameters } from '../types.ts'
@@ -11,7 +11,7 @@ import { anyQuestionsShape, readAnyQuestions } from './questions-json.ts'
  */
 export function parseAnyElection(
   json: string,
-): Result<AnyElection, Refusal<'election-malformed' | 'questions-invalid'>> {
+): Result<AnyElection, CodedError<'election-malformed' | 'questions-invalid'>> {
   return parseElectionWith(anyQuestionsShape(), readAnyQuestions, json)
 }
 

@@ -8,7 +8,7 @@ import type { Proof } from '../types.ts'
 import {
   leafShape,
   mappedShape,
-  noteFault,
+  noteError,
   objectShape,
   QUOTE,
   type Shape,
@@ -30,7 +30,7 @@ export const scalarShape: Shape<bigint> = shapeOf({
     const isQuoted = text.charCodeAt(at) === QUOTE && text.charCodeAt(end) === QUOTE
     const isShortest = end === start + 1 || (end > start && text.charCodeAt(start) !== ZERO)
     const value = isQuoted && isShortest ? BigInt(text.slice(start, end)) : ORDER
-    if (value >= ORDER) return noteFault(cursor, 'a scalar in decimal, reduced modulo the order')
+    if (value >= ORDER) return noteError(cursor, 'a scalar in decimal, reduced modulo the order')
     cursor.at = end + 1
     return value
   },
@@ -44,7 +44,7 @@ export function hexShape(length: number): Shape<Uint8Array> {
       const end = at + 1 + 2 * length
       const isQuoted = text.charCodeAt(at) === QUOTE && text.charCodeAt(end) === QUOTE
       const bytes = isQuoted ? hexAt(text, at + 1, length) : undefined
-      if (bytes === undefined) return noteFault(cursor, `${2 * length} lower-case hexadecimal digits`)
+      if (bytes === undefined) return noteError(cursor, `${2 * length} lower-case hexadecimal digits`)
       cursor.at = end + 1
       return bytes
     },
@@ -74,7 +74,7 @@ export const pointShape: Shape<Point> = shapeOf({
     const bytes = encodedPointShape.scan(cursor)
     if (bytes === undefined) return undefined
     const point = decodePoint(bytes)
-    return point.ok ? point.value : noteFault(cursor, `a point of the group (${point.error.code})`)
+    return point.ok ? point.value : noteError(cursor, `a point of the group (${point.error.code})`)
   },
   write: (point) => encodedPointShape.write(encodePoint(point)),
 })

@@ -17,9 +17,9 @@
  * lower case. All other characters are unescaped, including `/`, U+2028 and characters outside the Basic
  * Multilingual Plane. A lone surrogate has no UTF-8 form and is refused.
  */
-import { ok, type Refusal, type Result, refuse } from '../../base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../base/index.ts'
 
-export interface Cursor {
+export interface JsonCursor {
   readonly text: string
   at: number
   /** The first fault: the path of the faulty value, and a description of what was expected there. */
@@ -31,13 +31,13 @@ export interface Shape<T> {
    * Reads a value in its canonical form at the cursor, and moves the cursor past the value. On failure,
    * returns undefined and records the reason in `cursor.fault`.
    */
-  scan(cursor: Cursor): T | undefined
+  scan(cursor: JsonCursor): T | undefined
   write(value: T): string
   /**
    * Reads a value from already parsed JSON, in which object fields may have any order. `path` names the value
    * in a refusal.
    */
-  read(json: unknown, path: string): Result<T, Refusal<'json-malformed'>>
+  read(json: unknown, path: string): Result<T, CodedError<'json-malformed'>>
   /** Puts the fields of parsed JSON into the order of the specification. */
   arrange(json: unknown): unknown
 }
@@ -49,24 +49,24 @@ export function shapeOf<T>({
   arrange = (json) => json,
 }: Pick<Shape<T>, 'scan' | 'write'> & Partial<Pick<Shape<T>, 'arrange'>>): Shape<T> {
   const read: Shape<T>['read'] = (json, path) => {
-    const cursor: Cursor = { text: json === undefined ? '' : jsonString(arrange(json)), at: 0 }
+    const cursor: JsonCursor = { text: json === undefined ? '' : jsonString(arrange(json)), at: 0 }
     const value = scan(cursor)
     return value !== undefined && cursor.at === cursor.text.length
       ? ok(value)
-      : faultAt(cursor, path, 'json-malformed')
+      : errorAt(cursor, path, 'json-malformed')
   }
   return { scan, write, read, arrange }
 }
 
-function faultAt<C extends string>({ fault }: Cursor, start: string, code: C): Result<never, Refusal<C>> {
+function errorAt<C extends string>({ fault }: JsonCursor, start: string, code: C): Result<never, CodedError<C>> {
   const { path = '', expected = 'canonical JSON' } = fault ?? {}
   return refuse(code, `${(start + path).replace(/^\./, '') || 'the value'} is not ${expected}`)
 }
 
-export type Shaped<S> = S extends Shape<infer T> ? T : never
+export type ShapedValue<S> = S extends Shape<infer T> ? T : never
 
 /** A field that is optional, or that has a different name in the JSON than in the code. */
-export interface Field<T, IsOptional extends boolean> {
+export interface JsonField<T, IsOptional extends boolean> {
   readonly shape: Shape<T>
   readonly isOptional: IsOptional
   readonly key: string | undefined
@@ -77,11 +77,11 @@ interface OptionalField<T> {
   readonly optional: Shape<T>
 }
 
-type Fields = Readonly<Record<string, Shape<unknown> | Field<unknown, boolean> | OptionalField<unknown>>>
+type Fields = Readonly<Record<string, Shape<unknown> | JsonField<unknown, boolean> | OptionalField<unknown>>>
 type OptionalKeys<F extends Fields> = {
-  [K in keyof F]: F[K] extends Field<unknown, true> | OptionalField<unknown> ? K : never
+  [K in keyof F]: F[K] extends JsonField<unknown, true> | OptionalField<unknown> ? K : never
 }[keyof F]
-type ValueOf<F> = F extends Field<infer T, boolean> | OptionalField<infer T> ? T : Shaped<F>
+type ValueOf<F> = F extends JsonField<infer T, boolean> | OptionalField<infer T> ? T : ShapedValue<F>
 type ObjectOf<F extends Fields> = {
   readonly [K in Exclude<keyof F, OptionalKeys<F>>]: ValueOf<F[K]>
 } & { readonly [K in OptionalKeys<F>]?: ValueOf<F[K]> }
@@ -99,7 +99,7 @@ export function decodeJson<T, C extends string = 'json-malformed'>(
   text: string,
   maxLength: number,
   code: C = 'json-malformed' as C,
-): Result<T, Refusal<C>> {
+): Result<T, CodedError<C>> {
   if (text.length > maxLength) return refuse(code, `${text.length} characters, at most ${maxLength}`)
   return scanWhole(shape, { text, at: 0 }, code)
 }
@@ -107,15 +107,15 @@ export function decodeJson<T, C extends string = 'json-malformed'>(
 /** Scans a value that must reach to the end of the cursor's text. */
 export function scanWhole<T, C extends string>(
   shape: Shape<T>,
-  cursor: Cursor,
+  cursor: JsonCursor,
   code: C,
-): Result<T, Refusal<C>> {
+): Result<T, CodedError<C>> {
   const value = shape.scan(cursor)
   if (value !== undefined)
     return cursor.at === cursor.text.length
       ? ok(value)
       : refuse(code, 'not the canonical JSON: more text follows it')
-  return faultAt(cursor, '', code)
+  return errorAt(cursor, '', code)
 }
 
 /**
@@ -144,12 +144,12 @@ export function isWellFormed(text: string): boolean {
   return !/[\ud800-\udfff]/u.test(text)
 }
 
-export function noteFault(cursor: Cursor, expected: string): undefined {
+export function noteError(cursor: JsonCursor, expected: string): undefined {
   cursor.fault ??= { path: '', expected }
 }
 
 /** Scans one field or element of a value. On failure, prepends `name` to the fault's path. */
-export function scanPart<T>(shape: Shape<T>, cursor: Cursor, name: string | number): T | undefined {
+export function scanPart<T>(shape: Shape<T>, cursor: JsonCursor, name: string | number): T | undefined {
   const value = shape.scan(cursor)
   if (value === undefined && cursor.fault !== undefined)
     cursor.fault.path = (typeof name === 'number' ? `[${name}]` : `.${name}`) + cursor.fault.path
@@ -157,7 +157,7 @@ export function scanPart<T>(shape: Shape<T>, cursor: Cursor, name: string | numb
 }
 
 /** Moves the cursor past `expected` if that text comes next. Returns whether the cursor moved. */
-export function skip(cursor: Cursor, expected: string): boolean {
+export function skip(cursor: JsonCursor, expected: string): boolean {
   if (!cursor.text.startsWith(expected, cursor.at)) return false
   cursor.at += expected.length
   return true
@@ -172,12 +172,12 @@ export function leafShape<T>(
   read: (json: unknown) => T | undefined,
   write: (value: T) => string,
 ): Shape<T> {
-  const scan = (cursor: Cursor): T | undefined => {
+  const scan = (cursor: JsonCursor): T | undefined => {
     const token = cursor.text.slice(cursor.at, endOfLeaf(cursor))
     const json = parseJson(token, token.length)
     const value = json === undefined ? undefined : read(json)
-    if (value === undefined) return noteFault(cursor, expected)
-    if (write(value) !== token) return noteFault(cursor, 'written in its only form')
+    if (value === undefined) return noteError(cursor, expected)
+    if (write(value) !== token) return noteError(cursor, 'written in its only form')
     cursor.at += token.length
     return value
   }
@@ -185,7 +185,7 @@ export function leafShape<T>(
 }
 
 /** Finds the end of the string, number or keyword (such as `true`) that begins at the cursor. */
-export function endOfLeaf({ text, at }: Cursor): number {
+export function endOfLeaf({ text, at }: JsonCursor): number {
   let end = at + 1
   if (text.charCodeAt(at) !== QUOTE) {
     while (end < text.length && !NUMBER_ENDS.includes(text.charAt(end))) end += 1
@@ -240,16 +240,16 @@ export function arrayShape<T>(element: Shape<T>, max: number, min = 0): Shape<re
   return shapeOf({
     arrange: (json) => (Array.isArray(json) ? json.map(element.arrange) : json),
     scan: (cursor) => {
-      if (!skip(cursor, '[')) return noteFault(cursor, expected)
+      if (!skip(cursor, '[')) return noteError(cursor, expected)
       const values: T[] = []
       while (!skip(cursor, ']')) {
         if (values.length === max || (values.length > 0 && !skip(cursor, ',')))
-          return noteFault(cursor, expected)
+          return noteError(cursor, expected)
         const value = scanPart(element, cursor, values.length)
         if (value === undefined) return undefined
         values.push(value)
       }
-      return values.length < min ? noteFault(cursor, expected) : values
+      return values.length < min ? noteError(cursor, expected) : values
     },
     write: (values) => {
       let text = ''
@@ -262,22 +262,22 @@ export function arrayShape<T>(element: Shape<T>, max: number, min = 0): Shape<re
 export function pairShape<A, B>(first: Shape<A>, second: Shape<B>): Shape<readonly [A, B]> {
   return shapeOf({
     scan: (cursor) => {
-      if (!skip(cursor, '[')) return noteFault(cursor, 'a pair')
+      if (!skip(cursor, '[')) return noteError(cursor, 'a pair')
       const a = scanPart(first, cursor, 0)
       if (a === undefined) return undefined
       const b = skip(cursor, ',') ? scanPart(second, cursor, 1) : undefined
-      return b !== undefined && skip(cursor, ']') ? [a, b] : noteFault(cursor, 'a pair')
+      return b !== undefined && skip(cursor, ']') ? [a, b] : noteError(cursor, 'a pair')
     },
     write: ([a, b]) => `[${first.write(a)},${second.write(b)}]`,
   })
 }
 
-export function named<T>(key: string, shape: Shape<T>): Field<T, false> {
+export function named<T>(key: string, shape: Shape<T>): JsonField<T, false> {
   return { shape, isOptional: false, key }
 }
 
 /** Declares a field that may be absent. `null` does not count as absent. */
-export function optional<T>(shape: Shape<T>, key?: string): Field<T, true> {
+export function optional<T>(shape: Shape<T>, key?: string): JsonField<T, true> {
   return { shape, isOptional: true, key }
 }
 
@@ -300,20 +300,20 @@ export function objectShape<F extends Fields>(fields: F): Shape<ObjectOf<F>> {
       }
     },
     scan: (cursor) => {
-      if (!skip(cursor, '{')) return noteFault(cursor, expected)
+      if (!skip(cursor, '{')) return noteError(cursor, expected)
       const values: Record<string, unknown> = {}
       let comma = ''
       for (const { name, key, before, shape, isOptional } of all) {
         if (!skip(cursor, comma + before)) {
           if (isOptional) continue
-          return noteFault(cursor, expected)
+          return noteError(cursor, expected)
         }
         const value = scanPart(shape, cursor, key)
         if (value === undefined) return undefined
         values[name] = value
         comma = ','
       }
-      return skip(cursor, '}') ? (values as ObjectOf<F>) : noteFault(cursor, expected)
+      return skip(cursor, '}') ? (values as ObjectOf<F>) : noteError(cursor, expected)
     },
     write: (object) => {
       const values = object as Readonly<Record<string, unknown>>
@@ -346,7 +346,7 @@ export function mappedShape<J, T>(
     arrange: shape.arrange,
     scan: (cursor) => {
       const json = shape.scan(cursor)
-      return json === undefined ? undefined : (to(json) ?? noteFault(cursor, expected))
+      return json === undefined ? undefined : (to(json) ?? noteError(cursor, expected))
     },
     write: (value) => shape.write(from(value)),
   })
@@ -355,8 +355,8 @@ export function mappedShape<J, T>(
 /** Builds the shape `["Tag", value]`, in which the tag selects the shape of the value. */
 export function taggedShape<F extends Readonly<Record<string, Shape<unknown>>>>(
   tags: F,
-): Shape<{ readonly [K in keyof F & string]: readonly [K, Shaped<F[K]>] }[keyof F & string]> {
-  type Tagged = { readonly [K in keyof F & string]: readonly [K, Shaped<F[K]>] }[keyof F & string]
+): Shape<{ readonly [K in keyof F & string]: readonly [K, ShapedValue<F[K]>] }[keyof F & string]> {
+  type Tagged = { readonly [K in keyof F & string]: readonly [K, ShapedValue<F[K]>] }[keyof F & string]
   const pairs = Object.entries(tags).map(([tag, shape]) => ({
     tag,
     pair: pairShape(literalShape(tag), shape),
@@ -366,7 +366,7 @@ export function taggedShape<F extends Readonly<Record<string, Shape<unknown>>>>(
     scan: (cursor) => {
       const found = pairs.find(({ tag }) => cursor.text.startsWith(`["${tag}"`, cursor.at))
       return found === undefined
-        ? noteFault(cursor, expected)
+        ? noteError(cursor, expected)
         : (found.pair.scan(cursor) as Tagged | undefined)
     },
     write: ([tag, value]) => `["${tag}",${tags[tag]!.write(value)}]`,

@@ -6,7 +6,7 @@
  * able to answer a draft's questions. For example, each list in a `Lists` question needs a candidate, because
  * voters choose a list and at least one of its candidates.
  */
-import { type Refusal, type Result, refuse } from '../../base/index.ts'
+import { type CodedError, type Result, refuse } from '../../base/index.ts'
 import { MAX_CHOICES, MAX_EXTRA_LENGTH, MAX_NUMBERS, MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../limits.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
 import { choiceCost, questionOf, questionShape, withinLimits, writtenQuestion } from '../questions.ts'
@@ -94,7 +94,7 @@ export function questionIn(json: string): AnyQuestion | undefined {
 /** Parses the questions of a draft from JSON values in Belenios' form, with their fields in any order. */
 export function parseAnyQuestions(
   json: unknown,
-): Result<readonly AnyQuestion[], Refusal<'questions-invalid'>> {
+): Result<readonly AnyQuestion[], CodedError<'questions-invalid'>> {
   try {
     const read = anyQuestionsShape().read(json, 'questions')
     return read.ok ? checkAnyQuestions(read.value) : refuse('questions-invalid', read.error.detail)
@@ -106,17 +106,17 @@ export function parseAnyQuestions(
 /** Checks that voters can answer the questions of a draft, and that the questions are within the limits. */
 export function checkAnyQuestions(
   questions: readonly AnyQuestion[],
-): Result<readonly AnyQuestion[], Refusal<'questions-invalid'>> {
+): Result<readonly AnyQuestion[], CodedError<'questions-invalid'>> {
   for (const [index, question] of questions.entries()) {
-    const problem = draftProblem(question)
-    if (problem !== undefined) return refuse('questions-invalid', `question ${index + 1} ${problem}`)
+    const error = draftError(question)
+    if (error !== undefined) return refuse('questions-invalid', `question ${index + 1} ${error}`)
   }
   return questions.length === 0
     ? refuse('questions-invalid', 'an election has at least one question')
     : readAnyQuestions(questions)
 }
 
-function draftProblem(question: AnyQuestion): string | undefined {
+function draftError(question: AnyQuestion): string | undefined {
   if (isNumbers(question)) return undefined
   if (isLists(question)) {
     const empty = question.answers.find((list) => list.length < 2)
@@ -131,7 +131,7 @@ function draftProblem(question: AnyQuestion): string | undefined {
 /** Checks that each question of an archive has answers, and that the questions are within the limits. */
 export function readAnyQuestions(
   questions: readonly AnyQuestion[],
-): Result<readonly AnyQuestion[], Refusal<'questions-invalid'>> {
+): Result<readonly AnyQuestion[], CodedError<'questions-invalid'>> {
   for (const [index, question] of questions.entries())
     if (isNumbers(question) && question.answers.length > MAX_NUMBERS)
       return refuse(

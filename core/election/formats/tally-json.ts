@@ -2,7 +2,7 @@
  * Reads and writes the JSON of tallies, decryptions and results, for questions of any type (specification
  * 4.18 to 4.21).
  */
-import { ok, type Refusal, type Result } from '../../base/index.ts'
+import { ok, type CodedError, type Result } from '../../base/index.ts'
 import { MAX_ARCHIVE_TEXT_BYTES, MAX_TOTAL_WEIGHT } from '../limits.ts'
 import { encodeRow } from '../numbers/tally.ts'
 import { type AnyQuestion, isNumbers } from '../question-types.ts'
@@ -16,13 +16,13 @@ type Questions = readonly AnyQuestion[]
 type Rows<T> = readonly (readonly T[])[]
 
 /** The plaintext of one ciphertext: either the vote count for a choice, or one voter's ranks or grades. */
-export type Decrypted = bigint | readonly number[]
+export type DecryptedValue = bigint | readonly number[]
 
 /**
  * A result, with a row for each question. Rankings and grades are in the order of the last shuffle, so they
  * cannot be linked to voters.
  */
-export type AnyResult = Rows<Decrypted>
+export type AnyResult = Rows<DecryptedValue>
 
 const tallyShape = (questions: Questions): Shape<Rows<EncodedCiphertext>> =>
   rowsShape(questions, () => ciphertextShape)
@@ -49,14 +49,14 @@ export function anyDecryptionJson(questions: Questions, decryption: PartialDecry
 
 const resultShape = (questions: Questions): Shape<{ readonly result: AnyResult }> =>
   objectShape({
-    result: rowsShape<Decrypted>(questions, (question) => {
+    result: rowsShape<DecryptedValue>(questions, (question) => {
       if (!isNumbers(question)) return decryptedShape(naturalShape(MAX_TOTAL_WEIGHT))
       const { length } = question.answers
       return decryptedShape(arrayShape(integerShape(0, 255), length, length))
     }),
   })
 
-const decryptedShape = <T extends Decrypted>(shape: Shape<T>): Shape<Decrypted> =>
+const decryptedShape = <T extends DecryptedValue>(shape: Shape<T>): Shape<DecryptedValue> =>
   shapeOf({ scan: shape.scan, write: (value) => shape.write(value as T) })
 
 export function anyResultJson(questions: Questions, result: AnyResult): string {
@@ -66,7 +66,7 @@ export function anyResultJson(questions: Questions, result: AnyResult): string {
 export function parseAnyResult(
   questions: Questions,
   json: string,
-): Result<AnyResult, Refusal<'result-malformed'>> {
+): Result<AnyResult, CodedError<'result-malformed'>> {
   const result = decodeJson(resultShape(questions), json, MAX_ARCHIVE_TEXT_BYTES, 'result-malformed')
   return result.ok ? ok(result.value.result) : result
 }

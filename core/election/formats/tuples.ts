@@ -1,5 +1,5 @@
 /** Defines the shape of a tuple: a JSON array in which each position has its own shape. */
-import { type Cursor, noteFault, type Shape, scanPart, shapeOf, skip } from './json.ts'
+import { type JsonCursor, noteError, type Shape, scanPart, shapeOf, skip } from './json.ts'
 
 /** Builds the shape of an array with one value of each shape, in order. */
 export function tupleShape<T extends readonly unknown[]>(
@@ -9,16 +9,16 @@ export function tupleShape<T extends readonly unknown[]>(
 ): Shape<T> {
   const all: readonly Shape<unknown>[] = shapes
   const expected = `an array of ${all.length} elements`
-  const scan = (cursor: Cursor): T | undefined => {
-    if (!skip(cursor, '[')) return noteFault(cursor, expected)
+  const scan = (cursor: JsonCursor): T | undefined => {
+    if (!skip(cursor, '[')) return noteError(cursor, expected)
     const values: unknown[] = []
     for (const [index, shape] of all.entries()) {
-      if (index > 0 && !skip(cursor, ',')) return noteFault(cursor, expected)
+      if (index > 0 && !skip(cursor, ',')) return noteError(cursor, expected)
       const value = scanPart(shape, cursor, index)
       if (value === undefined) return undefined
       values.push(value)
     }
-    return skip(cursor, ']') ? (values as readonly unknown[] as T) : noteFault(cursor, expected)
+    return skip(cursor, ']') ? (values as readonly unknown[] as T) : noteError(cursor, expected)
   }
   return shapeOf({ scan, write: (values) => `[${values.map((value, i) => all[i]!.write(value)).join(',')}]` })
 }

@@ -1,5 +1,5 @@
 /** Defines the shape of a JSON value that may have any content and is kept exactly as it was written. */
-import { type Cursor, endOfLeaf, noteFault, parseJson, QUOTE, type Shape, shapeOf } from './json.ts'
+import { type JsonCursor, endOfLeaf, noteError, parseJson, QUOTE, type Shape, shapeOf } from './json.ts'
 
 const OPENING = '[{'
 const CLOSING = ']}'
@@ -13,7 +13,7 @@ export function verbatimShape(maxLength: number): Shape<string> {
     scan: (cursor) => {
       const text = cursor.text.slice(cursor.at, endOfValue(cursor))
       if (text.length > maxLength || parseJson(text, maxLength) === undefined)
-        return noteFault(cursor, `a JSON value of at most ${maxLength} characters`)
+        return noteError(cursor, `a JSON value of at most ${maxLength} characters`)
       cursor.at += text.length
       return text
     },
@@ -21,7 +21,7 @@ export function verbatimShape(maxLength: number): Shape<string> {
   })
 }
 
-function endOfValue({ text, at }: Cursor): number {
+function endOfValue({ text, at }: JsonCursor): number {
   if (!OPENING.includes(text.charAt(at))) return endOfLeaf({ text, at })
   let depth = 0
   for (let next = at; next < text.length; ) {

@@ -11,14 +11,14 @@ import {
   type Random,
   randomScalar,
 } from '../../crypto/index.ts'
-import { draftDisjunction, type Witness } from '../disjunction.ts'
+import { draftDisjunction, type BranchWitness } from '../disjunction.ts'
 import { encryptionOf, sumOfSecrets } from '../encryption.ts'
 import { choiceCount } from '../questions.ts'
 import type { EncryptedAnswer, Question } from '../types.ts'
 import { answerOf, answerStatements, firstCounted, statementTexts } from './proofs.ts'
 
 /** Says why an answer is not allowed; undefined if the answer is allowed. */
-export function choicesProblem(question: Question, answer: readonly number[]): string | undefined {
+export function choicesError(question: Question, answer: readonly number[]): string | undefined {
   const choices = choiceCount(question)
   if (answer.length !== choices)
     return `${answer.length} numbers for ${choices} choices${question.blank ? ', blank first' : ''}`
@@ -44,7 +44,7 @@ export function encryptChoices(
   const choices = answer.map((plaintext) => ({ plaintext, randomness: randomScalar(random) }))
   const sum = sumOfSecrets(choices.slice(firstCounted(question)))
   const drafts = answerStatements(question).map(({ branches }) => {
-    const witnesses = branches.map(({ of, value }): Witness => {
+    const witnesses = branches.map(({ of, value }): BranchWitness => {
       return { ...(of === 'sum' ? sum : choices[of]!), value }
     })
     const truth = witnesses.findIndex(({ plaintext, value }) => plaintext === value)

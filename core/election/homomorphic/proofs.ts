@@ -12,7 +12,7 @@ import type { EncodedCiphertext, EncryptedAnswer, Proof, Question } from '../typ
  * One branch of a proof: the claim that a ciphertext encrypts `value`. `of` is the index of a choice, or
  * "sum" for the sum of all choices except the blank vote.
  */
-export interface Branch {
+export interface ProofBranch {
   readonly of: number | 'sum'
   readonly value: number
 }
@@ -23,7 +23,7 @@ export interface Branch {
 export interface AnswerStatement {
   readonly proof: 'individual' | 'overall' | 'blank'
   readonly choice?: number
-  readonly branches: readonly Branch[]
+  readonly branches: readonly ProofBranch[]
 }
 
 export function answerStatements(question: Question): readonly AnswerStatement[] {
@@ -104,7 +104,7 @@ export function blankOverallText(s: string): string {
   return `bproof1|${s}|`
 }
 
-export function individualBranches(choice: number): readonly Branch[] {
+export function individualBranches(choice: number): readonly ProofBranch[] {
   return [
     { of: choice, value: 0 },
     { of: choice, value: 1 },
@@ -115,8 +115,8 @@ export function individualBranches(choice: number): readonly Branch[] {
  * Returns the branches of the overall proof. They state that the number of chosen options is in min..max or,
  * if blank is allowed, that the vote is blank.
  */
-export function overallBranches(question: Question): readonly Branch[] {
-  const interval = Array.from({ length: question.max - question.min + 1 }, (_, index): Branch => {
+export function overallBranches(question: Question): readonly ProofBranch[] {
+  const interval = Array.from({ length: question.max - question.min + 1 }, (_, index): ProofBranch => {
     return { of: 'sum', value: question.min + index }
   })
   return question.blank ? [{ of: 0, value: 1 }, ...interval] : interval
@@ -126,7 +126,7 @@ export function overallBranches(question: Question): readonly Branch[] {
  * The branches of the blank proof: either the vote is not blank (choice 0 is 0), or all other choices add up
  * to 0.
  */
-export const BLANK_BRANCHES: readonly Branch[] = [
+export const BLANK_BRANCHES: readonly ProofBranch[] = [
   { of: 0, value: 0 },
   { of: 'sum', value: 0 },
 ]

@@ -4,7 +4,7 @@
  */
 import { toHex } from '../../base/index.ts'
 import {
-  type Arithmetic,
+  type GroupArithmetic,
   type CiphertextCommitments,
   type CiphertextGroup,
   GOOD_POINT,
@@ -31,14 +31,14 @@ interface StatedAnswer {
  * Verifies several answers together, which is faster than verifying them one by one. Returns the faults of
  * each answer.
  */
-export function choicesFaults(
+export function choicesRejections(
   key: Point,
   answers: readonly StatedAnswer[],
-  by: Arithmetic,
+  by: GroupArithmetic,
 ): readonly (readonly BallotRefusal[])[] {
   const groups = answers.map(({ question, answer }) => ciphertextGroup(question, answer))
   const commitments = by.ciphertextCommitments(key, groups)
-  return answers.map((stated, i) => answerFaults(stated, commitments[i]!))
+  return answers.map((stated, i) => answerRejections(stated, commitments[i]!))
 }
 
 /**
@@ -62,15 +62,15 @@ const UNPROVED = {
   blank: 'does not prove that a blank vote has no other choice',
 } as const
 
-function answerFaults(
+function answerRejections(
   { question, s0, answer, at }: StatedAnswer,
   { verdicts, sums, commitments }: CiphertextCommitments,
 ): readonly BallotRefusal[] {
-  const points = verdicts.flatMap((verdict, index) => {
-    if (verdict === GOOD_POINT) return []
+  const points = verdicts.flatMap((validity, index) => {
+    if (validity === GOOD_POINT) return []
     const where = { question: at, choice: Math.floor(index / 2) }
     return [
-      refuseBallot(pointCode(verdict), `${index % 2 === 0 ? 'alpha' : 'beta'} is no valid point`, where)
+      refuseBallot(pointCode(validity), `${index % 2 === 0 ? 'alpha' : 'beta'} is no valid point`, where)
         .error,
     ]
   })

@@ -17,14 +17,14 @@ import {
   type SecretSum,
 } from '../../crypto/index.ts'
 import { draftDisjunction } from '../disjunction.ts'
-import { encryptionOf, type Secret, sumOfSecrets } from '../encryption.ts'
+import { encryptionOf, type EncryptionSecret, sumOfSecrets } from '../encryption.ts'
 import { byList } from '../formats/rows.ts'
 import type { ListsAnswer, ListsQuestion, NonzeroProof } from '../question-types.ts'
 import type { EncodedCiphertext } from '../types.ts'
 import { listsLayout, listsTexts, nonzeroText } from './proofs.ts'
 
 /** Says why an answer is not allowed; undefined if the answer is allowed. */
-export function listsProblem({ answers }: ListsQuestion, answer: readonly number[]): string | undefined {
+export function listsError({ answers }: ListsQuestion, answer: readonly number[]): string | undefined {
   const choices = answers.flat().length
   if (answer.length !== choices) return `${answer.length} numbers for ${choices} lists and candidates`
   if (!answer.every((value) => value === 0 || value === 1)) return 'every list and candidate is 0 or 1'
@@ -36,7 +36,7 @@ export function listsProblem({ answers }: ListsQuestion, answer: readonly number
   return chosen[0]!.includes(1, 1) ? undefined : 'no candidate chosen, at least one of the list is needed'
 }
 
-const NEUTRAL: Secret = { randomness: 0n, plaintext: 0 }
+const NEUTRAL: EncryptionSecret = { randomness: 0n, plaintext: 0 }
 
 /**
  * Encrypts 0 or 1 for each list and candidate. One call of `multiplySecrets` computes the points of all
@@ -50,7 +50,7 @@ export function encryptLists(
 ): ListsAnswer {
   const layout = listsLayout(lists.map((row) => row.length))
   const secrets = lists.map((row) =>
-    row.map((plaintext): Secret => ({ plaintext, randomness: randomScalar(random) })),
+    row.map((plaintext): EncryptionSecret => ({ plaintext, randomness: randomScalar(random) })),
   )
   const group = [...secrets.map(([own]) => own!), ...secrets.flatMap((row) => row.slice(1)), NEUTRAL]
   const sums = layout.sums.map(([from, to]) => sumOfSecrets(group.slice(from, to)))
@@ -118,7 +118,7 @@ function chosenListsText(points: readonly Point[], lists: readonly (readonly num
  */
 function draftNonzero(
   key: Point,
-  { randomness, plaintext }: Secret,
+  { randomness, plaintext }: EncryptionSecret,
   random: Random,
 ): {
   readonly eighths: readonly SecretSum[]

@@ -7,7 +7,7 @@
  * and finally a neutral ciphertext. With this order, every sum covers a contiguous range. If a list has no
  * candidates, the neutral ciphertext serves as the sum of its candidates.
  */
-import type { CiphertextGroup, EncodedPair, Equation } from '../../crypto/index.ts'
+import type { CiphertextGroup, EncodedPair, CiphertextEquation } from '../../crypto/index.ts'
 import { encodePoint, IDENTITY } from '../../crypto/index.ts'
 import { answerText, intervalText } from '../homomorphic/proofs.ts'
 import type { ListsAnswer } from '../question-types.ts'
@@ -85,7 +85,7 @@ export function listsGroup(answer: ListsAnswer, layout: ListsLayout): Ciphertext
     for (const [i, ciphertext] of row.entries()) ciphertexts[layout.places[list]![i]!] = ciphertext
   const proofs = proofsOfLists(answer)
   const equations = layout.statements.flatMap(({ branches }, index) =>
-    branches.map((branch, i): Equation => ({ ...branch, ...proofs[index]![i]! })),
+    branches.map((branch, i): CiphertextEquation => ({ ...branch, ...proofs[index]![i]! })),
   )
   return {
     ciphertexts: [...ciphertexts, { alpha: neutral, beta: neutral }],

@@ -4,8 +4,8 @@
  */
 import { toHex } from '../../base/index.ts'
 import {
-  type Arithmetic,
-  combination,
+  type GroupArithmetic,
+  linearCombination,
   decodePoint,
   GENERATOR,
   GOOD_POINT,
@@ -14,7 +14,7 @@ import {
   type Point,
   pointsToHex,
 } from '../../crypto/index.ts'
-import { answerFault, pointFault } from '../ballot-refusal.ts'
+import { answerRejection, pointRejection } from '../ballot-refusal.ts'
 import { isChallenge, pointsText } from '../disjunction.ts'
 import type { ListsAnswer } from '../question-types.ts'
 import type { BallotRefusal } from '../types.ts'
@@ -37,14 +37,14 @@ const UNPROVED = {
 } as const
 
 /** Verifies an answer to a `Lists` question and returns its faults. */
-export function listsFaults(
+export function listsRejections(
   key: Point,
   { at, s0, answer }: StatedAnswer,
-  by: Arithmetic,
+  by: GroupArithmetic,
 ): readonly BallotRefusal[] {
   const layout = listsLayout(answer.choices.map((row) => row.length))
   const [found] = by.ciphertextCommitments(key, [listsGroup(answer, layout)])
-  if (found?.verdicts.every((verdict) => verdict === GOOD_POINT) !== true) return [pointFault(at)]
+  if (found?.verdicts.every((validity) => validity === GOOD_POINT) !== true) return [pointRejection(at)]
   const sumAt = (index: number): Uint8Array =>
     found.sums.subarray(2 * POINT_BYTES * index, 2 * POINT_BYTES * (index + 1))
   const ciphertexts = answer.choices.map((row) =>
@@ -57,12 +57,12 @@ export function listsFaults(
     const commitments = found.commitments.subarray(from, from + 2 * POINT_BYTES * branches.length)
     from += commitments.length
     const [code, detail] = UNPROVED[proof]
-    return isChallenge(texts[index]!, commitments, proofs[index]!) ? [] : [answerFault(at, code, detail)]
+    return isChallenge(texts[index]!, commitments, proofs[index]!) ? [] : [answerRejection(at, code, detail)]
   })
   const isChosen = isNonzero(key, nonzeroText(s0, ciphertexts), sumAt(layout.chosenCandidates), answer)
   return isChosen
     ? faults
-    : [...faults, answerFault(at, 'nonzero-proof', 'does not prove that a candidate is chosen')]
+    : [...faults, answerRejection(at, 'nonzero-proof', 'does not prove that a candidate is chosen')]
 }
 
 /**
@@ -81,11 +81,11 @@ function isNonzero(
   )
   const [alpha, beta, first] = points.map((point) => (point.ok ? point.value : undefined))
   if (alpha === undefined || beta === undefined || first === undefined || first.is0()) return false
-  const second = combination([
+  const second = linearCombination([
     [alpha, response[0]],
     [GENERATOR, response[1]],
   ])
-  const third = combination([
+  const third = linearCombination([
     [beta, response[0]],
     [key, response[1]],
     [first, challenge],

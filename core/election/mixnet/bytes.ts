@@ -8,7 +8,7 @@
  *                 then for each ciphertext: alpha beta c c^ t^ s^ s'
  *     decryption  for each ciphertext: factor challenge response
  */
-import { bigEndian, concatAll, ok, type Refusal, type Result, refuse, toBigEndian } from '../../base/index.ts'
+import { bigEndian, concatAll, ok, type CodedError, type Result, refuse, toBigEndian } from '../../base/index.ts'
 import { ORDER, POINT_BYTES } from '../../crypto/index.ts'
 import type { EncodedCiphertext, PartialDecryption, Proof } from '../types.ts'
 import { DECRYPTION_WORDS, HEAD_WORDS, SHUFFLE_WORDS } from './layout.ts'
@@ -50,7 +50,7 @@ export function decodeShuffle(
   bytes: Uint8Array,
   rows: number,
   count: number,
-): Result<Shuffle, Refusal<'shuffle-malformed'>> {
+): Result<Shuffle, CodedError<'shuffle-malformed'>> {
   const expected = shuffleBytes(rows, count)
   if (bytes.length !== expected)
     return refuse('shuffle-malformed', `${bytes.length} bytes, and the ciphertexts need ${expected}`)
@@ -96,7 +96,7 @@ export function encodeLongDecryption({ factors, proofs }: PartialDecryption): Ui
 export function decodeLongDecryption(
   bytes: Uint8Array,
   lengths: readonly number[],
-): Result<PartialDecryption, Refusal<'decryption-malformed'>> {
+): Result<PartialDecryption, CodedError<'decryption-malformed'>> {
   const expected = decryptionBytes(lengths.reduce((sum, length) => sum + length, 0))
   if (bytes.length !== expected)
     return refuse('decryption-malformed', `${bytes.length} bytes, and the ciphertexts need ${expected}`)

@@ -5,7 +5,7 @@
 import { sha256HexOf, utf8 } from '../../base/index.ts'
 import { hashToScalar, modOrder, type Point, pointToHex, sha256Hex } from '../../crypto/index.ts'
 import { AFTER, C, C_HAT, HEAD_POINTS, type ShuffleRow, T_HAT } from './layout.ts'
-import { allPiecesIn, columnOf, type Piece, pieceIn, type Stored, WORD_BYTES } from './stored.ts'
+import { allChunksIn, columnOf, type RecordChunk, chunkIn, type StoredBytes, WORD_BYTES } from './stored.ts'
 
 /** The fields of an election that a shuffle proof includes in its hashes. */
 export interface ShuffledElection {
@@ -19,9 +19,9 @@ export interface ShuffledElection {
  */
 export function challengesOf(
   { fingerprint }: ShuffledElection,
-  before: Stored,
+  before: StoredBytes,
   { records }: ShuffleRow,
-): (piece: Piece) => readonly bigint[] {
+): (chunk: RecordChunk) => readonly bigint[] {
   const lists = [before, columnOf(records, AFTER), columnOf(records, C)]
   const prefix = sha256HexOf(textOf(`shuffle-challenges|${fingerprint}|`, lists, ''))
   return ([from, to]) =>
@@ -31,11 +31,11 @@ export function challengesOf(
 /** Derives the challenge to which the proof responds. It covers all points of the row. */
 export function challengeOf(
   { fingerprint, publicKey }: ShuffledElection,
-  before: Stored,
+  before: StoredBytes,
   { head, records }: ShuffleRow,
 ): bigint {
   const lists = [
-    pieceIn(head, [0, HEAD_POINTS]),
+    chunkIn(head, [0, HEAD_POINTS]),
     columnOf(records, T_HAT),
     before,
     ...[AFTER, C, C_HAT].map((field) => columnOf(records, field)),
@@ -44,9 +44,9 @@ export function challengeOf(
   return modOrder(BigInt(`0x${hash}`))
 }
 
-function* textOf(start: string, lists: readonly Stored[], end: string): Generator<Uint8Array> {
+function* textOf(start: string, lists: readonly StoredBytes[], end: string): Generator<Uint8Array> {
   yield utf8(start)
-  for (const list of lists) for (const points of allPiecesIn(list)) yield pointsText(points)
+  for (const list of lists) for (const points of allChunksIn(list)) yield pointsText(points)
   yield utf8(end)
 }
 

@@ -45,10 +45,10 @@ import {
   BETA,
   fieldIn,
   innerProduct,
-  type Piece,
-  pieceIn,
-  piecesOf,
-  type Stored,
+  type RecordChunk,
+  chunkIn,
+  chunksOf,
+  type StoredBytes,
   scalarsIn,
   scalarWords,
   setField,
@@ -60,13 +60,13 @@ import {
 const SHUFFLED_AT_ONCE = 1024
 
 /** Shuffles flat rows of equal length, whose points must be valid. Returns the shuffle in compact form. */
-export function makeShuffle(election: ShuffledElection, rows: readonly Stored[], random: Random): Uint8Array {
+export function makeShuffle(election: ShuffledElection, rows: readonly StoredBytes[], random: Random): Uint8Array {
   const count = rows[0] === undefined ? 0 : countOf(rows[0])
   const shuffle = new Uint8Array(shuffleBytes(rows.length, count))
   for (const [i, before] of rows.entries()) {
     assert(countOf(before) === count, 'the rows of a shuffle have equal lengths')
     const bytes = shuffle.subarray(shuffleBytes(i, count), shuffleBytes(i + 1, count))
-    const [head, records] = [pieceIn(bytes, [0, HEAD_WORDS]), bytes.subarray(HEAD_WORDS * WORD_BYTES)]
+    const [head, records] = [chunkIn(bytes, [0, HEAD_WORDS]), bytes.subarray(HEAD_WORDS * WORD_BYTES)]
     shuffleRow({ election, before, count, head, records }, random)
   }
   return shuffle
@@ -90,7 +90,7 @@ export function createShuffle(
 /** The shuffle of one question while it is made. The steps fill in `head` and `records`. */
 interface Row {
   readonly election: ShuffledElection
-  readonly before: Stored
+  readonly before: StoredBytes
   readonly count: number
   readonly head: Uint8Array
   readonly records: Uint8Array
@@ -149,7 +149,7 @@ function shuffleRow(row: Row, random: Random): void {
 
 /** Overwrites a list with new random scalars, and returns it. */
 function fillRandomly(list: Uint8Array, atOnce: number, random: Random): Uint8Array {
-  for (const [from, to] of piecesOf(list.length / WORD_BYTES, atOnce)) {
+  for (const [from, to] of chunksOf(list.length / WORD_BYTES, atOnce)) {
     const words = scalarWords(randomScalars(random, to - from))
     list.set(words, from * WORD_BYTES)
     words.fill(0)
@@ -172,11 +172,11 @@ function randomOrder(count: number, random: Random): Uint32Array {
   return order
 }
 
-const scalarsOf = (list: Uint8Array, piece: Piece): readonly bigint[] => scalarsIn(pieceIn(list, piece))
+const scalarsOf = (list: Uint8Array, chunk: RecordChunk): readonly bigint[] => scalarsIn(chunkIn(list, chunk))
 
 /** Reads a piece of a list of scalars in the new order. */
-const permuted = (list: Uint8Array, order: Uint32Array, piece: Piece): readonly bigint[] =>
-  Array.from(order.subarray(...piece), (from) => bigEndian(wordAt(list, from)))
+const permuted = (list: Uint8Array, order: Uint32Array, chunk: RecordChunk): readonly bigint[] =>
+  Array.from(order.subarray(...chunk), (from) => bigEndian(wordAt(list, from)))
 
 /**
  * Writes the new ciphertexts e' and the commitments c. The inputs are read in their public order, because the
@@ -184,15 +184,15 @@ const permuted = (list: Uint8Array, order: Uint32Array, piece: Piece): readonly 
  */
 function permute({ election, before, count, records }: Row, { order, places, fresh, r }: Permutation): void {
   const bulk = bulkSecretsFor(count)
-  for (const piece of piecesOf(count, SHUFFLED_AT_ONCE)) {
-    const [old, masks] = [pieceIn(before, piece, 2), scalarsOf(fresh, piece)]
-    const hs = pieceIn(generators(count).points, piece)
+  for (const chunk of chunksOf(count, SHUFFLED_AT_ONCE)) {
+    const [old, masks] = [chunkIn(before, chunk, 2), scalarsOf(fresh, chunk)]
+    const hs = chunkIn(generators(count).points, chunk)
     for (const [field, to, points] of [
       [AFTER_ALPHA, places, bulk.ofBases([GENERATOR], [masks], fieldIn(old, ALPHA))],
       [AFTER_BETA, places, bulk.ofBases([election.publicKey], [masks], fieldIn(old, BETA))],
-      [C, order, bulk.ofBases([GENERATOR], [permuted(r, order, piece)], hs)],
+      [C, order, bulk.ofBases([GENERATOR], [permuted(r, order, chunk)], hs)],
     ] as const) {
-      setField(records, field, points, to.subarray(...piece))
+      setField(records, field, points, to.subarray(...chunk))
       points.fill(0)
     }
   }
@@ -202,18 +202,18 @@ function permute({ election, before, count, records }: Row, { order, places, fre
 function challengeWords(row: Row): Uint8Array {
   const challenges = challengesOf(row.election, row.before, row)
   const u = new Uint8Array(row.count * WORD_BYTES)
-  for (const piece of piecesOf(row.count, SHUFFLED_AT_ONCE))
-    pieceIn(u, piece).set(scalarWords(challenges(piece)))
+  for (const chunk of chunksOf(row.count, SHUFFLED_AT_ONCE))
+    chunkIn(u, chunk).set(scalarWords(challenges(chunk)))
   return u
 }
 
 function sumsOf({ order, fresh, r }: Permutation, u: Uint8Array): Secrets['sums'] {
   let [sumOfR, weightedR, weightedFresh] = [0n, 0n, 0n]
-  for (const piece of piecesOf(order.length, SHUFFLED_AT_ONCE)) {
-    const [someU, someR] = [scalarsOf(u, piece), scalarsOf(r, piece)]
+  for (const chunk of chunksOf(order.length, SHUFFLED_AT_ONCE)) {
+    const [someU, someR] = [scalarsOf(u, chunk), scalarsOf(r, chunk)]
     sumOfR = someR.reduce((sum, value) => sum + value, sumOfR)
     weightedR += innerProduct(someR, someU)
-    weightedFresh += innerProduct(scalarsOf(fresh, piece), someU)
+    weightedFresh += innerProduct(scalarsOf(fresh, chunk), someU)
   }
   return [sumOfR, weightedR, weightedFresh]
 }
@@ -228,10 +228,10 @@ function prove(row: Row, secrets: Secrets, u: Uint8Array): void {
   const respond = (nonces: readonly bigint[], values: readonly bigint[]): Uint8Array =>
     scalarWords(nonces.map((nonce, i) => modOrder(nonce + challenge * values[i]!)))
   head.set(respond(scalarsIn(w), [sumOfR, lastExponent, weightedR, weightedFresh]), HEAD_POINTS * WORD_BYTES)
-  for (const piece of piecesOf(count, SHUFFLED_AT_ONCE)) {
-    const some = pieceIn(records, piece, SHUFFLE_WORDS)
-    setField(some, S_HAT, respond(scalarsOf(wHats, piece), scalarsOf(chain, piece)))
-    setField(some, S_PRIME, respond(scalarsOf(wPrimes, piece), permuted(u, order, piece)))
+  for (const chunk of chunksOf(count, SHUFFLED_AT_ONCE)) {
+    const some = chunkIn(records, chunk, SHUFFLE_WORDS)
+    setField(some, S_HAT, respond(scalarsOf(wHats, chunk), scalarsOf(chain, chunk)))
+    setField(some, S_PRIME, respond(scalarsOf(wPrimes, chunk), permuted(u, order, chunk)))
   }
 }
 
@@ -240,12 +240,12 @@ function commitToChain({ count, records }: Row, secrets: Secrets, u: Uint8Array)
   const bulk = bulkSecretsFor(count)
   const bases = [GENERATOR, generators(count).h]
   let [ofG, ofH] = [0n, 1n]
-  for (const piece of piecesOf(count, SHUFFLED_AT_ONCE)) {
-    const chain = scalarsOf(secrets.chain, piece)
-    const [wHats, wPrimes] = [scalarsOf(secrets.wHats, piece), scalarsOf(secrets.wPrimes, piece)]
+  for (const chunk of chunksOf(count, SHUFFLED_AT_ONCE)) {
+    const chain = scalarsOf(secrets.chain, chunk)
+    const [wHats, wPrimes] = [scalarsOf(secrets.wHats, chunk), scalarsOf(secrets.wPrimes, chunk)]
     const ofTHats: [bigint[], bigint[]] = [[], []]
     const ofCHats: [bigint[], bigint[]] = [[], []]
-    for (const [i, prime] of permuted(u, secrets.order, piece).entries()) {
+    for (const [i, prime] of permuted(u, secrets.order, chunk).entries()) {
       ofTHats[0].push(modOrder(wHats[i]! + wPrimes[i]! * ofG))
       ofTHats[1].push(modOrder(wPrimes[i]! * ofH))
       ofG = modOrder(chain[i]! + prime * ofG)
@@ -253,7 +253,7 @@ function commitToChain({ count, records }: Row, secrets: Secrets, u: Uint8Array)
       ofCHats[0].push(ofG)
       ofCHats[1].push(ofH)
     }
-    const some = pieceIn(records, piece, SHUFFLE_WORDS)
+    const some = chunkIn(records, chunk, SHUFFLE_WORDS)
     setField(some, T_HAT, bulk.ofBases(bases, ofTHats))
     setField(some, C_HAT, bulk.ofBases(bases, ofCHats))
   }
@@ -269,10 +269,10 @@ function commitToProducts({ election, count, head, records }: Row, { w, wPrimes 
     [[election.publicKey, modOrder(-w4)]],
     [[GENERATOR, modOrder(-w4)]],
   ])
-  for (const piece of piecesOf(count, SHUFFLED_AT_ONCE)) {
-    const [some, nonces] = [pieceIn(records, piece, SHUFFLE_WORDS), scalarsOf(wPrimes, piece)]
+  for (const chunk of chunksOf(count, SHUFFLED_AT_ONCE)) {
+    const [some, nonces] = [chunkIn(records, chunk, SHUFFLE_WORDS), scalarsOf(wPrimes, chunk)]
     const lists = [
-      pieceIn(generators(count).points, piece),
+      chunkIn(generators(count).points, chunk),
       fieldIn(some, AFTER_BETA),
       fieldIn(some, AFTER_ALPHA),
     ]

@@ -13,29 +13,29 @@ import {
   type Point,
   sha256Hex,
 } from '../../crypto/index.ts'
-import { pieceIn, piecesOf, scalarWords, WORD_BYTES } from './stored.ts'
+import { chunkIn, chunksOf, scalarWords, WORD_BYTES } from './stored.ts'
 
-export interface Generators {
+export interface ShuffleGenerators {
   readonly h: Point
   /** The encodings of h_1 to h_N, one after the other. */
   readonly points: Uint8Array
 }
 
 /** Cache of the generators computed so far. */
-let known: Generators | undefined
+let known: ShuffleGenerators | undefined
 
 /** Returns h and h_1 to h_count. */
-export function generators(count: number): Generators {
+export function generators(count: number): ShuffleGenerators {
   known ??= { h: unwrap(decodePoint(derive(-1, 0))), points: new Uint8Array() }
   const { h } = known
   const start = known.points.length / WORD_BYTES
   if (start < count) {
-    const more = piecesOf(count - start).map(([from, to]) => derive(start + from, start + to))
+    const more = chunksOf(count - start).map(([from, to]) => derive(start + from, start + to))
     const all = concatAll([encodePoints([IDENTITY, GENERATOR, h]), known.points, ...more])
     assert(areDifferent(all), 'the generators differ from each other and from g')
     known = { h, points: all.subarray(3 * WORD_BYTES) }
   }
-  return { h, points: pieceIn(known.points, [0, count]) }
+  return { h, points: chunkIn(known.points, [0, count]) }
 }
 
 /** Returns the encodings of all h_i that this thread has derived. */

@@ -1,5 +1,5 @@
 /** Finds the fields in the compact forms of shuffles and decryptions (`bytes.ts`), without decoding them. */
-import { columnOf, equalParts, type Field, type Stored, sliceOf, WORD_BYTES } from './stored.ts'
+import { columnOf, equalParts, type RecordField, type StoredBytes, sliceOf, WORD_BYTES } from './stored.ts'
 
 /** Number of words at the start of a shuffle's row: five commitments, then four responses. */
 export const HEAD_WORDS = 9
@@ -7,29 +7,29 @@ export const HEAD_POINTS = 5
 
 /** Number of words for each ciphertext of a shuffle, and their fields. */
 export const SHUFFLE_WORDS = 7
-export const AFTER: Field = { at: 0, words: 2, of: SHUFFLE_WORDS }
-export const AFTER_ALPHA: Field = { at: 0, words: 1, of: SHUFFLE_WORDS }
-export const AFTER_BETA: Field = { at: 1, words: 1, of: SHUFFLE_WORDS }
-export const C: Field = { at: 2, words: 1, of: SHUFFLE_WORDS }
-export const C_HAT: Field = { at: 3, words: 1, of: SHUFFLE_WORDS }
-export const T_HAT: Field = { at: 4, words: 1, of: SHUFFLE_WORDS }
-export const S_HAT: Field = { at: 5, words: 1, of: SHUFFLE_WORDS }
-export const S_PRIME: Field = { at: 6, words: 1, of: SHUFFLE_WORDS }
+export const AFTER: RecordField = { at: 0, words: 2, of: SHUFFLE_WORDS }
+export const AFTER_ALPHA: RecordField = { at: 0, words: 1, of: SHUFFLE_WORDS }
+export const AFTER_BETA: RecordField = { at: 1, words: 1, of: SHUFFLE_WORDS }
+export const C: RecordField = { at: 2, words: 1, of: SHUFFLE_WORDS }
+export const C_HAT: RecordField = { at: 3, words: 1, of: SHUFFLE_WORDS }
+export const T_HAT: RecordField = { at: 4, words: 1, of: SHUFFLE_WORDS }
+export const S_HAT: RecordField = { at: 5, words: 1, of: SHUFFLE_WORDS }
+export const S_PRIME: RecordField = { at: 6, words: 1, of: SHUFFLE_WORDS }
 
 /** Number of words for each ciphertext of a decryption, and their fields. */
 export const DECRYPTION_WORDS = 3
-export const FACTOR: Field = { at: 0, words: 1, of: DECRYPTION_WORDS }
-export const CHALLENGE: Field = { at: 1, words: 1, of: DECRYPTION_WORDS }
-export const RESPONSE: Field = { at: 2, words: 1, of: DECRYPTION_WORDS }
+export const FACTOR: RecordField = { at: 0, words: 1, of: DECRYPTION_WORDS }
+export const CHALLENGE: RecordField = { at: 1, words: 1, of: DECRYPTION_WORDS }
+export const RESPONSE: RecordField = { at: 2, words: 1, of: DECRYPTION_WORDS }
 
 /** The shuffle of one question. */
 export interface ShuffleRow {
   readonly head: Uint8Array
-  readonly records: Stored
+  readonly records: StoredBytes
 }
 
 /** Splits a shuffle into its `count` rows, which have equal lengths. */
-export function rowsIn(shuffle: Stored, count: number): readonly ShuffleRow[] {
+export function rowsIn(shuffle: StoredBytes, count: number): readonly ShuffleRow[] {
   const headBytes = HEAD_WORDS * WORD_BYTES
   return equalParts(shuffle, count).map((row) => ({
     head: row.subarray(0, headBytes),
@@ -38,6 +38,6 @@ export function rowsIn(shuffle: Stored, count: number): readonly ShuffleRow[] {
 }
 
 /** Returns the flat rows of ciphertexts after a shuffle of `count` rows. */
-export function shuffledRows(shuffle: Stored, count: number): readonly Stored[] {
+export function shuffledRows(shuffle: StoredBytes, count: number): readonly StoredBytes[] {
   return rowsIn(shuffle, count).map(({ records }) => columnOf(records, AFTER))
 }

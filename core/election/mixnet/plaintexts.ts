@@ -1,5 +1,5 @@
 /** Combines VERIFIED partial decryptions of a flat tally into its result, as `result.ts` does for objects. */
-import { concatAll, ok, type Refusal, type Result, refuse, unwrap } from '../../base/index.ts'
+import { concatAll, ok, type CodedError, type Result, refuse, unwrap } from '../../base/index.ts'
 import { arithmetic, bulkFor, decodePoints, modOrder, ORDER } from '../../crypto/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../limits.ts'
 import { numberBytes } from '../numbers/points.ts'
@@ -8,12 +8,12 @@ import { invert, sharesOf } from '../result.ts'
 import type { Counts, TrusteeKind } from '../types.ts'
 import { factorsIn } from './proved-decryption.ts'
 import { countOf, type FlatTally, inRowsOf } from './rows.ts'
-import { BETA, columnOf, computed, joined, pieceIn, type Stored, wholeOf } from './stored.ts'
+import { BETA, columnOf, computed, joined, chunkIn, type StoredBytes, wholeOf } from './stored.ts'
 
 /** A trustee's number, and its decryption in any form that `factorsIn` reads. */
 export interface FlatDecryption {
   readonly owner: number
-  readonly decryption: Stored
+  readonly decryption: StoredBytes
 }
 
 export interface FlatResult {
@@ -45,8 +45,8 @@ export function plaintextsOf(
     })),
   ]
   const bulk = bulkFor(count)
-  const plaintexts = computed(count, 1, (piece) => {
-    const points = bulk.addRows(terms.map(({ list, weight }) => ({ points: pieceIn(list, piece), weight })))
+  const plaintexts = computed(count, 1, (chunk) => {
+    const points = bulk.addRows(terms.map(({ list, weight }) => ({ points: chunkIn(list, chunk), weight })))
     return scale === 1n ? points : bulk.addRows([{ points, weight: invert(scale, ORDER) }])
   })
   return inRowsOf(tally, plaintexts, 1).map(wholeOf)
@@ -64,7 +64,7 @@ export function flatResult(
   tally: FlatTally,
   decryptions: readonly FlatDecryption[],
   totalWeight: bigint,
-): Result<FlatResult, Refusal<'not-enough-decryptions' | 'logarithm-not-found'>> {
+): Result<FlatResult, CodedError<'not-enough-decryptions' | 'logarithm-not-found'>> {
   if (totalWeight > MAX_TOTAL_WEIGHT)
     return refuse('logarithm-not-found', `total weight ${totalWeight}, at most ${MAX_TOTAL_WEIGHT}`)
   const shares = sharesOf(trustees, decryptions)

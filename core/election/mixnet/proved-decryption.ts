@@ -15,7 +15,7 @@ import { assert, sha256HexOf, toHex } from '../../base/index.ts'
 import {
   bulkFor,
   bulkSecretsFor,
-  combination,
+  linearCombination,
   GENERATOR,
   hashToScalar,
   IDENTITY,
@@ -41,18 +41,18 @@ import { CHALLENGE, DECRYPTION_WORDS, FACTOR, RESPONSE } from './layout.ts'
 import { countOf, type FlatTally } from './rows.ts'
 import {
   ALPHA,
-  allPiecesIn,
+  allChunksIn,
   areReduced,
   BETA,
   columnOf,
   computed,
-  type Field,
+  type RecordField,
   fieldIn,
   innerProduct,
   joined,
-  pieceIn,
-  piecesOf,
-  type Stored,
+  chunkIn,
+  chunksOf,
+  type StoredBytes,
   scalarsIn,
   scalarWords,
   setField,
@@ -70,7 +70,7 @@ const FIELDS = {
   b: { at: 2, words: 1, of: WORDS },
   commitments: { at: 1, words: 2, of: WORDS },
   response: { at: 3, words: 1, of: WORDS },
-} as const satisfies Record<string, Field>
+} as const satisfies Record<string, RecordField>
 
 /** Number of ciphertexts whose nonces exist at the same time. Longer pieces are no faster. */
 const DECRYPTED_AT_ONCE = 1024
@@ -93,10 +93,10 @@ export function makeDecryption(
   const count = countOf(ciphertexts)
   const bulk = bulkSecretsFor(count)
   const decryption = new Uint8Array(provedDecryptionBytes(count))
-  for (const piece of piecesOf(count, DECRYPTED_AT_ONCE)) {
-    const records = pieceIn(decryption, piece, WORDS)
-    const nonces = Array.from({ length: piece[1] - piece[0] }, () => randomScalar(random))
-    const [factors, b] = bulk.powers(fieldIn(pieceIn(ciphertexts, piece, 2), ALPHA), privateKey, nonces)
+  for (const chunk of chunksOf(count, DECRYPTED_AT_ONCE)) {
+    const records = chunkIn(decryption, chunk, WORDS)
+    const nonces = Array.from({ length: chunk[1] - chunk[0] }, () => randomScalar(random))
+    const [factors, b] = bulk.powers(fieldIn(chunkIn(ciphertexts, chunk, 2), ALPHA), privateKey, nonces)
     setField(records, FIELDS.factor, factors)
     setField(records, FIELDS.a, bulk.ofBases([GENERATOR], [nonces]))
     setField(records, FIELDS.b, b)
@@ -114,11 +114,11 @@ export function makeDecryption(
  * Verifies Belenios' proofs and the factor proof of a decryption, which may be any bytes. Returns a
  * description of the fault, or undefined if the decryption is valid.
  */
-export function decryptionFault(
+export function decryptionError(
   election: Decrypted,
   tally: FlatTally,
   key: Point,
-  decryption: Stored,
+  decryption: StoredBytes,
   atOnce?: number,
 ): string | undefined {
   const ciphertexts = joined(tally)
@@ -128,22 +128,22 @@ export function decryptionFault(
   const statement = statementOf(election, tally, key, decryption)
   const seed = decryptionSeed(statement.digest, decryption)
   let [base, power] = [IDENTITY, IDENTITY]
-  for (const piece of piecesOf(countOf(ciphertexts), atOnce)) {
-    const records = pieceIn(decryption, piece, WORDS)
+  for (const chunk of chunksOf(countOf(ciphertexts), atOnce)) {
+    const records = chunkIn(decryption, chunk, WORDS)
     const responses = scalarsIn(fieldIn(records, FIELDS.response))
     if (!areReduced(responses)) return 'a scalar is not reduced modulo the order'
     const challenges = challengesIn(election, key, records)
-    const weights = shortWeights(seed, piece[0], responses.length)
+    const weights = shortWeights(seed, chunk[0], responses.length)
     // Pairs of alpha and its factor.
-    const pairs = new Uint8Array(pieceIn(ciphertexts, piece, 2))
+    const pairs = new Uint8Array(chunkIn(ciphertexts, chunk, 2))
     setField(pairs, BETA, fieldIn(records, FIELDS.factor))
     const ofPairs = weights.flatMap((w, i) => [modOrder(w * responses[i]!), modOrder(w * challenges[i]!)])
     const bulk = bulkFor(weights.length)
     const [left] = bulk.sumsOfPairs(fieldIn(records, FIELDS.commitments), [weights], 'subgroup') ?? []
     const [right, proved] =
-      bulk.sumsOfPairs(pairs, [ofPairs, factorWeights(statement, piece)], 'subgroup') ?? []
+      bulk.sumsOfPairs(pairs, [ofPairs, factorWeights(statement, chunk)], 'subgroup') ?? []
     if (left === undefined || right === undefined || proved === undefined) return 'it has an invalid point'
-    const a = combination([
+    const a = linearCombination([
       [GENERATOR, modOrder(innerProduct(weights, responses))],
       [key, modOrder(innerProduct(weights, challenges))],
     ])
@@ -157,14 +157,14 @@ export function decryptionFault(
 }
 
 /** Hashes a decryption and the factor proof's digest, which covers the election, the key and the alphas. */
-export function decryptionSeed(digest: string, decryption: Stored): string {
-  return sha256Hex(`psephos weights of a decryption|${digest}|${sha256HexOf(allPiecesIn(decryption))}`)
+export function decryptionSeed(digest: string, decryption: StoredBytes): string {
+  return sha256Hex(`psephos weights of a decryption|${digest}|${sha256HexOf(allChunksIn(decryption))}`)
 }
 
 /** Converts a decryption to the compact form of `bytes.ts`, which has challenges and no factor proof. */
-export function compactDecryption(election: Decrypted, key: Point, decryption: Stored): Stored {
-  return computed(factorsOf(decryption).length / WORD_BYTES, DECRYPTION_WORDS, (piece) => {
-    const records = pieceIn(decryption, piece, WORDS)
+export function compactDecryption(election: Decrypted, key: Point, decryption: StoredBytes): StoredBytes {
+  return computed(factorsOf(decryption).length / WORD_BYTES, DECRYPTION_WORDS, (chunk) => {
+    const records = chunkIn(decryption, chunk, WORDS)
     const compact = new Uint8Array((records.length / WORDS) * DECRYPTION_WORDS)
     setField(compact, FACTOR, fieldIn(records, FIELDS.factor))
     setField(compact, CHALLENGE, scalarWords(challengesIn(election, key, records)))
@@ -174,24 +174,24 @@ export function compactDecryption(election: Decrypted, key: Point, decryption: S
 }
 
 /** Copies the factors out of a piece of a decryption. The piece must have whole records only. */
-export function factorsOfPiece(piece: Uint8Array): Uint8Array {
-  assert(piece.length % (WORDS * WORD_BYTES) === 0, 'a piece of a decryption has whole records')
-  return fieldIn(piece, FIELDS.factor)
+export function factorsOfChunk(chunk: Uint8Array): Uint8Array {
+  assert(chunk.length % (WORDS * WORD_BYTES) === 0, 'a piece of a decryption has whole records')
+  return fieldIn(chunk, FIELDS.factor)
 }
 
-function factorsOf(decryption: Stored): Stored {
+function factorsOf(decryption: StoredBytes): StoredBytes {
   return columnOf(sliceOf(decryption, 0, decryption.length - FACTOR_PROOF_BYTES), FIELDS.factor)
 }
 
 /** Returns the factors of `count` ciphertexts from this form, from the compact form, or from a bare list. */
-export function factorsIn(decryption: Stored, count: number): Stored {
+export function factorsIn(decryption: StoredBytes, count: number): StoredBytes {
   if (decryption.length === count * WORD_BYTES) return decryption
   if (decryption.length === provedDecryptionBytes(count)) return factorsOf(decryption)
   assert(decryption.length === count * DECRYPTION_WORDS * WORD_BYTES, 'a decryption fits its tally')
   return columnOf(decryption, FACTOR)
 }
 
-function statementOf(election: Decrypted, tally: FlatTally, key: Point, decryption: Stored): FactorStatement {
+function statementOf(election: Decrypted, tally: FlatTally, key: Point, decryption: StoredBytes): FactorStatement {
   return factorStatement(
     election,
     key,
@@ -203,7 +203,7 @@ function statementOf(election: Decrypted, tally: FlatTally, key: Point, decrypti
 
 function challengesIn(election: Decrypted, key: Point, records: Uint8Array): readonly bigint[] {
   const prefix = decryptionPrefix(election, key)
-  const text = (i: number, { at }: Field): string => toHex(wordAt(records, i * WORDS + at))
+  const text = (i: number, { at }: RecordField): string => toHex(wordAt(records, i * WORDS + at))
   return Array.from({ length: records.length / (WORDS * WORD_BYTES) }, (_, i) =>
     hashToScalar(`${prefix}${text(i, FIELDS.a)},${text(i, FIELDS.b)}`),
   )

@@ -2,11 +2,11 @@
  * Parses Belenios' JSON of tallies, shuffles and decryptions to flat lists, as `texts.ts` writes it. Such a
  * text can have hundreds of megabytes, so it comes in pieces, and only one or two of them are held at a time.
  */
-import { assert, concat, concatAll, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
+import { assert, concat, concatAll, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
 import { ciphertextShape } from '../formats/ballot-json.ts'
 import {
   arrayShape,
-  type Cursor,
+  type JsonCursor,
   named,
   objectShape,
   pairShape,
@@ -24,10 +24,10 @@ import { AFTER, C, C_HAT, S_HAT, S_PRIME, SHUFFLE_WORDS, T_HAT } from './layout.
 import { countOf, type FlatTally, flatRow, hasValidPoints } from './rows.ts'
 import {
   computed,
-  type Field,
+  type RecordField,
   joined,
-  pieceIn,
-  type Stored,
+  chunkIn,
+  type StoredBytes,
   scalarWords,
   setField,
   WORD_BYTES,
@@ -37,25 +37,25 @@ type Questions = readonly AnyQuestion[]
 
 /** A partial decryption, with a list of factors and a list of encoded proofs for each question. */
 export interface ListedDecryption {
-  readonly factors: readonly Stored[]
-  readonly proofs: readonly Stored[]
+  readonly factors: readonly StoredBytes[]
+  readonly proofs: readonly StoredBytes[]
 }
 
 /** A shuffle as its JSON lists it. The lengths of its lists have not been compared. */
 export interface ListedShuffle {
-  readonly ciphertexts: readonly Stored[]
+  readonly ciphertexts: readonly StoredBytes[]
   readonly proofs: readonly ListedProof[]
 }
 
-type Commitments = readonly [Uint8Array, Uint8Array, Uint8Array, readonly [Uint8Array, Uint8Array], Stored]
-type Responses = readonly [bigint, bigint, bigint, bigint, Stored, Stored]
-type ListedProof = readonly [t: Commitments, s: Responses, c: Stored, cHats: Stored]
+type Commitments = readonly [Uint8Array, Uint8Array, Uint8Array, readonly [Uint8Array, Uint8Array], StoredBytes]
+type Responses = readonly [bigint, bigint, bigint, bigint, StoredBytes, StoredBytes]
+type ListedProof = readonly [t: Commitments, s: Responses, c: StoredBytes, cHats: StoredBytes]
 
 /** Parses a tally from canonical JSON and checks its points. */
 export function parseLongTally(
   questions: Questions,
   json: Iterable<string>,
-): Result<FlatTally, Refusal<'tally-malformed'>> {
+): Result<FlatTally, CodedError<'tally-malformed'>> {
   const rows = scanLong(table(questions, CIPHERTEXTS), json, 'tally-malformed')
   const wrong = rows.ok ? rows.value.findIndex((row) => !hasValidPoints(row)) : -1
   return wrong < 0 ? rows : refuse('tally-malformed', `question ${wrong + 1} has an invalid point`)
@@ -65,7 +65,7 @@ export function parseLongTally(
 export function parseLongDecryption(
   questions: Questions,
   json: Iterable<string>,
-): Result<ListedDecryption, Refusal<'decryption-malformed'>> {
+): Result<ListedDecryption, CodedError<'decryption-malformed'>> {
   const shape = objectShape({
     factors: named('decryption_factors', table(questions, POINTS)),
     proofs: named('decryption_proofs', table(questions, PROOFS)),
@@ -76,8 +76,8 @@ export function parseLongDecryption(
 /** Parses a shuffle from canonical JSON. Checks neither its points nor its proofs. */
 export function parseLongShuffle(
   json: Iterable<string>,
-): Result<ListedShuffle, Refusal<'shuffle-malformed'>> {
-  const list = <T>(elements: Elements<T>): Shape<Stored> =>
+): Result<ListedShuffle, CodedError<'shuffle-malformed'>> {
+  const list = <T>(elements: Elements<T>): Shape<StoredBytes> =>
     flat(elements, (element) => arrayShape(element, MAX_ROLL_ENTRIES))
   const [point, scalar, points, scalars] = [encodedPointShape, scalarShape, list(POINTS), list(SCALARS)]
   const proof = tupleShape<ListedProof>([
@@ -96,14 +96,14 @@ export function parseLongShuffle(
 /** Returns the compact form of each row of a shuffle, if its lists are as long as the rows `before` it. */
 export function compactRows(
   { ciphertexts, proofs }: ListedShuffle,
-  before: readonly Stored[],
-): Result<readonly Stored[], Refusal<'shuffle-malformed'>> {
+  before: readonly StoredBytes[],
+): Result<readonly StoredBytes[], CodedError<'shuffle-malformed'>> {
   if (ciphertexts.length !== before.length || proofs.length !== before.length)
     return refuse(
       'shuffle-malformed',
       `${ciphertexts.length} rows and ${proofs.length} proofs for ${before.length} questions`,
     )
-  const rows: Stored[] = []
+  const rows: StoredBytes[] = []
   for (const [i, after] of ciphertexts.entries()) {
     const row = compactRow(after, proofs[i]!, countOf(before[i]!))
     if (typeof row === 'string') return refuse('shuffle-malformed', `the shuffle of row ${i + 1}: ${row}`)
@@ -112,9 +112,9 @@ export function compactRows(
   return ok(rows)
 }
 
-function compactRow(after: Stored, proof: ListedProof, count: number): Stored | string {
+function compactRow(after: StoredBytes, proof: ListedProof, count: number): StoredBytes | string {
   const [[t1, t2, t3, t4, tHats], [s1, s2, s3, s4, sHats, sPrimes], c, cHats] = proof
-  const columns: readonly (readonly [Field, Stored])[] = [
+  const columns: readonly (readonly [RecordField, StoredBytes])[] = [
     [AFTER, after],
     [C, c],
     [C_HAT, cHats],
@@ -125,9 +125,9 @@ function compactRow(after: Stored, proof: ListedProof, count: number): Stored | 
   if (countOf(after) !== count) return `${countOf(after)} ciphertexts for ${count}`
   if (columns.some(([{ words }, { length }]) => length !== count * words * WORD_BYTES))
     return `the proof is not one for ${count} ciphertexts`
-  const records = computed(count, SHUFFLE_WORDS, (piece) => {
-    const some = new Uint8Array((piece[1] - piece[0]) * SHUFFLE_WORDS * WORD_BYTES)
-    for (const [field, list] of columns) setField(some, field, pieceIn(list, piece, field.words))
+  const records = computed(count, SHUFFLE_WORDS, (chunk) => {
+    const some = new Uint8Array((chunk[1] - chunk[0]) * SHUFFLE_WORDS * WORD_BYTES)
+    for (const [field, list] of columns) setField(some, field, chunkIn(list, chunk, field.words))
     return some
   })
   return joined([concat(t1, t2, t3, ...t4, scalarWords([s1, s2, s3, s4])), records])
@@ -150,7 +150,7 @@ const CONVERTED_AT_ONCE = 1024
 const AHEAD = 4096
 
 /** A cursor whose `text` is a window of the whole text. */
-interface LongCursor extends Cursor {
+interface LongCursor extends JsonCursor {
   text: string
   readonly rest: Iterator<string>
 }
@@ -159,7 +159,7 @@ function scanLong<T, C extends string>(
   shape: Shape<T>,
   json: Iterable<string>,
   code: C,
-): Result<T, Refusal<C>> {
+): Result<T, CodedError<C>> {
   return scanWhole(shape, filled({ text: '', at: 0, rest: json[Symbol.iterator]() }), code)
 }
 
@@ -174,8 +174,8 @@ function filled(cursor: LongCursor): LongCursor {
   return cursor
 }
 
-function table<T>(questions: Questions, elements: Elements<T>): Shape<readonly Stored[]> {
-  return tupleShape<readonly Stored[]>(
+function table<T>(questions: Questions, elements: Elements<T>): Shape<readonly StoredBytes[]> {
+  return tupleShape<readonly StoredBytes[]>(
     questions.map((question) => flat(elements, (element) => rowShape(question, element))),
   )
 }
@@ -184,7 +184,7 @@ function table<T>(questions: Questions, elements: Elements<T>): Shape<readonly S
 function flat<T>(
   [shape, wordsOf]: Elements<T>,
   listOf: (element: Shape<number>) => Shape<readonly number[]>,
-): Shape<Stored> {
+): Shape<StoredBytes> {
   const write = (): never => {
     assert(false, 'texts.ts writes flat lists')
   }

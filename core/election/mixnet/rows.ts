@@ -4,24 +4,24 @@ import { bulkFor, encodePoints } from '../../crypto/index.ts'
 import { type AnyQuestion, isNumbers } from '../question-types.ts'
 import { compareCredentials } from '../roll.ts'
 import type { EncodedCiphertext, EncryptedTally } from '../types.ts'
-import { CIPHERTEXT_BYTES, pieceIn, piecesOf, type Stored, sliceOf, WORD_BYTES } from './stored.ts'
+import { CIPHERTEXT_BYTES, chunkIn, chunksOf, type StoredBytes, sliceOf, WORD_BYTES } from './stored.ts'
 
 /** A tally with a flat row for each question. Its points must be valid. */
-export type FlatTally = readonly Stored[]
+export type FlatTally = readonly StoredBytes[]
 
 export function flatRow(row: readonly EncodedCiphertext[]): Uint8Array {
   return concatAll(row.flatMap(({ alpha, beta }) => [alpha, beta]))
 }
 
-export function countOf(row: Stored): number {
+export function countOf(row: StoredBytes): number {
   return row.length / CIPHERTEXT_BYTES
 }
 
 /** Whether all points of a row are canonical, on the curve and in the subgroup. */
-export function hasValidPoints(row: Stored): boolean {
+export function hasValidPoints(row: StoredBytes): boolean {
   const bulk = bulkFor(countOf(row))
-  return piecesOf(countOf(row)).every(
-    (piece) => bulk.sumsOfPairs(pieceIn(row, piece, 2), [], 'subgroup') !== undefined,
+  return chunksOf(countOf(row)).every(
+    (chunk) => bulk.sumsOfPairs(chunkIn(row, chunk, 2), [], 'subgroup') !== undefined,
   )
 }
 
@@ -41,7 +41,7 @@ export function sortRow(row: Uint8Array): Uint8Array {
 export function flatTally(
   questions: readonly AnyQuestion[],
   sums: EncryptedTally,
-  rows: readonly Stored[],
+  rows: readonly StoredBytes[],
 ): FlatTally {
   let next = 0
   return questions.map((question, i) =>
@@ -52,7 +52,7 @@ export function flatTally(
 }
 
 /** Splits a list with `words` words for each ciphertext of a tally into one list for each row. */
-export function inRowsOf(tally: FlatTally, list: Stored, words: number): readonly Stored[] {
+export function inRowsOf(tally: FlatTally, list: StoredBytes, words: number): readonly StoredBytes[] {
   let end = 0
   return tally.map((row) => {
     const length = countOf(row) * words * WORD_BYTES

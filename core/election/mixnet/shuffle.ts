@@ -8,7 +8,7 @@
  * - c and c^ ("c hat") are commitments to the order.
  * - The t values are the proof's commitments, and the s values are its responses.
  */
-import type { Refusal, Result } from '../../base/index.ts'
+import type { CodedError, Result } from '../../base/index.ts'
 import { ciphertextShape } from '../formats/ballot-json.ts'
 import { arrayShape, decodeJson, mappedShape, objectShape, pairShape, type Shape } from '../formats/json.ts'
 import { encodedPointShape, scalarShape } from '../formats/json-values.ts'
@@ -82,6 +82,6 @@ export function shuffleJson(shuffle: Shuffle): string {
 }
 
 /** Parses a shuffle from canonical JSON. Checks neither its points nor its proofs. */
-export function parseShuffle(json: string): Result<Shuffle, Refusal<'shuffle-malformed'>> {
+export function parseShuffle(json: string): Result<Shuffle, CodedError<'shuffle-malformed'>> {
   return decodeJson(shuffleShape(), json, MAX_ARCHIVE_TEXT_BYTES, 'shuffle-malformed')
 }

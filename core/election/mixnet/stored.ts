@@ -1,12 +1,12 @@
 /**
  * Reads long lists of records without an object for each record. A record consists of *words*: encoded points
- * and big-endian scalars of 32 bytes each. The functions that return `Stored` copy nothing until it is read.
+ * and big-endian scalars of 32 bytes each. The functions that return `StoredBytes` copy nothing until it is read.
  */
 import { assert, bigEndian, concatAll } from '../../base/index.ts'
 import { MAX_BULK_PAIRS, ORDER } from '../../crypto/index.ts'
 
 /** Bytes that can be read in any order, such as a `Uint8Array` or a file. They must not change. */
-export interface Stored {
+export interface StoredBytes {
   readonly length: number
   /** Returns the bytes from..to-1, with 0 <= from <= to <= length. The caller must not change them. */
   subarray(from: number, to: number): Uint8Array
@@ -16,17 +16,17 @@ export const WORD_BYTES = 32
 export const CIPHERTEXT_BYTES = 64
 
 /** The records from..to-1 of a list. */
-export type Piece = readonly [from: number, to: number]
+export type RecordChunk = readonly [from: number, to: number]
 
 /** Splits `count` records into pieces of about equal length. */
-export function piecesOf(count: number, maxLength: number = MAX_BULK_PAIRS): readonly Piece[] {
+export function chunksOf(count: number, maxLength: number = MAX_BULK_PAIRS): readonly RecordChunk[] {
   const length = Math.ceil(count / maxLength)
   const start = (i: number): number => Math.floor((i * count) / length)
   return Array.from({ length }, (_, i) => [start(i), start(i + 1)])
 }
 
 /** Reads a piece of a list whose records have `words` words. */
-export function pieceIn(list: Stored, [from, to]: Piece, words = 1): Uint8Array {
+export function chunkIn(list: StoredBytes, [from, to]: RecordChunk, words = 1): Uint8Array {
   return list.subarray(from * words * WORD_BYTES, to * words * WORD_BYTES)
 }
 
@@ -34,32 +34,32 @@ export function pieceIn(list: Stored, [from, to]: Piece, words = 1): Uint8Array 
 const READ_AT_ONCE = 512
 
 /** Reads a list of words piece by piece, for example to hash it. */
-export function* allPiecesIn(list: Stored): Generator<Uint8Array> {
-  for (const piece of piecesOf(list.length / WORD_BYTES, READ_AT_ONCE)) yield pieceIn(list, piece)
+export function* allChunksIn(list: StoredBytes): Generator<Uint8Array> {
+  for (const chunk of chunksOf(list.length / WORD_BYTES, READ_AT_ONCE)) yield chunkIn(list, chunk)
 }
 
 /** Number of bytes that {@link wholeOf} reads at a time. */
 const COPIED_AT_ONCE: number = READ_AT_ONCE * WORD_BYTES
 
 /** Reads all bytes into a new array. It reads piece by piece, so that no second copy exists meanwhile. */
-export function wholeOf(stored: Stored): Uint8Array {
+export function wholeOf(stored: StoredBytes): Uint8Array {
   const whole = new Uint8Array(stored.length)
   for (let from = 0; from < whole.length; from += COPIED_AT_ONCE)
     whole.set(stored.subarray(from, Math.min(from + COPIED_AT_ONCE, whole.length)), from)
   return whole
 }
 
-export function sliceOf(stored: Stored, start: number, length: number): Stored {
+export function sliceOf(stored: StoredBytes, start: number, length: number): StoredBytes {
   assert(length >= 0 && start + length <= stored.length, 'a slice lies within its bytes')
   return { length, subarray: (from, to) => stored.subarray(start + from, start + to) }
 }
 
-export function equalParts(stored: Stored, count: number): readonly Stored[] {
+export function equalParts(stored: StoredBytes, count: number): readonly StoredBytes[] {
   const length = stored.length / count
   return Array.from({ length: count }, (_, i) => sliceOf(stored, i * length, length))
 }
 
-export function joined(parts: readonly Stored[]): Stored {
+export function joined(parts: readonly StoredBytes[]): StoredBytes {
   return {
     length: parts.reduce((sum, { length }) => sum + length, 0),
     subarray: (from, to) => {
@@ -76,14 +76,14 @@ export function joined(parts: readonly Stored[]): Stored {
 }
 
 /** Makes a list of `count` records of `words` words, whose pieces are computed when they are read. */
-export function computed(count: number, words: number, compute: (piece: Piece) => Uint8Array): Stored {
+export function computed(count: number, words: number, compute: (chunk: RecordChunk) => Uint8Array): StoredBytes {
   const size = words * WORD_BYTES
   return {
     length: count * size,
     subarray: (from, to) => {
       const [first, end] = [Math.floor(from / size), Math.ceil(to / size)]
-      const pieces = piecesOf(end - first).map(([a, b]) => compute([first + a, first + b]))
-      return (pieces.length === 1 ? pieces[0]! : concatAll(pieces)).subarray(
+      const chunks = chunksOf(end - first).map(([a, b]) => compute([first + a, first + b]))
+      return (chunks.length === 1 ? chunks[0]! : concatAll(chunks)).subarray(
         from - first * size,
         to - first * size,
       )
@@ -92,17 +92,17 @@ export function computed(count: number, words: number, compute: (piece: Piece) =
 }
 
 /** A part of each record: `words` words from word `at` on, in records of `of` words. */
-export interface Field {
+export interface RecordField {
   readonly at: number
   readonly words: number
   readonly of: number
 }
 
-export const ALPHA: Field = { at: 0, words: 1, of: 2 }
-export const BETA: Field = { at: 1, words: 1, of: 2 }
+export const ALPHA: RecordField = { at: 0, words: 1, of: 2 }
+export const BETA: RecordField = { at: 1, words: 1, of: 2 }
 
 /** Copies a field out of each record. */
-export function fieldIn(records: Uint8Array, { at, words, of }: Field): Uint8Array {
+export function fieldIn(records: Uint8Array, { at, words, of }: RecordField): Uint8Array {
   const size = words * WORD_BYTES
   const values = new Uint8Array((records.length / of) * words)
   for (let to = 0, from = at * WORD_BYTES; to < values.length; to += size, from += of * WORD_BYTES)
@@ -113,7 +113,7 @@ export function fieldIn(records: Uint8Array, { at, words, of }: Field): Uint8Arr
 /** Copies values into a field of the records. Value i goes into record `places[i]`, or else into record i. */
 export function setField(
   records: Uint8Array,
-  { at, words, of }: Field,
+  { at, words, of }: RecordField,
   values: Uint8Array,
   places?: Uint32Array,
 ): void {
@@ -123,12 +123,12 @@ export function setField(
 }
 
 /** Returns the list of one field of all records. */
-export function columnOf(records: Stored, field: Field): Stored {
+export function columnOf(records: StoredBytes, field: RecordField): StoredBytes {
   const count = records.length / (field.of * WORD_BYTES)
-  return computed(count, field.words, (piece) => fieldIn(pieceIn(records, piece, field.of), field))
+  return computed(count, field.words, (chunk) => fieldIn(chunkIn(records, chunk, field.of), field))
 }
 
-export function wordAt(words: Stored, index: number): Uint8Array {
+export function wordAt(words: StoredBytes, index: number): Uint8Array {
   return words.subarray(index * WORD_BYTES, (index + 1) * WORD_BYTES)
 }
 

@@ -23,7 +23,7 @@ import {
 } from './layout.ts'
 import type { FlatResult } from './plaintexts.ts'
 import { type FlatTally, inRowsOf } from './rows.ts'
-import { CIPHERTEXT_BYTES, piecesOf, type Stored, WORD_BYTES, wordAt } from './stored.ts'
+import { CIPHERTEXT_BYTES, chunksOf, type StoredBytes, WORD_BYTES, wordAt } from './stored.ts'
 
 type Questions = readonly AnyQuestion[]
 /** A text, a function that computes it when it is needed, or a sequence of texts. */
@@ -50,7 +50,7 @@ export function tallyText(questions: Questions, tally: FlatTally): Iterable<Uint
 }
 
 /** Writes a shuffle of `count` rows from its compact form. */
-export function shuffleText(shuffle: Stored, count: number): Iterable<Uint8Array> {
+export function shuffleText(shuffle: StoredBytes, count: number): Iterable<Uint8Array> {
   const rows = rowsIn(shuffle, count)
   const ciphertexts = rows.map(({ records }) => list(records, SHUFFLE_WORDS * WORD_BYTES, ciphertext))
   return bytesOf(['{"ciphertexts":', array(ciphertexts), ',"proofs":', array(rows.map(shuffleProof)), '}'])
@@ -72,7 +72,7 @@ function shuffleProof({ head, records }: ShuffleRow): Text {
 export function decryptionText(
   questions: Questions,
   tally: FlatTally,
-  compact: Stored,
+  compact: StoredBytes,
 ): Iterable<Uint8Array> {
   const rows = inRowsOf(tally, compact, DECRYPTION_WORDS)
   const all = (write: Write): Text => table(questions, rows, DECRYPTION_WORDS * WORD_BYTES, write)
@@ -97,7 +97,7 @@ export function resultText(questions: Questions, { counts, votes }: FlatResult):
   return bytesOf(['{"result":', array(rows), '}'])
 }
 
-function table(questions: Questions, rows: readonly Stored[], size: number, write: Write): Text {
+function table(questions: Questions, rows: readonly StoredBytes[], size: number, write: Write): Text {
   return array(
     questions.map((question, i) => {
       const row = rows[i]!
@@ -113,10 +113,10 @@ function shortRow(question: AnyQuestion, row: readonly string[]): Text {
 }
 
 /** Writes an array with an element for each record of `size` bytes. */
-function list(records: Stored, size: number, write: Write): Text {
-  const pieces = piecesOf(records.length / size, WRITTEN_AT_ONCE)
+function list(records: StoredBytes, size: number, write: Write): Text {
+  const chunks = chunksOf(records.length / size, WRITTEN_AT_ONCE)
   return array(
-    pieces.map(
+    chunks.map(
       ([from, to]) =>
         () =>
           elements(records.subarray(from * size, to * size), size, write).join(),

@@ -17,7 +17,7 @@
 import { concat, sha256HexOf, unwrap } from '../../base/index.ts'
 import {
   bulkFor,
-  combination,
+  linearCombination,
   decodePoint,
   decodePoints,
   encodePoint,
@@ -49,14 +49,14 @@ import {
 import { countOf, flatRow } from './rows.ts'
 import type { ShuffleProof } from './shuffle.ts'
 import {
-  allPiecesIn,
+  allChunksIn,
   areReduced,
   fieldIn,
   innerProduct,
   joined,
-  pieceIn,
-  piecesOf,
-  type Stored,
+  chunkIn,
+  chunksOf,
+  type StoredBytes,
   scalarsIn,
   scalarWords,
   WORD_BYTES,
@@ -72,10 +72,10 @@ const UNREDUCED = 'a scalar is not reduced modulo the order'
  * Verifies a shuffle in compact form, which may be any bytes. Returns a description of the fault, or
  * undefined if the shuffle is valid. The flat `rows` must have equal lengths and valid points.
  */
-export function shuffleFault(
+export function shuffleError(
   election: ShuffledElection,
-  rows: readonly Stored[],
-  shuffle: Stored,
+  rows: readonly StoredBytes[],
+  shuffle: StoredBytes,
   atOnce: number = VERIFIED_AT_ONCE,
 ): string | undefined {
   for (const row of rows.length === 0 ? [new Uint8Array()] : rows) {
@@ -83,14 +83,14 @@ export function shuffleFault(
     if (shuffle.length !== expected) return `${shuffle.length} bytes, and the ciphertexts need ${expected}`
   }
   for (const [i, row] of rowsIn(shuffle, rows.length).entries()) {
-    const fault = rowFault(election, rows[i]!, row, atOnce)
-    if (fault !== undefined) return fault
+    const error = rowError(election, rows[i]!, row, atOnce)
+    if (error !== undefined) return error
   }
   return undefined
 }
 
 /** Like {@link shuffleFault} for one question, with an object for each ciphertext. */
-export function shuffleProblem(
+export function questionShuffleError(
   election: ShuffledElection,
   before: readonly EncodedCiphertext[],
   after: readonly EncodedCiphertext[],
@@ -101,18 +101,18 @@ export function shuffleProblem(
   if (after.length !== count) return `${after.length} ciphertexts for ${count}`
   if ([tHats, sHats, sPrimes, c, cHats].some(({ length }) => length !== count))
     return `the proof is not one for ${count} ciphertexts`
-  return shuffleFault(election, [flatRow(before)], encodeShuffle({ ciphertexts: [after], proofs: [proof] }))
+  return shuffleError(election, [flatRow(before)], encodeShuffle({ ciphertexts: [after], proofs: [proof] }))
 }
 
-function rowFault(
+function rowError(
   election: ShuffledElection,
-  before: Stored,
+  before: StoredBytes,
   row: ShuffleRow,
   atOnce: number,
 ): string | undefined {
-  const commitments = decodePoints(pieceIn(row.head, [0, HEAD_POINTS]))
+  const commitments = decodePoints(chunkIn(row.head, [0, HEAD_POINTS]))
   if (commitments === undefined) return INVALID_POINT
-  const responses = scalarsIn(pieceIn(row.head, [HEAD_POINTS, HEAD_WORDS]))
+  const responses = scalarsIn(chunkIn(row.head, [HEAD_POINTS, HEAD_WORDS]))
   if (!areReduced(responses)) return UNREDUCED
   const [t1, t2, t3, t41, t42] = commitments as [Point, Point, Point, Point, Point]
   const [s1, s2, s3, s4] = responses as [bigint, bigint, bigint, bigint]
@@ -124,7 +124,7 @@ function rowFault(
   const { h } = generators(0)
   const times = (scalar: bigint, point: Point): readonly [Point, bigint] => [point, modOrder(scalar)]
   const isZero = (first: Point, ...terms: (readonly [Point, bigint])[]): boolean =>
-    first.add(combination(terms)).is0()
+    first.add(linearCombination(terms)).is0()
   const isValid =
     isZero(t3.add(sums.weighted), times(w1, t1), times(-w1 * s1 - s3 - sums.sHats, GENERATOR)) &&
     isZero(t2, times(k, sums.lastCHat), times(-k * sums.product, h), times(-s2, GENERATOR)) &&
@@ -149,7 +149,7 @@ interface Sums {
 /** Adds up the terms piece by piece. Returns a description of the fault if a point or scalar is invalid. */
 function sumsOf(
   election: ShuffledElection,
-  before: Stored,
+  before: StoredBytes,
   row: ShuffleRow,
   { k, seed, w1 }: { readonly k: bigint; readonly seed: string; readonly w1: bigint },
   atOnce: number,
@@ -164,13 +164,13 @@ function sumsOf(
     product: 1n,
     lastCHat: h,
   }
-  for (const piece of piecesOf(countOf(before), atOnce)) {
-    const records = pieceIn(row.records, piece, SHUFFLE_WORDS)
+  for (const chunk of chunksOf(countOf(before), atOnce)) {
+    const records = chunkIn(row.records, chunk, SHUFFLE_WORDS)
     const [sHats, sPrimes] = [scalarsIn(fieldIn(records, S_HAT)), scalarsIn(fieldIn(records, S_PRIME))]
     if (!areReduced(sHats) || !areReduced(sPrimes)) return UNREDUCED
-    const u = challenges(piece)
+    const u = challenges(chunk)
     const ku = u.map((value) => modOrder(k * value))
-    const w = shortWeights(seed, 1 + piece[0], u.length)
+    const w = shortWeights(seed, 1 + chunk[0], u.length)
     const kw1 = modOrder(k * w1)
     // Each c^ is on the left side of its own equation, and on the right side of the next one.
     const chain = concat(encodePoint(sums.lastCHat), fieldIn(records, C_HAT))
@@ -183,13 +183,13 @@ function sumsOf(
       ),
       sumOfPoints(fieldIn(records, T_HAT), w, 'subgroup'),
       sumOfPoints(
-        pieceIn(hs, piece),
+        chunkIn(hs, chunk),
         sPrimes.map((value) => modOrder(-kw1 - value)),
         'curve',
       ),
     ]
     const bulk = bulkFor(u.length)
-    const old = bulk.sumsOfPairs(pieceIn(before, piece, 2), [ku], 'curve')?.[0]
+    const old = bulk.sumsOfPairs(chunkIn(before, chunk, 2), [ku], 'curve')?.[0]
     const shuffled = bulk.sumsOfPairs(fieldIn(records, AFTER), [sPrimes], 'subgroup')?.[0]
     if (old === undefined || shuffled === undefined || !terms.every((term) => term !== undefined))
       return INVALID_POINT
@@ -207,5 +207,5 @@ function sumsOf(
 
 /** Hashes the row and the challenge, which covers the election and the ciphertexts before the shuffle. */
 export function weightsSeed(challenge: bigint, { head, records }: ShuffleRow): string {
-  return `psephos weights of a shuffle|${sha256HexOf(allPiecesIn(joined([scalarWords([challenge]), head, records])))}`
+  return `psephos weights of a shuffle|${sha256HexOf(allChunksIn(joined([scalarWords([challenge]), head, records])))}`
 }

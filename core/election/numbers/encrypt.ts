@@ -21,7 +21,7 @@ import { numbersText } from './verify.ts'
  * Says why these ranks or grades cannot be encrypted; undefined if they can be. An answer that passes this
  * check may still be invalid under the counting method.
  */
-export function numbersProblem({ answers }: NumbersQuestion, answer: readonly number[]): string | undefined {
+export function numbersError({ answers }: NumbersQuestion, answer: readonly number[]): string | undefined {
   if (answer.length !== answers.length) return `${answer.length} numbers for ${answers.length} answers`
   return answer.every((number) => Number.isInteger(number) && number >= 0 && number <= 255)
     ? undefined

@@ -25,13 +25,13 @@
  * Validators use {@link statedMethod} to check an election's rules. So a change in what it accepts, such as a
  * new method, needs a new protocol version.
  */
-import type { CountSettings, Method } from '../counting/index.ts'
+import type { CountSettings, CountingMethod } from '../counting/index.ts'
 import { parseJson } from '../formats/json.ts'
 import { MAX_EXTRA_LENGTH } from '../limits.ts'
 import type { NumbersQuestion } from '../question-types.ts'
 
 export interface StatedMethod {
-  readonly method: Method
+  readonly method: CountingMethod
   readonly settings: CountSettings
   /** The names of the grades, best first; empty if the method has none. */
   readonly grades: readonly string[]
@@ -41,7 +41,7 @@ export interface StatedMethod {
   readonly hasLot?: true
 }
 
-const NAMES: Readonly<Record<Method, readonly [type: string, method: string]>> = {
+const NAMES: Readonly<Record<CountingMethod, readonly [type: string, method: string]>> = {
   'instant-runoff': ['PreferentialVoting', 'InstantRunoff'],
   stv: ['PreferentialVoting', 'STV'],
   'scottish-stv': ['PreferentialVoting', 'ScottishSTV'],
@@ -65,7 +65,7 @@ export function statedMethod({ answers, extra }: NumbersQuestion): StatedMethod 
   const json = extra === undefined ? undefined : parseJson(extra, MAX_EXTRA_LENGTH)
   if (typeof json !== 'object' || json === null) return undefined
   const stated = json as Readonly<Record<string, unknown>>
-  const method = (Object.keys(NAMES) as Method[]).find(
+  const method = (Object.keys(NAMES) as CountingMethod[]).find(
     (one) => NAMES[one][0] === stated.type && NAMES[one][1] === stated.method,
   )
   if (method === undefined) return undefined
@@ -111,11 +111,11 @@ export function methodExtra({ method, settings, grades, isBlankAllowed, hasLot }
   })
 }
 
-function needsSeats(method: Method): boolean {
+function needsSeats(method: CountingMethod): boolean {
   return method === 'stv' || method === 'scottish-stv'
 }
 
-function hasGrades(method: Method): boolean {
+function hasGrades(method: CountingMethod): boolean {
   return method === 'majority-judgment' || method === 'majority-judgment-belenios'
 }
 

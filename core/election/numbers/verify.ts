@@ -6,14 +6,14 @@
  * Belenios tool hashes `S0` instead, which does not include them (found by running the tool). This code
  * follows the tool.
  */
-import { concatAll, remembered, toHex } from '../../base/index.ts'
-import { type Arithmetic, GOOD_POINT, hashToScalar, type Point, pointToHex } from '../../crypto/index.ts'
-import { answerFault, pointFault } from '../ballot-refusal.ts'
+import { concatAll, memoize, toHex } from '../../base/index.ts'
+import { type GroupArithmetic, GOOD_POINT, hashToScalar, type Point, pointToHex } from '../../crypto/index.ts'
+import { answerRejection, pointRejection } from '../ballot-refusal.ts'
 import type { NumbersAnswer } from '../question-types.ts'
 import type { BallotRefusal, EncodedCiphertext } from '../types.ts'
 
 /** Encoding a point takes a field inversion, which would be a fifth of a ballot's verification. */
-const keyText = /* @__PURE__ */ remembered(pointToHex)
+const keyText = /* @__PURE__ */ memoize(pointToHex)
 
 /** Returns the prefix of the text that the proof hashes. The commitment follows the prefix. */
 export function numbersText(key: Point, s0: string, { alpha, beta }: EncodedCiphertext): string {
@@ -34,10 +34,10 @@ interface StatedAnswer {
  * Verifies several answers together, which is faster than verifying them one by one. Returns the faults of
  * each answer.
  */
-export function numbersFaults(
+export function numbersRejections(
   key: Point,
   answers: readonly StatedAnswer[],
-  by: Arithmetic,
+  by: GroupArithmetic,
 ): readonly (readonly BallotRefusal[])[] {
   if (answers.length === 0) return []
   const betas = by.check(concatAll(answers.map(({ answer }) => answer.choices.beta)))
@@ -46,10 +46,10 @@ export function numbersFaults(
   )
   return answers.map(({ at, s0, answer }, i) => {
     const { verdict, commitment } = commitments[i]!
-    if (verdict !== GOOD_POINT || betas[i] !== GOOD_POINT) return [pointFault(at)]
+    if (verdict !== GOOD_POINT || betas[i] !== GOOD_POINT) return [pointRejection(at)]
     const challenge = hashToScalar(numbersText(key, s0, answer.choices) + toHex(commitment))
     return challenge === answer.proof.challenge
       ? []
-      : [answerFault(at, 'numbers-proof', 'does not prove that the voter encrypted the numbers')]
+      : [answerRejection(at, 'numbers-proof', 'does not prove that the voter encrypted the numbers')]
   })
 }

@@ -20,7 +20,7 @@ import type { Question } from '../types.ts'
 import { linesOf } from './lines.ts'
 
 /** All that the digits of one voter in one election depend on, besides the printer's secret. */
-export interface Sheet {
+export interface DigitsContext {
   readonly networkId: Uint8Array
   readonly uuid: string
   /** The election's name and questions as they are printed. Other texts give other digits. */
@@ -33,7 +33,7 @@ export interface Sheet {
 const DIGITS = 4
 
 /** Computes the four digits of each line of `linesOf`, from the printer's secret k. */
-export function digitsOf(secret: bigint, sheet: Sheet): readonly string[] {
+export function digitsOf(secret: bigint, sheet: DigitsContext): readonly string[] {
   return digitsIn(multiplySecrets(linePoints(sheet).map((point) => [[point, secret]])))
 }
 
@@ -46,7 +46,7 @@ export function digitsIn(powers: readonly Point[]): readonly string[] {
 }
 
 /** Derives the point P of each line of `linesOf`. */
-export function linePoints({ networkId, uuid, name, questions, credential }: Sheet): readonly Point[] {
+export function linePoints({ networkId, uuid, name, questions, credential }: DigitsContext): readonly Point[] {
   const texts = sha256Hex(`[${jsonString(name)},${questionsJson(questions)}]`)
   const prefix = `psephos/return-line/1|${toHex(networkId)}|${uuid}|${texts}|${toHex(credential)}`
   return linesOf(questions).map(({ question, kind, value }) =>

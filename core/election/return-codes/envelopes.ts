@@ -18,7 +18,7 @@ import {
   concatAll,
   fromHex,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   toBigEndian,
@@ -26,7 +26,7 @@ import {
 } from '../../base/index.ts'
 import {
   arithmetic,
-  combination,
+  linearCombination,
   decodeCoordinates,
   decodePoints,
   GENERATOR,
@@ -60,7 +60,7 @@ import {
 import { isShown, linesOf } from './lines.ts'
 
 /** A valid ballot whose envelopes are asked for, with its election and that election's key. */
-export interface Asked {
+export interface EnvelopeSubject {
   readonly networkId: Uint8Array
   readonly election: Election
   readonly ballot: Ballot
@@ -68,7 +68,7 @@ export interface Asked {
 }
 
 /** The verified answer of one member: an envelope for each line. */
-export interface Envelopes {
+export interface MemberEnvelopes {
   readonly index: number
   readonly lines: readonly { readonly Z: Point; readonly E: Point }[]
 }
@@ -97,7 +97,7 @@ interface Exponents {
  * answers to two ballots of one voter would reveal the digits of both.
  */
 export function sealEnvelopes(
-  asked: Omit<Asked, 'key'>,
+  asked: Omit<EnvelopeSubject, 'key'>,
   index: number,
   share: bigint,
   random: Random,
@@ -134,9 +134,9 @@ export function sealEnvelopes(
 
 /** Verifies a member's answer as a whole. Takes no secret, so anybody gets the same verdict. Never throws. */
 export function verifyEnvelopes(
-  asked: Asked,
+  asked: EnvelopeSubject,
   bytes: Uint8Array,
-): Result<Envelopes, Refusal<'envelopes-invalid'>> {
+): Result<MemberEnvelopes, CodedError<'envelopes-invalid'>> {
   const statements = statementsOf(asked)
   const length = SHARE_PROOF_BYTES + statements.length * LINE_BYTES
   if (bytes.length !== length) return refuse('envelopes-invalid', `${bytes.length} bytes, not ${length}`)
@@ -144,9 +144,9 @@ export function verifyEnvelopes(
   const X = proof && shareKey(asked.key, proof.index)
   if (proof === undefined || X === undefined) return refuse('envelopes-invalid', 'not the answer of a member')
   const { index, challenge, response: s } = proof
-  const committed = (sum: SecretSum, power: Point): Point => combination([...sum, [power, challenge]])
+  const committed = (sum: SecretSum, power: Point): Point => linearCombination([...sum, [power, challenge]])
   const points = [X, committed([[GENERATOR, s]], X)]
-  const lines: Envelopes['lines'][number][] = []
+  const lines: MemberEnvelopes['lines'][number][] = []
   for (const [i, statement] of statements.entries()) {
     const line = decodeLine(bytes.subarray(SHARE_PROOF_BYTES + i * LINE_BYTES))
     if (line === undefined)
@@ -169,8 +169,8 @@ export function verifyEnvelopes(
  * number of crosses to a node that sees when the device closes its connection.
  */
 export function openEnvelopes(
-  { election: { questions }, key }: Asked,
-  verified: readonly Envelopes[],
+  { election: { questions }, key }: EnvelopeSubject,
+  verified: readonly MemberEnvelopes[],
   opening: Opening,
 ): readonly (readonly string[])[] {
   const indexes = verified.map(({ index }) => index)
@@ -196,7 +196,7 @@ export function openEnvelopes(
 }
 
 /** Computes P, alpha and B of each line. A count line is about the product of its question's ciphertexts. */
-function statementsOf({ networkId, election, ballot }: Omit<Asked, 'key'>): readonly Statement[] {
+function statementsOf({ networkId, election, ballot }: Omit<EnvelopeSubject, 'key'>): readonly Statement[] {
   const { uuid, name, questions } = election
   const points = linePoints({ networkId, uuid, name, questions, credential: ballot.credential })
   const rows = ballot.answers.map(({ choices }) => ({
@@ -208,7 +208,7 @@ function statementsOf({ networkId, election, ballot }: Omit<Asked, 'key'>): read
     const { alphas, betas } = rows[question]!
     const P = points[i]!
     if (kind === 'choice') return { P, alpha: alphas[value]!, B: betas[value]!.subtract(GENERATOR) }
-    const B = product(betas).subtract(combination([[GENERATOR, BigInt(value)]]))
+    const B = product(betas).subtract(linearCombination([[GENERATOR, BigInt(value)]]))
     return { P, alpha: product(alphas), B }
   })
 }
@@ -241,7 +241,7 @@ function envelopeSums(
 
 /** Hashes the challenge. `points` are X_i, A, then Z, U, E, V of each line, and then P of each line. */
 function challengeOf(
-  { networkId, election, ballot }: Omit<Asked, 'key'>,
+  { networkId, election, ballot }: Omit<EnvelopeSubject, 'key'>,
   index: number,
   points: readonly string[],
 ): bigint {
@@ -250,7 +250,7 @@ function challengeOf(
 }
 
 /** Decodes the line at the start of `bytes`; undefined unless its points are in the subgroup. */
-function decodeLine(bytes: Uint8Array): (Envelopes['lines'][number] & Omit<Exponents, 's'>) | undefined {
+function decodeLine(bytes: Uint8Array): (MemberEnvelopes['lines'][number] & Omit<Exponents, 's'>) | undefined {
   const [Z, E] = decodePoints(bytes.subarray(0, 2 * POINT_BYTES)) ?? []
   const a = bigEndian(bytes.subarray(2 * POINT_BYTES, LINE_BYTES - SCALAR_BYTES))
   const b = bigEndian(bytes.subarray(LINE_BYTES - SCALAR_BYTES, LINE_BYTES))

@@ -3,10 +3,10 @@
  * its ballot encrypts (docs/specification/return-codes.md).
  */
 export { MAX_RETURN_LINES } from '../limits.ts'
-export { digitsOf, type Sheet } from './digits.ts'
+export { digitsOf, type DigitsContext } from './digits.ts'
 export {
-  type Asked,
-  type Envelopes,
+  type EnvelopeSubject,
+  type MemberEnvelopes,
   MAX_ENVELOPES_BYTES,
   openEnvelopes,
   sealEnvelopes,
@@ -14,11 +14,11 @@ export {
 } from './envelopes.ts'
 export {
   dealReturnKey,
-  faultOfReturnKey,
+  returnKeyError,
   isKeyOf,
   openReturnShare,
   proveShare,
   type ReturnKey,
   verifyShare,
 } from './key.ts'
-export { faultOfLines, isShown, type Line, linesOf } from './lines.ts'
+export { returnLinesError, isShown, type ReturnCodeLine, linesOf } from './lines.ts'

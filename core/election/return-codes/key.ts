@@ -11,7 +11,7 @@ import {
   bigEndian,
   concat,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   toBigEndian,
@@ -48,20 +48,20 @@ export interface ReturnKey {
 }
 
 /** Names an election on its network. */
-export interface KeyPlace {
+export interface ReturnKeyContext {
   readonly networkId: Uint8Array
   readonly uuid: string
 }
 
 /** Names a member by its index in the ceremony's last attempt, counted from 1. */
-export interface MemberPlace extends KeyPlace {
+export interface ReturnMemberContext extends ReturnKeyContext {
   readonly index: number
 }
 
 /** Shares the secret k among the members with these encryption keys, in the order of the ceremony. */
 export function dealReturnKey(
   secret: bigint,
-  place: KeyPlace & { readonly threshold: number; readonly encryptionKeys: readonly Point[] },
+  place: ReturnKeyContext & { readonly threshold: number; readonly encryptionKeys: readonly Point[] },
   random: Random,
 ): ReturnKey {
   const { threshold, encryptionKeys } = place
@@ -75,7 +75,7 @@ export function dealReturnKey(
   return { coefficients: coefficientPoints(polynomial).map(encodePoint), ephemeral, shares }
 }
 
-function padOf({ networkId, uuid, index }: MemberPlace, ephemeral: Uint8Array, shared: Point): bigint {
+function padOf({ networkId, uuid, index }: ReturnMemberContext, ephemeral: Uint8Array, shared: Point): bigint {
   const points = `${toHex(ephemeral)}|${pointToHex(shared)}`
   return hashToScalar(`psephos/return-share/1|${toHex(networkId)}|${uuid}|${index}|${points}`)
 }
@@ -84,7 +84,7 @@ function padOf({ networkId, uuid, index }: MemberPlace, ephemeral: Uint8Array, s
  * Says why a key does not fit a ceremony; undefined if it does. The other functions take only keys that pass.
  * Only a member can tell whether its share is right.
  */
-export function faultOfReturnKey(
+export function returnKeyError(
   { coefficients, ephemeral, shares }: ReturnKey,
   { size, threshold }: CeremonyContext,
 ): string | undefined {
@@ -107,9 +107,9 @@ export function isKeyOf(secret: bigint, { coefficients }: ReturnKey): boolean {
 /** Decrypts a member's share F(i) with the decryption key of its certificate, and checks the share. */
 export function openReturnShare(
   key: ReturnKey,
-  place: MemberPlace,
+  place: ReturnMemberContext,
   decryption: bigint,
-): Result<bigint, Refusal<'return-share-invalid'>> {
+): Result<bigint, CodedError<'return-share-invalid'>> {
   const expected = shareKey(key, place.index)
   if (expected === undefined) return refuse('return-share-invalid', `there is no member ${place.index}`)
   const shared = multiplySecret(unwrap(decodePoint(key.ephemeral)), decryption)
@@ -158,7 +158,7 @@ export function decodeShareProof(bytes: Uint8Array): ShareProof | undefined {
 }
 
 /** Proves that a member has its share. The proof may be kept and sent again. */
-export function proveShare(place: MemberPlace, share: bigint, random: Random): Uint8Array {
+export function proveShare(place: ReturnMemberContext, share: bigint, random: Random): Uint8Array {
   const proof = proveKnowledge(share, memberText(place, multiplySecret(GENERATOR, share)), random)
   return encodeShareProof({ index: place.index, ...proof })
 }
@@ -166,9 +166,9 @@ export function proveShare(place: MemberPlace, share: bigint, random: Random): U
 /** Verifies the output of {@link proveShare}, and returns the member's index. Never throws. */
 export function verifyShare(
   key: ReturnKey,
-  place: KeyPlace,
+  place: ReturnKeyContext,
   bytes: Uint8Array,
-): Result<number, Refusal<'share-proof-invalid'>> {
+): Result<number, CodedError<'share-proof-invalid'>> {
   const proof = decodeShareProof(bytes)
   const expected = proof && shareKey(key, proof.index)
   if (proof === undefined || expected === undefined)
@@ -178,7 +178,7 @@ export function verifyShare(
     : refuse('share-proof-invalid', `the proof of member ${proof.index} does not verify`)
 }
 
-function memberText({ networkId, uuid, index }: MemberPlace, key: Point): (commitment: string) => string {
+function memberText({ networkId, uuid, index }: ReturnMemberContext, key: Point): (commitment: string) => string {
   const prefix = `psephos/return-member/1|${toHex(networkId)}|${uuid}|${index}|${pointToHex(key)}|`
   return (commitment) => prefix + commitment
 }

@@ -1,14 +1,14 @@
 /**
  * Lists the *lines* of a letter with return codes (docs/specification/return-codes.md). Each line is a
  * statement about a ballot, such as "this answer is chosen", and has its own four digits. Validators run
- * `faultOfLines` on each draft, so any change of what it accepts needs a new protocol version.
+ * `returnLinesError` on each draft, so any change of what it accepts needs a new protocol version.
  */
 import { MAX_RETURN_LINES } from '../limits.ts'
 import type { AnyQuestion } from '../question-types.ts'
 import { choiceCount } from '../questions.ts'
 import type { Question } from '../types.ts'
 
-export interface Line {
+export interface ReturnCodeLine {
   /** The index of the question, counted from 0. */
   readonly question: number
   /** `choice` says that a choice is chosen. `count` says how many are chosen, a blank vote included. */
@@ -18,10 +18,10 @@ export interface Line {
 }
 
 /** Lists the lines of all questions: for each question its choices, and then its counts. */
-export function linesOf(questions: readonly Question[]): readonly Line[] {
+export function linesOf(questions: readonly Question[]): readonly ReturnCodeLine[] {
   return questions.flatMap((asked, question) => [
-    ...range(0, choiceCount(asked) - 1).map((value): Line => ({ question, kind: 'choice', value })),
-    ...countsOf(asked).map((value): Line => ({ question, kind: 'count', value })),
+    ...range(0, choiceCount(asked) - 1).map((value): ReturnCodeLine => ({ question, kind: 'choice', value })),
+    ...countsOf(asked).map((value): ReturnCodeLine => ({ question, kind: 'count', value })),
   ])
 }
 
@@ -37,7 +37,7 @@ function range(first: number, last: number): readonly number[] {
 }
 
 /** Says why these questions cannot have return codes; undefined if they can. */
-export function faultOfLines(questions: readonly AnyQuestion[]): string | undefined {
+export function returnLinesError(questions: readonly AnyQuestion[]): string | undefined {
   const plain: Question[] = []
   for (const [index, question] of questions.entries()) {
     if ('type' in question)
@@ -56,7 +56,7 @@ export function faultOfLines(questions: readonly AnyQuestion[]): string | undefi
  * because its count of 1 has no line if a question asks for two crosses or more.
  */
 export function isShown(
-  { question, kind, value }: Line,
+  { question, kind, value }: ReturnCodeLine,
   questions: readonly Question[],
   answers: readonly (readonly number[])[],
 ): boolean {

@@ -6,7 +6,7 @@
  * Remaining risks (docs/security/risks.md):
  * - A page that an election links to can change later, track its readers or ask for the voting code.
  */
-import { fault, list, object, text, wholeNumber } from '../../base/json/index.ts'
+import { throwJsonError, list, object, text, wholeNumber } from '../../base/json/index.ts'
 import type { AnyQuestion } from '../question-types.ts'
 import * as limits from './limits.ts'
 import { flag, nameIn } from './provisions.ts'
@@ -18,7 +18,7 @@ export interface FileReference {
 }
 
 /** The body that holds the election, as the administrator states it. */
-export interface Organiser {
+export interface ElectionOrganiser {
   readonly name: string
   /** A colour such as `#1d4f91`. Its contrast is not checked. */
   readonly colour?: string
@@ -38,7 +38,7 @@ export interface QuestionAppearance {
 }
 
 export interface Appearance {
-  readonly organiser?: Organiser
+  readonly organiser?: ElectionOrganiser
   readonly questions?: readonly QuestionAppearance[]
   /** The file with all statements and pictures. */
   readonly booklet?: FileReference
@@ -64,13 +64,13 @@ export function appearanceIn(json: unknown, asked: readonly AnyQuestion[]): Appe
     ...(booklet !== undefined && { booklet: fileIn(booklet, 'booklet', limits.MAX_BOOKLET_BYTES) }),
   }
   const needsBooklet = (appearance.questions ?? []).some((one) => one.statements ?? one.pictures)
-  if (needsBooklet !== (booklet !== undefined)) fault('booklet', 'belongs with statements or pictures')
+  if (needsBooklet !== (booklet !== undefined)) throwJsonError('booklet', 'belongs with statements or pictures')
   if (filesOf(appearance).flatMap(({ pieces }) => pieces).length > limits.MAX_PIECES)
-    fault('documents and pictures', 'have more than 8 MB altogether; link to large documents instead')
+    throwJsonError('documents and pictures', 'have more than 8 MB altogether; link to large documents instead')
   return appearance
 }
 
-function organiserIn(json: unknown): Organiser {
+function organiserIn(json: unknown): ElectionOrganiser {
   const { name, colour, logo } = object(json, 'organiser', ['name'], ['colour', 'logo'])
   return {
     name: nameIn(name, 'organiser, name', limits.MAX_LABEL_LENGTH),
@@ -81,15 +81,15 @@ function organiserIn(json: unknown): Organiser {
 
 function colourIn(json: unknown): string {
   const isColour = typeof json === 'string' && /^#[0-9a-f]{6}$/.test(json)
-  return isColour ? json : fault('organiser, colour', 'write it like "#1d4f91", in quotes')
+  return isColour ? json : throwJsonError('organiser, colour', 'write it like "#1d4f91", in quotes')
 }
 
 function questionIn(json: unknown, where: string, answers: number): QuestionAppearance {
   const keys = ['randomOrder', 'document', 'statements', 'pictures']
   const { randomOrder, document, statements, pictures } = object(json, where, [], keys)
   const answersIn = (places: unknown): readonly number[] => {
-    const all = list(places, where, [1, answers], (place) => wholeNumber(place, where, [0, answers - 1]))
-    return all.every((place, i) => place > (all[i - 1] ?? -1)) ? all : fault(where, 'answers must ascend')
+    const all = list(places, where, [1, answers], (index) => wholeNumber(index, where, [0, answers - 1]))
+    return all.every((index, i) => index > (all[i - 1] ?? -1)) ? all : throwJsonError(where, 'answers must ascend')
   }
   return {
     ...(randomOrder !== undefined && { randomOrder: flag(randomOrder, `${where}, randomOrder`) }),
@@ -112,5 +112,5 @@ function fileIn(json: unknown, where: string, maxBytes: number): FileReference {
   const bytes = wholeNumber(fields.bytes, `${where}, bytes`, [1, maxBytes])
   const count = Math.ceil(bytes / limits.PIECE_BYTES)
   const pieces = list(fields.pieces, where, [count, count], text)
-  return pieces.every((hash) => /^[0-9a-f]{64}$/.test(hash)) ? { bytes, pieces } : fault(where, 'bad hash')
+  return pieces.every((hash) => /^[0-9a-f]{64}$/.test(hash)) ? { bytes, pieces } : throwJsonError(where, 'bad hash')
 }

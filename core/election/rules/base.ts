@@ -4,7 +4,7 @@
  */
 import {
   BASE_PARTS,
-  type Base,
+  type MajorityBase,
   type BasePart,
   type Majority,
   type QuestionRule,
@@ -12,14 +12,14 @@ import {
 } from './types.ts'
 
 /** A question, as far as a base depends on it. Without `min` and `max`, a ballot chooses one list. */
-export interface Choosing {
+export interface BaseQuestion {
   readonly answers: readonly unknown[]
   readonly min?: number
   readonly max?: number
 }
 
 /** Returns what a base counts under a kind of rule. */
-export function baseOf(stated: StatedBase, kind: QuestionRule['kind']): Base {
+export function baseOf(stated: StatedBase, kind: QuestionRule['kind']): MajorityBase {
   switch (stated) {
     case 'valid':
       return { counts: kind === 'lists' ? 'votes' : 'ballots', plus: [] }
@@ -48,13 +48,13 @@ export function majoritiesOf(rule: QuestionRule): readonly Majority[] {
 }
 
 /** Returns the answers whose votes are abstentions. In a motion, these are all but its two sides. */
-export function abstentionsOf(rule: QuestionRule, { answers }: Choosing): readonly number[] {
+export function abstentionsOf(rule: QuestionRule, { answers }: BaseQuestion): readonly number[] {
   if (rule.kind === 'motion') return [...answers.keys()].filter((one) => one !== rule.yes && one !== rule.no)
   return 'cannotWin' in rule ? rule.cannotWin : []
 }
 
 /** The reasons why a question cannot have a base, each with the sentence with which validators refuse it. */
-export const BASE_FAULTS = {
+export const BASE_ERRORS = {
   'base-no-seats': 'a motion has no seats, so its base cannot be the votes per seat',
   'base-mixed': 'voters can choose several lists, so ballots cannot be added to the votes',
   'base-empty': 'the count cannot tell empty ballots from valid ones; set min to 1 and allow a blank vote',
@@ -66,11 +66,11 @@ export const BASE_FAULTS = {
  * Says why a question cannot have a base; undefined if it can. Trustees decrypt only the sum of each answer.
  * If a ballot can have several answers, these sums do not show how many ballots are empty or only abstain.
  */
-export function faultOfBase(
+export function baseError(
   stated: StatedBase,
   rule: { readonly kind: QuestionRule['kind']; readonly cannotWin?: unknown },
-  { min = 1, max = 1 }: Choosing,
-): keyof typeof BASE_FAULTS | undefined {
+  { min = 1, max = 1 }: BaseQuestion,
+): keyof typeof BASE_ERRORS | undefined {
   const { counts, plus } = baseOf(stated, rule.kind)
   if (rule.kind === 'motion' && counts === 'votes-per-seat') return 'base-no-seats'
   if (max <= 1 || counts === 'eligible') return undefined

@@ -7,14 +7,14 @@
  * to a program, for example by having a key twice.
  */
 
-import { type Refusal, type Result, sha256Hex, utf8 } from '../../base/index.ts'
-import { checkedJson, fault, list, object, text } from '../../base/json/index.ts'
+import { type CodedError, type Result, sha256Hex, utf8 } from '../../base/index.ts'
+import { checkedJson, throwJsonError, list, object, text } from '../../base/json/index.ts'
 import type { AnyQuestion } from '../question-types.ts'
 import { type Appearance, appearanceIn } from './appearance.ts'
 import { MAX_COMPANION_BYTES, MAX_TAG_LENGTH } from './limits.ts'
 import { rulesOf } from './parse.ts'
-import { type Provisions, provisionsIn, type Series, seriesIn, uuidIn } from './provisions.ts'
-import type { Rules } from './types.ts'
+import { type Provisions, provisionsIn, type ElectionSeries, seriesIn, uuidIn } from './provisions.ts'
+import type { ElectionRules } from './types.ts'
 
 /**
  * For each language (BCP 47), a map from original texts to translations. Texts without a translation, such as
@@ -23,18 +23,18 @@ import type { Rules } from './types.ts'
 export type Translations = Readonly<Record<string, Readonly<Record<string, string>>>>
 
 export interface Companion {
-  readonly rules?: Rules
+  readonly rules?: ElectionRules
   readonly translations?: Translations
   /** The voters' time zone, such as `Europe/Athens`. A device may not know the name. */
   readonly timeZone?: string
   readonly provisions?: Provisions
-  readonly series?: Series
+  readonly series?: ElectionSeries
   /** The uuid of the cancelled election of which this one is the corrected copy. */
   readonly corrects?: string
   readonly appearance?: Appearance
 }
 
-type Checked<T> = Result<T, Refusal<'draft-invalid'>>
+type Checked<T> = Result<T, CodedError<'draft-invalid'>>
 
 const FORMAT = 1
 const LINE = /(?:^|\n\n)Companion: ([0-9a-f]{64})$/
@@ -51,9 +51,9 @@ export function decodeCompanion(
 ): Checked<Companion> {
   return checkedJson('draft-invalid', () => {
     if (splitDescription(election.description).hash !== sha256Hex(utf8(encoded)))
-      fault('companion', "the election's description does not name its hash")
+      throwJsonError('companion', "the election's description does not name its hash")
     const companion = companionOf(encoded, election.questions)
-    return textOf(companion) === encoded ? companion : fault('companion', 'is not in its canonical form')
+    return textOf(companion) === encoded ? companion : throwJsonError('companion', 'is not in its canonical form')
   })
 }
 
@@ -107,11 +107,11 @@ function sorted<T>(map: Readonly<Record<string, T>>): readonly (readonly [string
 function companionOf(encoded: string, questions: readonly AnyQuestion[]): Companion {
   const bytes = utf8(encoded).length
   if (bytes > MAX_COMPANION_BYTES)
-    fault('rules and translations', `${bytes} bytes altogether, at most ${MAX_COMPANION_BYTES}`)
+    throwJsonError('rules and translations', `${bytes} bytes altogether, at most ${MAX_COMPANION_BYTES}`)
   const keys = ['rules', 'timeZone', 'provisions', 'series', 'corrects', 'appearance', 'translations']
   const fields = object(JSON.parse(encoded), 'companion', ['format'], keys)
   const { format, rules, timeZone, provisions, series, corrects, appearance, translations } = fields
-  if (format !== FORMAT) fault('companion', `its format must be ${FORMAT}`)
+  if (format !== FORMAT) throwJsonError('companion', `its format must be ${FORMAT}`)
   return {
     ...(rules !== undefined && { rules: rulesOf(rules, questions) }),
     ...(timeZone !== undefined && { timeZone: tagOf(timeZone, 'timeZone') }),
@@ -126,9 +126,9 @@ function companionOf(encoded: string, questions: readonly AnyQuestion[]): Compan
 type Read<T> = (json: unknown, where: string) => T
 
 function mapOf<T>(json: unknown, where: string, readKey: Read<string>, read: Read<T>): Record<string, T> {
-  const pairs = list(json, where, [0, MAX_COMPANION_BYTES], (pair, place) => {
-    const [key, value] = list(pair, place, [2, 2], (part) => part)
-    return [readKey(key, place), read(value, place)] as const
+  const pairs = list(json, where, [0, MAX_COMPANION_BYTES], (pair, location) => {
+    const [key, value] = list(pair, location, [2, 2], (part) => part)
+    return [readKey(key, location), read(value, location)] as const
   })
   return Object.fromEntries(pairs)
 }
@@ -136,5 +136,5 @@ function mapOf<T>(json: unknown, where: string, readKey: Read<string>, read: Rea
 function tagOf(json: unknown, where: string): string {
   const tag = text(json, where)
   const isTag = tag.length <= MAX_TAG_LENGTH && /^[A-Za-z+-][\w/:+-]*$/.test(tag)
-  return isTag ? tag : fault(where, 'is not the name of a time zone or language')
+  return isTag ? tag : throwJsonError(where, 'is not the name of a time zone or language')
 }

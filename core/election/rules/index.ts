@@ -3,7 +3,7 @@ export {
   type Appearance,
   type FileReference,
   filesOf,
-  type Organiser,
+  type ElectionOrganiser,
   type QuestionAppearance,
 } from './appearance.ts'
 export * from './base.ts'
@@ -13,14 +13,14 @@ export * from './money.ts'
 export * from './newer.ts'
 export { currencyOf, parseRules } from './parse.ts'
 export {
-  type Audience,
+  type PaperAudience,
   type ClosingRange,
   ENDING_PROVISIONS,
   isPlainLine,
-  type Meeting,
+  type MeetingSeries,
   type PaperSeries,
   type Provisions,
-  type Series,
+  type ElectionSeries,
   seriesIn,
 } from './provisions.ts'
 export * from './types.ts'

@@ -4,13 +4,13 @@
  *
  * Validators run these checks on each draft. Any change of what they accept needs a new protocol version.
  */
-import type { Refusal, Result } from '../../base/index.ts'
-import { checkedJson, fault, list, object, oneOf, text, wholeNumber } from '../../base/json/index.ts'
+import type { CodedError, Result } from '../../base/index.ts'
+import { checkedJson, throwJsonError, list, object, oneOf, text, wholeNumber } from '../../base/json/index.ts'
 import { MISTAKES } from '../counting/preferences.ts'
 import { statedMethod } from '../numbers/stated-method.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
 import type { Question } from '../types.ts'
-import { BASE_FAULTS, faultOfBase, statedBase } from './base.ts'
+import { BASE_ERRORS, baseError, statedBase } from './base.ts'
 import {
   MAX_BUDGET_WITH_CENTS,
   MAX_CURRENCY_LENGTH,
@@ -30,11 +30,11 @@ import {
   type Majority,
   type MotionRule,
   type QuestionRule,
-  type Quorum,
+  type TurnoutQuorum,
   type RankedRule,
-  type Rules,
+  type ElectionRules,
   type SeatsRule,
-  type Share,
+  type RequiredShare,
   type StatedBase,
   type TieRule,
 } from './types.ts'
@@ -50,12 +50,12 @@ const KINDS = ['none', 'motion', 'seats', 'lists', 'budget', 'ranked'] as const
 export function parseRules(
   json: unknown,
   questions: readonly AnyQuestion[],
-): Result<Rules, Refusal<'draft-invalid'>> {
+): Result<ElectionRules, CodedError<'draft-invalid'>> {
   return checkedJson('draft-invalid', () => rulesOf(json, questions))
 }
 
 /** Reads rules like {@link parseRules}. Call it only inside `checkedJson`. */
-export function rulesOf(json: unknown, questions: readonly AnyQuestion[]): Rules {
+export function rulesOf(json: unknown, questions: readonly AnyQuestion[]): ElectionRules {
   const fields = object(json, 'rules', ['questions'], ['quorum', 'eligible', 'weightScale'])
   const rules = list(fields.questions, 'rules', [questions.length, questions.length], (rule) => rule)
   return {
@@ -88,20 +88,20 @@ function ruleOf(json: unknown, where: string, question: AnyQuestion): QuestionRu
 }
 
 function plain(question: AnyQuestion, where: string): Question {
-  if (isLists(question) || isNumbers(question)) fault(where, 'the rule does not fit this kind of question')
+  if (isLists(question) || isNumbers(question)) throwJsonError(where, 'the rule does not fit this kind of question')
   return question
 }
 
 function motionOf(json: unknown, where: string, question: Question): MotionRule {
   const { answers, max } = question
   const fields = object(json, where, ['kind', 'yes', 'no', 'majorities'])
-  if (max !== 1) fault(where, 'voters can choose only one answer to a motion, so max must be 1')
+  if (max !== 1) throwJsonError(where, 'voters can choose only one answer to a motion, so max must be 1')
   const yes = wholeNumber(fields.yes, `${where}, yes`, [0, answers.length - 1])
   const no = wholeNumber(fields.no, `${where}, no`, [0, answers.length - 1])
-  if (yes === no) fault(where, 'a motion needs one answer for it and another one against it')
+  if (yes === no) throwJsonError(where, 'a motion needs one answer for it and another one against it')
   const majorities = list(fields.majorities, `${where}, majorities`, [1, BASES.length], majorityOf)
   if (new Set(majorities.map(({ base }) => JSON.stringify(base))).size < majorities.length)
-    fault(where, 'two majorities have the same base')
+    throwJsonError(where, 'two majorities have the same base')
   for (const { base } of majorities) checkBase(where, base, { kind: 'motion' }, question)
   return { kind: 'motion', yes, no, majorities }
 }
@@ -136,7 +136,7 @@ function budgetOf(json: unknown, where: string, question: Question): BudgetRule 
   const fields = object(json, where, keys, ['minimumVotes', ...CONTEST_KEYS])
   const amount = amountOf(fields.amount, `${where}, budget`, POSITIVE)
   const projects = question.answers.length
-  const costOf = (cost: unknown, place: string): number => amountOf(cost, place, [0, amount])
+  const costOf = (cost: unknown, location: string): number => amountOf(cost, location, [0, amount])
   const rule: BudgetRule = {
     kind: 'budget',
     amount,
@@ -149,9 +149,9 @@ function budgetOf(json: unknown, where: string, question: Question): BudgetRule 
     ...contestOf(fields, where, question),
   }
   if (hasCents(rule) && amount > MAX_BUDGET_WITH_CENTS)
-    fault(`${where}, budget`, `above ${MAX_BUDGET_WITH_CENTS}, all amounts must be whole numbers`)
+    throwJsonError(`${where}, budget`, `above ${MAX_BUDGET_WITH_CENTS}, all amounts must be whole numbers`)
   if (rule.cannotWin?.some((answer) => rule.costs[answer] !== 0))
-    fault(`${where}, costs`, 'an answer that cannot win must cost 0')
+    throwJsonError(`${where}, costs`, 'an answer that cannot win must cost 0')
   return rule
 }
 
@@ -172,7 +172,7 @@ const CURRENCY =
 export function currencyOf(json: unknown, where: string): string {
   const currency = text(json, where)
   if (currency.length > MAX_CURRENCY_LENGTH || !CURRENCY.test(currency))
-    fault(where, `must be a sign or a word of at most ${MAX_CURRENCY_LENGTH} letters, such as EUR`)
+    throwJsonError(where, `must be a sign or a word of at most ${MAX_CURRENCY_LENGTH} letters, such as EUR`)
   return currency
 }
 
@@ -180,7 +180,7 @@ function rankedOf(json: unknown, where: string, question: AnyQuestion): RankedRu
   const fields = object(json, where, ['kind', 'mistakes'])
   const method = isNumbers(question) ? statedMethod(question)?.method : undefined
   if (method !== 'instant-runoff' && method !== 'stv' && method !== 'scottish-stv')
-    fault(where, 'only instant-runoff, stv and scottish-stv have a rule for mistakes')
+    throwJsonError(where, 'only instant-runoff, stv and scottish-stv have a rule for mistakes')
   return { kind: 'ranked', mistakes: oneOf(fields.mistakes, `${where}, mistakes`, MISTAKES) }
 }
 
@@ -188,16 +188,16 @@ function contestOf(fields: Fields, where: string, question: AnyQuestion): Contes
   const ties = tiesOf(fields.tieOrder, where, question)
   if (fields.cannotWin === undefined) return ties
   const last = question.answers.length - 1
-  const answerOf = (answer: unknown, place: string): number => wholeNumber(answer, place, [0, last])
+  const answerOf = (answer: unknown, location: string): number => wholeNumber(answer, location, [0, last])
   const named = list(fields.cannotWin, `${where}, cannotWin`, [1, last], answerOf)
   return { ...ties, cannotWin: [...question.answers.keys()].filter((answer) => named.includes(answer)) }
 }
 
 function tiesOf(json: unknown, where: string, { answers: { length } }: AnyQuestion): TieRule {
   if (json === undefined) return {}
-  const answerOf = (answer: unknown, place: string): number => wholeNumber(answer, place, [0, length - 1])
+  const answerOf = (answer: unknown, location: string): number => wholeNumber(answer, location, [0, length - 1])
   const tieOrder = list(json, `${where}, tieOrder`, [length, length], answerOf)
-  if (new Set(tieOrder).size < length) fault(`${where}, tieOrder`, 'must name each answer once')
+  if (new Set(tieOrder).size < length) throwJsonError(`${where}, tieOrder`, 'must name each answer once')
   return { tieOrder }
 }
 
@@ -206,7 +206,7 @@ function majorityOf(json: unknown, where: string): Majority {
   return { ...shareOf(share, where), base: baseIn(base, `${where}, base`) }
 }
 
-function thresholdOf(fields: Fields, where: string, question: AnyQuestion): Share | Majority {
+function thresholdOf(fields: Fields, where: string, question: AnyQuestion): RequiredShare | Majority {
   const stated = object(fields.threshold, where, SHARE_KEYS, ['base'])
   const { base, ...share } = majorityOf({ base: 'valid', ...stated }, where)
   checkBase(where, base, { ...fields, kind: 'lists' }, question)
@@ -218,25 +218,25 @@ function baseIn(json: unknown, where: string): StatedBase {
   const { counts, plus } = object(json, where, ['counts', 'plus'])
   return statedBase(
     oneOf(counts, `${where}, counts`, ['ballots', 'votes-per-seat']),
-    list(plus, `${where}, plus`, [0, BASE_PARTS.length], (part, place) => oneOf(part, place, BASE_PARTS)),
+    list(plus, `${where}, plus`, [0, BASE_PARTS.length], (part, location) => oneOf(part, location, BASE_PARTS)),
   )
 }
 
-function checkBase(where: string, ...use: Parameters<typeof faultOfBase>): void {
-  const code = faultOfBase(...use)
-  if (code !== undefined) fault(where, BASE_FAULTS[code])
+function checkBase(where: string, ...use: Parameters<typeof baseError>): void {
+  const code = baseError(...use)
+  if (code !== undefined) throwJsonError(where, BASE_ERRORS[code])
 }
 
-function shareOf(json: unknown, where: string): Share {
+function shareOf(json: unknown, where: string): RequiredShare {
   const fields = object(json, where, SHARE_KEYS)
   const comparison = oneOf(fields.comparison, `${where}, comparison`, COMPARISONS)
   const denominator = wholeNumber(fields.denominator, `${where}, denominator`, [1, MAX_DENOMINATOR])
   const numerator = wholeNumber(fields.numerator, `${where}, numerator`, [1, denominator])
-  if (comparison === 'more-than' && numerator === denominator) fault(where, 'more than all is impossible')
+  if (comparison === 'more-than' && numerator === denominator) throwJsonError(where, 'more than all is impossible')
   return { comparison, numerator, denominator }
 }
 
-function quorumOf(json: unknown): Quorum {
+function quorumOf(json: unknown): TurnoutQuorum {
   const { counts, needs } = object(json, 'quorum', ['counts', 'needs'])
   return {
     counts: oneOf(counts, 'quorum, counts', ['people', 'weights']),
@@ -244,7 +244,7 @@ function quorumOf(json: unknown): Quorum {
   }
 }
 
-function eligibleOf(json: unknown): NonNullable<Rules['eligible']> {
+function eligibleOf(json: unknown): NonNullable<ElectionRules['eligible']> {
   const fields = object(json, 'eligible', ['people', 'weight'])
   const people = wholeNumber(fields.people, 'eligible, people', POSITIVE)
   return { people, weight: wholeNumber(fields.weight, 'eligible, weight', [people, Number.MAX_SAFE_INTEGER]) }

@@ -3,7 +3,7 @@
  * the draft's companion. Validators run these readers on each draft, so any change of what they accept needs
  * a new protocol version.
  */
-import { fault, list, object, oneOf, text, wholeNumber } from '../../base/json/index.ts'
+import { throwJsonError, list, object, oneOf, text, wholeNumber } from '../../base/json/index.ts'
 import { isUuid } from '../election.ts'
 import * as limits from './limits.ts'
 
@@ -57,7 +57,7 @@ export interface ClosingRange {
 }
 
 /** Several elections in which voters use the same voting codes. All members state the same series. */
-export type Series = PaperSeries | Meeting
+export type ElectionSeries = PaperSeries | MeetingSeries
 
 interface NamedSeries {
   readonly name: string
@@ -70,17 +70,17 @@ export interface PaperSeries extends NamedSeries {
   readonly kind: 'papers'
   readonly papers: readonly string[]
   /** Who gets each paper, so that each registrar can check it by its own list. Null means all voters. */
-  readonly audiences?: readonly (Audience | null)[]
+  readonly audiences?: readonly (PaperAudience | null)[]
 }
 
 /** The voters who have one of these values in a column of the list of voters. */
-export interface Audience {
+export interface PaperAudience {
   readonly column: string
   readonly values: readonly string[]
 }
 
 /** A meeting. Member 0 is its *roster*, which holds the roll and never opens. The motions follow from 1. */
-export interface Meeting extends NamedSeries {
+export interface MeetingSeries extends NamedSeries {
   readonly kind: 'meeting'
   /** Maximum number of motions. */
   readonly motions: number
@@ -97,7 +97,7 @@ export function provisionsIn(json: unknown): Provisions {
   const { closing, opensByHand, spares, withdrawals, oneBallot, returnCodes } = fields
   const { paper, release, releaseMs, countMs, leastBallots, maker, reconcile } = fields
   if (reconcile !== undefined && (paper !== true || release !== true))
-    fault('reconcile', 'needs the provisions paper and release')
+    throwJsonError('reconcile', 'needs the provisions paper and release')
   return {
     ...(closing !== undefined && { closing: closingIn(closing) }),
     ...(opensByHand !== undefined && { opensByHand: flag(opensByHand, 'opensByHand') }),
@@ -116,7 +116,7 @@ export function provisionsIn(json: unknown): Provisions {
 }
 
 export function flag(json: unknown, where: string): true {
-  return json === true ? json : fault(where, 'must be true or left out')
+  return json === true ? json : throwJsonError(where, 'must be true or left out')
 }
 
 function closingIn(json: unknown): ClosingRange {
@@ -131,7 +131,7 @@ function closingIn(json: unknown): ClosingRange {
 }
 
 /** Reads a series from untrusted JSON. Call it only inside `checkedJson`. */
-export function seriesIn(json: unknown): Series {
+export function seriesIn(json: unknown): ElectionSeries {
   const keys = ['kind', 'name', 'nonce']
   const fields = object(json, 'series', keys, ['papers', 'audiences', 'motions'])
   const kind = oneOf(fields.kind, 'series, kind', ['papers', 'meeting'])
@@ -139,13 +139,13 @@ export function seriesIn(json: unknown): Series {
   if (kind === 'meeting')
     return { kind, ...named, motions: wholeNumber(fields.motions, 'motions', [1, limits.MAX_SERIES]) }
   const papers = list(fields.papers, 'papers', [2, limits.MAX_SERIES], nameIn)
-  if (new Set(papers).size < papers.length) fault('papers', 'two ballot papers have the same name')
+  if (new Set(papers).size < papers.length) throwJsonError('papers', 'two ballot papers have the same name')
   if (fields.audiences === undefined) return { kind, ...named, papers }
   const audiences = list(fields.audiences, 'audiences', [papers.length, papers.length], audienceIn)
   return { kind, ...named, papers, audiences }
 }
 
-function audienceIn(json: unknown, where: string): Audience | null {
+function audienceIn(json: unknown, where: string): PaperAudience | null {
   if (json === null) return null
   const { column, values } = object(json, where, ['column', 'values'])
   return { column: nameIn(column, where), values: list(values, where, [1, limits.MAX_SERIES], nameIn) }
@@ -154,14 +154,14 @@ function audienceIn(json: unknown, where: string): Audience | null {
 /** Reads an election's uuid from untrusted JSON. Call it only inside `checkedJson`. */
 export function uuidIn(json: unknown, where: string): string {
   const uuid = text(json, where)
-  return uuid.length <= limits.MAX_SERIES_NAME_LENGTH && isUuid(uuid) ? uuid : fault(where, 'is not a uuid')
+  return uuid.length <= limits.MAX_SERIES_NAME_LENGTH && isUuid(uuid) ? uuid : throwJsonError(where, 'is not a uuid')
 }
 
-export function nameIn(json: unknown, where: string, most: number = limits.MAX_SERIES_NAME_LENGTH): string {
+export function nameIn(json: unknown, where: string, max: number = limits.MAX_SERIES_NAME_LENGTH): string {
   const name = text(json, where)
-  return name.length <= most && isPlainLine(name)
+  return name.length <= max && isPlainLine(name)
     ? name
-    : fault(where, `must be one line of 1 to ${most} characters`)
+    : throwJsonError(where, `must be one line of 1 to ${max} characters`)
 }
 
 /**

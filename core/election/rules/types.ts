@@ -2,7 +2,7 @@
  * The rules that turn an election's votes into a verdict. Answers and lists are numbered from 0 in the order
  * of the question. The blank vote has no number.
  */
-import type { Mistakes } from '../counting/index.ts'
+import type { MistakeRule } from '../counting/index.ts'
 
 export const COMPARISONS = ['more-than', 'at-least'] as const
 export const BASES = ['valid', 'ballots', 'eligible'] as const
@@ -10,7 +10,7 @@ export const BASE_PARTS = ['abstentions', 'blank', 'invalid'] as const
 export const APPORTIONMENTS = ['dhondt', 'sainte-lague', 'largest-remainder'] as const
 
 /** An exact share that must be reached, such as "at least 2/3". */
-export interface Share {
+export interface RequiredShare {
   readonly comparison: (typeof COMPARISONS)[number]
   readonly numerator: number
   readonly denominator: number
@@ -20,7 +20,7 @@ export interface Share {
 export type BasePart = (typeof BASE_PARTS)[number]
 
 /** The votes of which a majority or threshold is a share. If voters have weights, it is a sum of weights. */
-export interface Base {
+export interface MajorityBase {
   /**
    * - `ballots`: the valid ballots, each once.
    * - `votes`: the valid votes, of which a ballot can have several.
@@ -38,23 +38,23 @@ export interface Base {
  * - `ballots`: all ballots that count, including blank and invalid ones.
  * - `eligible`: all voters who may vote.
  */
-export type StatedBase = (typeof BASES)[number] | Base
+export type StatedBase = (typeof BASES)[number] | MajorityBase
 
-export interface Majority extends Share {
+export interface Majority extends RequiredShare {
   readonly base: StatedBase
 }
 
 /** The turnout below which an election decides nothing. */
-export interface Quorum {
+export interface TurnoutQuorum {
   readonly counts: 'people' | 'weights'
   /** A share of the eligible people or of their weight, or a fixed minimum. */
-  readonly needs: Share | number
+  readonly needs: RequiredShare | number
 }
 
-export interface Rules {
+export interface ElectionRules {
   /** The rule of each question. */
   readonly questions: readonly QuestionRule[]
-  readonly quorum?: Quorum
+  readonly quorum?: TurnoutQuorum
   /**
    * The number of people who may vote, and their total weight. A draft states them if the roll will only have
    * the voters who enrol or exchange a ticket. If the roll turns out larger, the roll counts.
@@ -109,7 +109,7 @@ export interface ListsRule extends ContestRule {
   readonly seats: number
   readonly method: (typeof APPORTIONMENTS)[number]
   /** The share that a list needs to get any seat. Without a base, it is a share of all lists' votes. */
-  readonly threshold?: Share | Majority
+  readonly threshold?: RequiredShare | Majority
   /** Who takes a list's seats. The order of the list decides between equal personal votes. */
   readonly candidates: 'list-order' | 'personal-votes'
   /** What happens to the seats for which a list has no candidate. */
@@ -132,5 +132,5 @@ export interface BudgetRule extends ContestRule {
 /** Says how a method with rounds treats a ranking with a mistake. The question itself states the method. */
 export interface RankedRule {
   readonly kind: 'ranked'
-  readonly mistakes: Mistakes
+  readonly mistakes: MistakeRule
 }

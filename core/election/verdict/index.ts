@@ -1,8 +1,8 @@
 /** Computes what an election has decided, from its rules and its votes. All arithmetic is exact. */
 export { type BudgetVerdict, fundProjects } from './budget.ts'
 export { apportionSeats, type ListSeats, type ListsVerdict, type ListVotes } from './lists.ts'
-export { type Votes, verdictStands } from './margins.ts'
+export { type SummedVotes, verdictStands } from './margins.ts'
 export { decideMotion, type MotionVerdict } from './motion.ts'
 export { electAnswers, type SeatsVerdict } from './seats.ts'
-export { type Hurdle, hurdlesOf, neededFor, sizeOf, sumOf, type Totals } from './shares.ts'
+export { type MajorityHurdle, hurdlesOf, neededFor, sizeOf, sumOf, type BaseTotals } from './shares.ts'
 export { compareVotes, groupsByVotes, type SeatTie } from './ties.ts'

@@ -8,11 +8,11 @@
  * A list in an open tie for a seat has no substitutes yet.
  */
 import type { ListsRule } from '../rules/index.ts'
-import { type Hurdle, sumOf } from './shares.ts'
+import { type MajorityHurdle, sumOf } from './shares.ts'
 import {
   compareVotes,
   groupsByVotes,
-  type Seated,
+  type SeatAssignment,
   type SeatTie,
   seatGroups,
   statusOf,
@@ -51,14 +51,14 @@ export interface ListsVerdict {
   /** The seats that no candidate takes, apart from those of an open tie. */
   readonly emptySeats: number
   /** The threshold, if the rule has one. */
-  readonly hurdles: readonly Hurdle[]
+  readonly hurdles: readonly MajorityHurdle[]
 }
 
 /** Shares the seats among lists, and each list's seats among its candidates. */
 export function apportionSeats(
   rule: ListsRule & WithLot,
   lists: readonly ListVotes[],
-  hurdles: readonly Hurdle[],
+  hurdles: readonly MajorityHurdle[],
 ): ListsVerdict {
   const admitted = lists.map(({ votes }) => (votes >= (hurdles[0]?.needed ?? 1n) ? votes : 0n))
   const sizes = lists.map(
@@ -90,7 +90,7 @@ function apportionUpTo(
   rule: ListsRule & WithLot,
   votes: readonly bigint[],
   sizes: readonly number[],
-): Seated {
+): SeatAssignment {
   const { tieOrder: _, lot: __, ...withOpenTies } = rule
   const outcome = apportion(withOpenTies, votes)
   const seats = seatsByList(outcome, votes.length)
@@ -103,7 +103,7 @@ function apportionUpTo(
   return { ...rest, seated: [...taken, ...rest.seated] }
 }
 
-function apportion(rule: ListsRule & WithLot, votes: readonly bigint[]): Seated {
+function apportion(rule: ListsRule & WithLot, votes: readonly bigint[]): SeatAssignment {
   const total = sumOf(votes)
   if (total === 0n) return { seated: [] }
   if (rule.method !== 'largest-remainder')
@@ -142,7 +142,7 @@ function seatCandidates(rule: ListsRule, list: ListVotes, seats: number): ListSe
   return { seats, elected: seated, substitutes: groups.flat().slice(seats), ...(tie && { tie }) }
 }
 
-function seatsByList({ seated }: Seated, lists: number): readonly number[] {
+function seatsByList({ seated }: SeatAssignment, lists: number): readonly number[] {
   const seats = repeated(0, lists)
   for (const list of seated) seats[list]! += 1
   return seats

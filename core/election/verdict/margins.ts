@@ -20,20 +20,20 @@ import {
 import { fundProjects } from './budget.ts'
 import { apportionSeats, type ListVotes } from './lists.ts'
 import { electAnswers } from './seats.ts'
-import { type Hurdle, sizeOf, sumOf, type Totals } from './shares.ts'
+import { type MajorityHurdle, sizeOf, sumOf, type BaseTotals } from './shares.ts'
 
 /** The votes on a question. `lists` has each answer or list, with no votes if it cannot win. */
-export interface Votes {
-  readonly totals: Totals
+export interface SummedVotes {
+  readonly totals: BaseTotals
   readonly lists: readonly ListVotes[]
 }
 
-export interface DoubtedVotes extends Votes {
-  readonly hurdles: readonly Hurdle[]
+export interface UncertainVotes extends SummedVotes {
+  readonly hurdles: readonly MajorityHurdle[]
   /** The answers that have withdrawn or cannot win. */
   readonly out: readonly number[]
   /** The votes of each electorate with a surplus, and the maximum weight of the ballots that are too many. */
-  readonly surpluses: readonly (Votes & { readonly tooMany: bigint })[]
+  readonly surpluses: readonly (SummedVotes & { readonly tooMany: bigint })[]
   /** Maximum weight of the ballots that the votes lack. */
   readonly tooFew: bigint
 }
@@ -52,7 +52,7 @@ interface Prospect extends Range {
 }
 
 /** Whether a rule gives the same verdict, whatever the uncertain ballots say. It ignores lots. */
-export function verdictStands(rule: QuestionRule, votes: DoubtedVotes): boolean {
+export function verdictStands(rule: QuestionRule, votes: UncertainVotes): boolean {
   if (rule.kind === 'none' || rule.kind === 'ranked') return true
   const prospects = votes.lists.map((_, answer) => prospectOf(answer, rule, votes))
   switch (rule.kind) {
@@ -67,12 +67,12 @@ export function verdictStands(rule: QuestionRule, votes: DoubtedVotes): boolean 
   }
 }
 
-function rangeOf(index: number, votes: DoubtedVotes, of: (votes: Votes) => bigint): Range {
+function rangeOf(index: number, votes: UncertainVotes, of: (votes: SummedVotes) => bigint): Range {
   const lost = sumOf(votes.surpluses.map((part) => smaller(part.tooMany, of(part))))
   return { index, min: of(votes) - lost, max: of(votes) + votes.tooFew }
 }
 
-function prospectOf(answer: number, rule: QuestionRule, votes: DoubtedVotes): Prospect {
+function prospectOf(answer: number, rule: QuestionRule, votes: UncertainVotes): Prospect {
   if (votes.out.includes(answer))
     return { index: answer, min: 0n, max: 0n, mustQualify: false, mayQualify: false }
   const range = rangeOf(answer, votes, ({ lists }) => lists[answer]!.votes)
@@ -87,13 +87,13 @@ function prospectOf(answer: number, rule: QuestionRule, votes: DoubtedVotes): Pr
 
 /** Bounds a number that is negative exactly if the answer misses the hurdle. Ballots also move its base. */
 function marginOver(
-  hurdle: Hurdle,
+  hurdle: MajorityHurdle,
   { index: answer, min, max }: Range,
   rule: QuestionRule,
-  { totals, surpluses, tooFew }: DoubtedVotes,
+  { totals, surpluses, tooFew }: UncertainVotes,
 ): Omit<Range, 'index'> {
-  const size = (of: Totals): bigint => sizeOf(hurdle.base, rule, { ...of, eligible: 0n })?.of ?? hurdle.of
-  const ballot = (answers: readonly number[], more: Partial<Totals> = {}): bigint => {
+  const size = (of: BaseTotals): bigint => sizeOf(hurdle.base, rule, { ...of, eligible: 0n })?.of ?? hurdle.of
+  const ballot = (answers: readonly number[], more: Partial<BaseTotals> = {}): bigint => {
     const chosen = new Set(answers)
     const votes = totals.votes.map((_, one) => (chosen.has(one) ? 1n : 0n))
     return size({ ...totals, votes, blank: 0n, invalid: 0n, ballots: 1n, ...more })
@@ -106,7 +106,7 @@ function marginOver(
     ballot([...rivals, ...abstentions].slice(0, totals.question.max ?? 1)),
     ballot([], { blank: 1n }),
     ballot([], { invalid: 1n }),
-  ].reduce((most, one) => (one > most ? one : most))
+  ].reduce((max, one) => (one > max ? one : max))
   const othersLost = sumOf(
     surpluses.map((part) =>
       smaller(part.tooMany * other, size(part.totals) - own * part.totals.votes[answer]!),
@@ -129,7 +129,7 @@ function allStayAhead(some: readonly Range[], others: readonly Range[], rule: Ti
   return some.every((one) => others.every((other) => staysAhead(one, other, rule)))
 }
 
-function seatsStand(rule: SeatsRule, { lists, hurdles }: DoubtedVotes, all: readonly Prospect[]): boolean {
+function seatsStand(rule: SeatsRule, { lists, hurdles }: UncertainVotes, all: readonly Prospect[]): boolean {
   const { status, elected, tie, emptySeats } = electAnswers(rule, votesIn(lists), hurdles)
   const winners = elected.map((answer) => all[answer]!)
   const tied = status === 'tied' ? tie!.answers.map((answer) => all[answer]!) : []
@@ -141,7 +141,7 @@ function seatsStand(rule: SeatsRule, { lists, hurdles }: DoubtedVotes, all: read
 }
 
 /** Whether each list's claim to its last seat stays stronger than each other list's claim to one more. */
-function apportionmentStands(rule: ListsRule, votes: DoubtedVotes, sharing: readonly Prospect[]): boolean {
+function apportionmentStands(rule: ListsRule, votes: UncertainVotes, sharing: readonly Prospect[]): boolean {
   const running = sharing.filter(({ mayQualify }) => mayQualify)
   if (running.length === 0 || rule.seats === 0) return true
   const lists = running.map(({ index }) => votes.lists[index]!)
@@ -174,7 +174,7 @@ function apportionmentStands(rule: ListsRule, votes: DoubtedVotes, sharing: read
 }
 
 /** Bounds the sum of the votes of those lists that reach the threshold. */
-function totalOf(running: readonly Prospect[], votes: DoubtedVotes): Omit<Range, 'index'> {
+function totalOf(running: readonly Prospect[], votes: UncertainVotes): Omit<Range, 'index'> {
   const sum = (some: readonly Prospect[]): bigint => sumOf(some.map(({ index }) => votes.lists[index]!.votes))
   const perBallot = BigInt(votes.totals.question.max ?? 1)
   const tooMany = sumOf(votes.surpluses.map((part) => part.tooMany))
@@ -184,7 +184,7 @@ function totalOf(running: readonly Prospect[], votes: DoubtedVotes): Omit<Range,
   }
 }
 
-function candidatesStand(rule: ListsRule, votes: DoubtedVotes): boolean {
+function candidatesStand(rule: ListsRule, votes: UncertainVotes): boolean {
   if (rule.candidates === 'list-order') return true
   return apportionSeats(rule, votes.lists, votes.hurdles).lists.every(({ elected, substitutes }, list) => {
     const range = (one: number): Range => rangeOf(one, votes, ({ lists }) => lists[list]!.candidates![one]!)
@@ -193,7 +193,7 @@ function candidatesStand(rule: ListsRule, votes: DoubtedVotes): boolean {
   })
 }
 
-function budgetStands(rule: BudgetRule, { lists }: DoubtedVotes, all: readonly Prospect[]): boolean {
+function budgetStands(rule: BudgetRule, { lists }: UncertainVotes, all: readonly Prospect[]): boolean {
   const { status, funded } = fundProjects(rule, votesIn(lists))
   const winners = funded.map((project) => all[project]!)
   if (status === 'tied' || !winners.every(({ mustQualify }) => mustQualify)) return false

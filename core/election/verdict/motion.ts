@@ -1,6 +1,6 @@
 /** Decides a motion. */
 import type { MotionRule } from '../rules/index.ts'
-import type { Hurdle } from './shares.ts'
+import type { MajorityHurdle } from './shares.ts'
 
 export interface MotionVerdict {
   readonly kind: 'motion'
@@ -8,14 +8,14 @@ export interface MotionVerdict {
   readonly yes: bigint
   readonly no: bigint
   /** The majorities that the votes for the motion had to reach. */
-  readonly hurdles: readonly Hurdle[]
+  readonly hurdles: readonly MajorityHurdle[]
 }
 
 /** Decides a motion from the votes for each answer. */
 export function decideMotion(
   rule: MotionRule,
   votes: readonly bigint[],
-  hurdles: readonly Hurdle[],
+  hurdles: readonly MajorityHurdle[],
 ): MotionVerdict {
   const yes = votes[rule.yes]!
   const no = votes[rule.no]!

@@ -1,6 +1,6 @@
 /** Elects the answers with the most votes. */
 import type { SeatsRule } from '../rules/index.ts'
-import type { Hurdle } from './shares.ts'
+import type { MajorityHurdle } from './shares.ts'
 import { groupsByVotes, type SeatTie, seatGroups, statusOf, undecidedSeats, type WithLot } from './ties.ts'
 
 export interface SeatsVerdict {
@@ -13,14 +13,14 @@ export interface SeatsVerdict {
   /** The seats for which no answer has enough votes. */
   readonly emptySeats: number
   /** The majority that each winner had to reach, if the rule has one. */
-  readonly hurdles: readonly Hurdle[]
+  readonly hurdles: readonly MajorityHurdle[]
 }
 
 /** Fills the seats from the votes for each answer. An answer without a vote is never elected. */
 export function electAnswers(
   rule: SeatsRule & WithLot,
   votes: readonly bigint[],
-  hurdles: readonly Hurdle[],
+  hurdles: readonly MajorityHurdle[],
 ): SeatsVerdict {
   const outcome = seatGroups(groupsByVotes(votes, hurdles[0]?.needed ?? 1n), rule.seats, rule)
   const { seated, tie } = outcome

@@ -3,18 +3,18 @@ import {
   abstentionsOf,
   BASE_PARTS,
   baseOf,
-  type Choosing,
-  faultOfBase,
+  type BaseQuestion,
+  baseError,
   type Majority,
   majoritiesOf,
   type QuestionRule,
-  type Share,
+  type RequiredShare,
   type StatedBase,
 } from '../rules/index.ts'
 
 /** The figures of a question from which each base follows. A figure is undefined if it is unknown. */
-export interface Totals {
-  readonly question: Choosing
+export interface BaseTotals {
+  readonly question: BaseQuestion
   /** The votes of each answer or list, also if it has withdrawn. */
   readonly votes: readonly bigint[]
   /** The ballots that are marked as blank. */
@@ -32,15 +32,15 @@ export interface BaseSize {
 }
 
 /** A majority with the size of its base, and the fewest votes that reach it. */
-export interface Hurdle extends Majority, BaseSize {
+export interface MajorityHurdle extends Majority, BaseSize {
   readonly needed: bigint
 }
 
 /** Computes the size of a base; undefined if the totals do not show it. */
-export function sizeOf(stated: StatedBase, rule: QuestionRule, totals: Totals): BaseSize | undefined {
+export function sizeOf(stated: StatedBase, rule: QuestionRule, totals: BaseTotals): BaseSize | undefined {
   const { question, votes, ballots, invalid, eligible } = totals
   const { counts, plus } = baseOf(stated, rule.kind)
-  if (faultOfBase(stated, rule, question) !== undefined) return undefined
+  if (baseError(stated, rule, question) !== undefined) return undefined
   if (counts === 'eligible') return { of: eligible, per: 1 }
   const isSingle = (question.max ?? 1) <= 1
   const abstentions = sumOf(abstentionsOf(rule, question).map((answer) => votes[answer]!))
@@ -67,7 +67,7 @@ function less(whole: bigint | undefined, parts: readonly (bigint | undefined)[])
 }
 
 /** Returns the fewest votes that reach a share of `whole`. It is at least 1, so nothing wins without votes. */
-export function neededFor({ comparison, numerator, denominator }: Share, whole: bigint): bigint {
+export function neededFor({ comparison, numerator, denominator }: RequiredShare, whole: bigint): bigint {
   const product = whole * BigInt(numerator)
   const roundedDown = product / BigInt(denominator)
   const isEnough = comparison === 'at-least' && product > 0n && product % BigInt(denominator) === 0n
@@ -75,7 +75,7 @@ export function neededFor({ comparison, numerator, denominator }: Share, whole: 
 }
 
 /** Adds the figures to each majority or threshold of a rule; undefined if the totals do not show a base. */
-export function hurdlesOf(rule: QuestionRule, totals: Totals): readonly Hurdle[] | undefined {
+export function hurdlesOf(rule: QuestionRule, totals: BaseTotals): readonly MajorityHurdle[] | undefined {
   const hurdles = majoritiesOf(rule).map((majority) => {
     const size = sizeOf(majority.base, rule, totals)
     if (size === undefined) return undefined

@@ -21,7 +21,7 @@ export interface WithLot extends TieRule {
 }
 
 /** The answer that takes each seat. The seats of an open tie are not among them. */
-export interface Seated {
+export interface SeatAssignment {
   readonly seated: readonly number[]
   readonly tie?: SeatTie
 }
@@ -52,7 +52,7 @@ export function wonBy(chosen: readonly number[], { tieOrder }: TieRule): Pick<Se
 }
 
 /** Fills seats from groups of answers with equal claims, the strongest group first. */
-export function seatGroups(groups: Iterable<readonly number[]>, seats: number, rule: WithLot): Seated {
+export function seatGroups(groups: Iterable<readonly number[]>, seats: number, rule: WithLot): SeatAssignment {
   const seated: number[] = []
   for (const answers of groups) {
     const left = seats - seated.length
@@ -75,7 +75,7 @@ export function undecidedSeats(tie: SeatTie | undefined): number {
 }
 
 /** Returns the status of a count that fills seats. */
-export function statusOf({ seated, tie }: Seated): 'elected' | 'tied' | 'nobody' {
+export function statusOf({ seated, tie }: SeatAssignment): 'elected' | 'tied' | 'nobody' {
   if (undecidedSeats(tie) > 0) return 'tied'
   return seated.length === 0 ? 'nobody' : 'elected'
 }

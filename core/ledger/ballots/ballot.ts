@@ -1,5 +1,5 @@
 /** Checks, verifies and counts ballots. A block applies all its ballots together. */
-import { assert, changed, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
+import { assert, copyWith, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import {
   ballotId,
   headAfterBallots,
@@ -22,15 +22,15 @@ import {
   withRecord,
 } from '../state/election-state.ts'
 import { boardEntries, boardKey } from '../state/image.ts'
-import { hasPlace } from '../state/place-set.ts'
+import { hasBit } from '../state/place-set.ts'
 import { withRecent } from '../state/recent-ballots.ts'
 import { voterOf, weightAt } from '../state/roll.ts'
 import { type Decoded, innerBallotId } from '../transactions/decoded.ts'
-import type { Applied, Applying, Cast, CastBallot, Checking, Kind, Known } from '../transactions/kind.ts'
+import type { ApplyResult, ApplyContext, BlockBallots, CheckedBallot, CheckContext, KindRules, StateContext } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import { checkFurtherBallot, periodOf } from './further.ts'
 
-export const BALLOT: Kind<'ballot'> = {
+export const BALLOT: KindRules<'ballot'> = {
   since: 1,
   phases: ['open'],
   explainPhase: (phase) =>
@@ -42,7 +42,7 @@ export const BALLOT: Kind<'ballot'> = {
   cost: 'none',
 }
 
-function checkBallot(election: ElectionState, transaction: TransactionOf<'ballot'>, at: Checking): Checked {
+function checkBallot(election: ElectionState, transaction: TransactionOf<'ballot'>, at: CheckContext): Checked {
   const { record, roll } = election
   const { ballot, replacement } = transaction
   if (replacement !== undefined && !applies('replacements', record))
@@ -62,7 +62,7 @@ function checkBallot(election: ElectionState, transaction: TransactionOf<'ballot
     return refuse('spare-unused', 'this is a spare code that the registrars have not given out')
   // A ballot's id is a hash that includes the credential. So the ballot can be a duplicate only if this voter
   // has voted before.
-  if (hasPlace(election.voted, place)) {
+  if (hasBit(election.voted, place)) {
     const id = ballotId(ballot)
     if (boardPosition(election, id) !== undefined)
       return refuse('ballot-exists', `the ballot ${tracker(id)} has been on the board before`)
@@ -79,7 +79,7 @@ function checkRoom(ballots: number): Checked {
     : refuse('board-full', `the board has ${MAX_BALLOTS} ballots and takes no more`)
 }
 
-function verifyVoter({ ballot, replacement }: TransactionOf<'ballot'>, { find }: Known): Checked {
+function verifyVoter({ ballot, replacement }: TransactionOf<'ballot'>, { find }: StateContext): Checked {
   const entry = find(ballot.uuid)
   const election = entry && asLoaded(entry).election
   if (election === undefined) return refuse('not-open', 'the election has no key yet')
@@ -87,11 +87,11 @@ function verifyVoter({ ballot, replacement }: TransactionOf<'ballot'>, { find }:
   const verified = proved.ok && replacement ? verifyReplacement(ballot, replacement) : proved
   if (verified.ok) return ok(undefined)
   const { code, detail, place } = verified.error
-  return refuse('ballot-invalid', `${code}: ${detail}${inWords(place)}`)
+  return refuse('ballot-invalid', `${code}: ${detail}${locationText(place)}`)
 }
 
 /** Describes a position in a ballot or decryption. Questions and choices are numbered from 1. */
-export function inWords({ question, choice, proof }: Place): string {
+export function locationText({ question, choice, proof }: Place): string {
   const words = [
     question === undefined ? '' : `question ${question + 1}`,
     choice === undefined ? '' : `choice ${choice + 1}`,
@@ -107,16 +107,16 @@ export function inWords({ question, choice, proof }: Place): string {
 function castBallot(
   election: ElectionState,
   { ballot, replacement }: TransactionOf<'ballot'>,
-  block: Applying,
+  block: ApplyContext,
   decoded: Decoded,
-): Applied {
+): ApplyResult {
   const place = election.roll && voterOf(election.roll, ballot)
   assert(place !== undefined, "a checked ballot's credential is on a roll")
-  const cast: Cast = block.cast.get(election.index) ?? { ballots: [], counts: new Map(), further: 0 }
+  const cast: BlockBallots = block.cast.get(election.index) ?? { ballots: [], counts: new Map(), further: 0 }
   const room = checkRoom(election.ballots.length + cast.ballots.length)
   if (!room.ok) return room
   const own = cast.counts.get(place) ?? 0
-  if (own > 0 || hasPlace(election.voted, place)) {
+  if (own > 0 || hasBit(election.voted, place)) {
     const further = checkFurtherBallot(election, place, replacement, block, cast)
     if (!further.ok) return further
     cast.further += 1
@@ -143,14 +143,14 @@ function replacedBallot(election: ElectionState, { ballot }: TransactionOf<'ball
  */
 export function applyBallots(
   election: ElectionState,
-  { ballots, counts }: Cast,
-  { moment, tallyOf, log }: Applying,
+  { ballots, counts }: BlockBallots,
+  { moment, tallyOf, log }: ApplyContext,
 ): ElectionState {
   const tally = tallyOf(election)
   const { roll, record } = election
   assert(roll !== undefined && record.board !== undefined, 'an open election has a roll and a board')
-  const last = new Map<number, CastBallot>()
-  const places = ballots.map((cast) => {
+  const last = new Map<number, CheckedBallot>()
+  const rollIndexes = ballots.map((cast) => {
     const place = voterOf(roll, cast.ballot)
     assert(place !== undefined, "a checked ballot's credential is on the roll")
     last.set(place, cast)
@@ -161,7 +161,7 @@ export function applyBallots(
   const kept = applies('replacements', record) ? undefined : counts
   const since = periodOf(record, time).from
   const recent = withRecent(election.recent, kept, election.ballots.length, { time, since })
-  const next = withBallotNumbers(changed(election, { recent }), last, log)
+  const next = withBallotNumbers(copyWith(election, { recent }), last, log)
   for (const [place, { ballot, accelerator }] of last) {
     const weight = record.roll?.isWeighted === false ? 1n : weightAt(roll, place)
     const replaced = countingBallot(election, place)
@@ -176,6 +176,6 @@ export function applyBallots(
     record.board,
     ballots.map(({ id }) => id),
   )
-  log.put(boardKey(election.index, election.ballots.length), boardEntries(ids, places))
-  return withRecord(withBallots(next, ids, places), { board, voted, votedWeight })
+  log.put(boardKey(election.index, election.ballots.length), boardEntries(ids, rollIndexes))
+  return withRecord(withBallots(next, ids, rollIndexes), { board, voted, votedWeight })
 }

@@ -16,48 +16,48 @@
  *   everybody to 20 ballots. 210,000 such voters can use up the room of all further ballots.
  */
 import { equalBytes, isoTime, ok, refuse } from '../../base/index.ts'
-import { MAX_ARCHIVE_BALLOTS, type Replacement, tracker } from '../../election/index.ts'
+import { MAX_ARCHIVE_BALLOTS, type BallotReplacement, tracker } from '../../election/index.ts'
 import { FREE_BALLOTS, MAX_BALLOTS_PER_MINUTE, SLOW_PERIOD_MS } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { closingOf, provisionsOf } from '../record/course.ts'
 import { boardPosition, countingBallot, type ElectionState } from '../state/election-state.ts'
 import { furtherBallotsOf } from '../state/further-ballots.ts'
 import { isSince, MINUTE_MS, recentBallotsOf } from '../state/recent-ballots.ts'
-import type { Cast, Checking } from '../transactions/kind.ts'
+import type { BlockBallots, CheckContext } from '../transactions/kind.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import type { ElectionRecord } from '../types.ts'
 
 const PASSED: Checked = ok(undefined)
 
 /**
- * Checks a further ballot of the voter at `place`. `cast` has the block's earlier ballots, if there is a
+ * Checks a further ballot of the voter at `rollIndex`. `cast` has the block's earlier ballots, if there is a
  * block.
  */
 export function checkFurtherBallot(
   election: ElectionState,
-  place: number,
-  replacement: Replacement | undefined,
-  at: Checking,
-  cast?: Cast,
+  rollIndex: number,
+  replacement: BallotReplacement | undefined,
+  at: CheckContext,
+  cast?: BlockBallots,
 ): Checked {
   if (!applies('limits', at)) return PASSED
   if (provisionsOf(election.record).oneBallot)
     return refuse('already-voted', 'this credential has a ballot, and the election allows only one')
-  const inBlock = cast?.counts.get(place) ?? 0
+  const inBlock = cast?.counts.get(rollIndex) ?? 0
   const further = election.further.total + (cast?.further ?? 0)
   if (!applies('replacements', election.record)) {
     const room = applies('auditableBoards', at) ? checkRoom(further, roomOf(election)) : PASSED
-    return room.ok ? checkMinute(inBlock + recentBallotsOf(election.recent, place, at.time)) : room
+    return room.ok ? checkMinute(inBlock + recentBallotsOf(election.recent, rollIndex, at.time)) : room
   }
   if (inBlock > 0) return refuse('other-ballot', 'the block has another ballot of this credential')
-  const counting = countingBallot(election, place)!
+  const counting = countingBallot(election, rollIndex)!
   if (replacement === undefined || !equalBytes(replacement.replaced, counting))
     return refuse(
       'other-ballot',
       `ballot ${tracker(counting)} counts for this credential, and the new ballot does not name it. To ` +
         'replace it, vote again; if that fails, reload the page or install a newer psephos',
     )
-  if (1 + furtherBallotsOf(election.further, place) < FREE_BALLOTS)
+  if (1 + furtherBallotsOf(election.further, rollIndex) < FREE_BALLOTS)
     return checkRoom(further, roomOf(election))
   const room = checkRoom(further, roomOf(election) / 2)
   return room.ok ? checkPeriod(election, counting, at.time) : room

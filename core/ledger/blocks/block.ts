@@ -7,7 +7,7 @@
  * version number from a certified header even if it does not support that version.
  */
 
-import { assert, equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
+import { assert, equalBytes, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { rulesOf } from '../protocol-version.ts'
@@ -15,7 +15,7 @@ import { validatorsAt } from '../state/amendments.ts'
 import { protocolVersionAt, type State, validatorsRoot } from '../state/state.ts'
 import type { Block, BlockHeader, BlockRejection } from '../types.ts'
 
-const FIELDS: ssz.Fields<Omit<BlockHeader, 'version'>> = {
+const FIELDS: ssz.SszFields<Omit<BlockHeader, 'version'>> = {
   networkId: ssz.BYTES32,
   height: ssz.UINT64,
   time: ssz.UINT64,
@@ -34,23 +34,23 @@ const VERSIONED_HEADER_BYTES: number = HEADER_BYTES + 2
 const VERSIONED_OFFSET = VERSIONED_HEADER_BYTES + 4
 
 interface Form {
-  readonly headers: ssz.Codec<BlockHeader>
-  readonly blocks: ssz.Codec<Block>
+  readonly headers: ssz.SszCodec<BlockHeader>
+  readonly blocks: ssz.SszCodec<Block>
 }
-function formOf(header: ssz.Schema<BlockHeader>): Form {
+function formOf(header: ssz.SszSchema<BlockHeader>): Form {
   const transactions = ssz.listOf(ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES), limits.MAX_BLOCK_TRANSACTIONS)
   return {
     headers: ssz.codecOf(header, VERSIONED_HEADER_BYTES),
     blocks: ssz.codecOf(ssz.container<Block>({ header, transactions }), limits.MAX_BLOCK_BYTES),
   }
 }
-const SHORT: Form = formOf(ssz.container<Omit<BlockHeader, 'version'>>(FIELDS) as ssz.Schema<BlockHeader>)
+const SHORT: Form = formOf(ssz.container<Omit<BlockHeader, 'version'>>(FIELDS) as ssz.SszSchema<BlockHeader>)
 const VERSIONED: Form = formOf(
   ssz.converted(
     ssz.container<Required<BlockHeader>>({ ...FIELDS, version: ssz.UINT16 }),
     (header) => header as Required<BlockHeader>,
     (header) => {
-      if (header.version <= 1) throw new ssz.Unreadable(`a header that says version ${header.version}`)
+      if (header.version <= 1) throw new ssz.SszDecodeError(`a header that says version ${header.version}`)
       return header
     },
   ),
@@ -64,17 +64,17 @@ function isVersionedBlock(bytes: Uint8Array): boolean {
   return bytes[VERSIONED_HEADER_BYTES] === VERSIONED_OFFSET
 }
 
-export const encodeBlock: ssz.Encode<Block> = (block) => formFor(block.header).blocks.encode(block)
-export const decodeBlock: ssz.Decode<Block> = (bytes) =>
+export const encodeBlock: ssz.SszEncode<Block> = (block) => formFor(block.header).blocks.encode(block)
+export const decodeBlock: ssz.SszDecode<Block> = (bytes) =>
   (isVersionedBlock(bytes) ? VERSIONED : SHORT).blocks.decode(bytes)
-export const encodeHeader: ssz.Encode<BlockHeader> = (header) => formFor(header).headers.encode(header)
-export const decodeHeader: ssz.Decode<BlockHeader> = (bytes) =>
+export const encodeHeader: ssz.SszEncode<BlockHeader> = (header) => formFor(header).headers.encode(header)
+export const decodeHeader: ssz.SszDecode<BlockHeader> = (bytes) =>
   (bytes.length === VERSIONED_HEADER_BYTES ? VERSIONED : SHORT).headers.decode(bytes)
 export function blockId(header: BlockHeader): Uint8Array {
   return formFor(header).headers.root(header)
 }
 
-export function decodeHeaderOf(block: Uint8Array): Result<BlockHeader, Refusal<'malformed'>> {
+export function decodeHeaderOf(block: Uint8Array): Result<BlockHeader, CodedError<'malformed'>> {
   return decodeHeader(block.subarray(0, isVersionedBlock(block) ? VERSIONED_HEADER_BYTES : HEADER_BYTES))
 }
 

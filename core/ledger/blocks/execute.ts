@@ -4,10 +4,10 @@
  * for itself that everything on the chain is valid (T09).
  */
 
-import { assert, changed, equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
+import { assert, copyWith, equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { addBallots, ballotId, type WeightedBallot } from '../../election/index.ts'
 import { applyBallots } from '../ballots/ballot.ts'
-import { upgraded } from '../drafts/safeguards.ts'
+import { upgradeSafeguards } from '../drafts/safeguards.ts'
 import { beginGovernance } from '../governance/governance.ts'
 import { checkIn, verifyIn } from '../kinds/check.ts'
 import { dependsOnState, kindOf, uuidOf } from '../kinds/kinds.ts'
@@ -18,7 +18,7 @@ import {
   asLive,
   asLoaded,
   type ElectionEntry,
-  type Find,
+  type FindElection,
   sealed,
   type TallyChanges,
 } from '../state/election-state.ts'
@@ -33,12 +33,12 @@ import {
   withKeysAt,
 } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
-import { type Applying, isRecordKind } from '../transactions/kind.ts'
+import { type ApplyContext, isRecordKind } from '../transactions/kind.ts'
 import type { Checked, Transaction } from '../transactions/transaction.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { Block, BlockHeader, BlockRejection, Change, ExecutionInputs } from '../types.ts'
 import { blockId, checkHeader } from './block.ts'
-import { momentOf, passTime } from './clock.ts'
+import { momentOf, advanceTime } from './clock.ts'
 import { checkArrangement } from './room.ts'
 import { type WholeBlock, withDecoded } from './whole-block.ts'
 
@@ -48,7 +48,7 @@ export interface Execution {
 }
 
 /** The working data of a block's execution. It is changed in place, and discarded afterwards. */
-export interface Workspace extends Applying {
+export interface BlockWorkspace extends ApplyContext {
   readonly inputs: ExecutionInputs
   /** The state before the block, with the block's drafts, convictions and decisions so far. */
   state: State
@@ -59,14 +59,14 @@ export interface Workspace extends Applying {
 }
 
 /** Begins the execution of a block at `time` and makes all changes that depend on time alone. */
-export function openWorkspace(state: State, time: number, inputs: ExecutionInputs): Workspace {
+export function openWorkspace(state: State, time: number, inputs: ExecutionInputs): BlockWorkspace {
   const log = changeLog()
   const moment = momentOf(state, time)
   // This block's state root commits to the keys of the validators, administrators and registrars for the
   // next block. This block's height is `head.height + 1`, so the next block's is `head.height + 2`.
   const governed = withKeysAt(beginGovernance(state, log), state.head.height + 2)
-  const touched: Workspace['touched'] = passTime(state, moment, log)
-  const workspace: Workspace = {
+  const touched: BlockWorkspace['touched'] = advanceTime(state, moment, log)
+  const workspace: BlockWorkspace = {
     state: governed,
     versionRules: nextRules(state),
     time,
@@ -87,7 +87,7 @@ export function openWorkspace(state: State, time: number, inputs: ExecutionInput
 }
 
 /** Checks, verifies and applies one transaction. A refused transaction does not change the workspace. */
-export function admit(workspace: Workspace, decoded: Decoded): Checked {
+export function executeTransaction(workspace: BlockWorkspace, decoded: Decoded): Checked {
   const { transaction, id } = decoded
   const checked = checkIn(transaction, workspace)
   if (!checked.ok) return checked
@@ -98,7 +98,7 @@ export function admit(workspace: Workspace, decoded: Decoded): Checked {
   return apply(workspace, decoded)
 }
 
-function apply(workspace: Workspace, decoded: Decoded): Checked {
+function apply(workspace: BlockWorkspace, decoded: Decoded): Checked {
   const { transaction } = decoded
   const kind = kindOf(transaction.kind)
   if (kind.phases === 'none') {
@@ -107,7 +107,7 @@ function apply(workspace: Workspace, decoded: Decoded): Checked {
   }
   const election = workspace.find(uuidOf(transaction))
   assert(election !== undefined, 'a checked transaction belongs to an election')
-  const current = upgraded(election, workspace)
+  const current = upgradeSafeguards(election, workspace)
   const applied = isRecordKind(kind)
     ? kind.apply(current, transaction, workspace, decoded)
     : kind.apply(asLive(current), transaction, workspace, decoded)
@@ -116,7 +116,7 @@ function apply(workspace: Workspace, decoded: Decoded): Checked {
   return ok(undefined)
 }
 
-function tallyOf({ inputs, counted }: Workspace, { index }: ElectionEntry): TallyChanges {
+function tallyOf({ inputs, counted }: BlockWorkspace, { index }: ElectionEntry): TallyChanges {
   const changes = counted.get(index) ?? []
   counted.set(index, changes)
   const restore = (id: Uint8Array, weight: bigint): void => {
@@ -136,7 +136,7 @@ function tallyOf({ inputs, counted }: Workspace, { index }: ElectionEntry): Tall
  * Applies the block's pending ballots and tally changes, and returns the state with the updated records. The
  * state's head is still the parent block.
  */
-export function closeWorkspace(workspace: Workspace): State {
+export function closeWorkspace(workspace: BlockWorkspace): State {
   let { state } = workspace
   for (const [index, election] of [...workspace.touched].sort(([a], [b]) => a - b)) {
     const block = workspace.cast.get(index)
@@ -155,15 +155,15 @@ function withCounted(entry: ElectionEntry, ballots: readonly WeightedBallot[]): 
   if (ballots.length === 0) return entry
   const election = asLoaded(entry)
   assert(election.tally !== undefined, 'an open election has a tally')
-  return changed(election, { tally: addBallots(election.tally, ballots) })
+  return copyWith(election, { tally: addBallots(election.tally, ballots) })
 }
 
 /** Completes the execution. Returns the state with this block as its head, and all changes to be stored. */
-export function finished(workspace: Workspace, state: State, header: BlockHeader): Execution {
+export function finishExecution(workspace: BlockWorkspace, state: State, header: BlockHeader): Execution {
   const head = { height: header.height, id: blockId(header), time: header.time }
   const elections = state.inside.elections.length
   workspace.log.put(headKey(), headCodec.encode({ ...head, stateRoot: header.stateRoot, elections }))
-  return { state: changed(state, { head }), changes: workspace.log.all() }
+  return { state: copyWith(state, { head }), changes: workspace.log.all() }
 }
 
 /** Executes a block like {@link executeWholeBlock}, after decoding its transactions. */
@@ -187,7 +187,7 @@ export function executeWholeBlock(
   if (!arranged.ok) return arranged
   const workspace = openWorkspace(state, header.time, inputs)
   for (const [i, decoded] of transactions.entries()) {
-    const admitted = admit(workspace, decoded)
+    const admitted = executeTransaction(workspace, decoded)
     if (!admitted.ok) {
       const { code, detail } = admitted.error
       return refuse(
@@ -199,7 +199,7 @@ export function executeWholeBlock(
   const next = closeWorkspace(workspace)
   if (!equalBytes(stateRoot(next), header.stateRoot))
     return refuse('wrong-state-root', `execution gives ${toHex(stateRoot(next))}`)
-  return ok(finished(workspace, next, header))
+  return ok(finishExecution(workspace, next, header))
 }
 
 /**
@@ -215,7 +215,7 @@ export function neededBallots(state: State, transactions: readonly Transaction[]
   return [...needed.values()]
 }
 
-function withdrawnBy(transaction: Transaction, find: Find): readonly Uint8Array[] {
+function withdrawnBy(transaction: Transaction, find: FindElection): readonly Uint8Array[] {
   const kind = kindOf(transaction.kind)
   if (kind.withdraws === undefined) return []
   if (kind.phases === 'none') return kind.withdraws(find, transaction)

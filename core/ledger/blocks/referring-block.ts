@@ -6,7 +6,7 @@
  * Validators sign only the header, which commits to the full transactions. So a referring block cannot be
  * trusted until `resolve` has filled in the transactions and checked them against the header.
  */
-import { assert, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
+import { assert, ok, type CodedError, type Result, refuse, toHex } from '../../base/index.ts'
 import { SIGNATURE_BYTES } from '../../crypto/index.ts'
 import { EVIDENCE_BODY_BYTES } from '../limits.ts'
 import { type Decoded, decodeWithId } from '../transactions/decoded.ts'
@@ -40,7 +40,7 @@ export function encodeReferring({ header, transactions }: WholeBlock): Uint8Arra
 }
 
 /** Decodes a block that was encoded by {@link encodeReferring} or by `encodeBlock`. Never throws. */
-export function decodeReferring(bytes: Uint8Array): Result<ReferringBlock, Refusal<'malformed'>> {
+export function decodeReferring(bytes: Uint8Array): Result<ReferringBlock, CodedError<'malformed'>> {
   const block = decodeBlock(bytes)
   if (!block.ok) return block
   const { header, transactions } = block.value

@@ -6,7 +6,7 @@ import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { findEntry, nextBlock, nextRules, type State } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
-import type { CeremonySize, Prices } from '../transactions/kind.ts'
+import type { CeremonySize, CostFactors } from '../transactions/kind.ts'
 import type { Transaction } from '../transactions/transaction.ts'
 import type { BlockRejection } from '../types.ts'
 
@@ -36,7 +36,7 @@ export function blockRoom(state?: State): BlockRoom {
   /** The number of `ceremonyKey` transactions in this block so far, by election. */
   const keys = new Map<string, number>()
   const { rollEntriesPerPoint = 1 } = (state && nextRules(state)) ?? {}
-  const prices: Prices = {
+  const prices: CostFactors = {
     rollEntriesPerPoint,
     ceremonyOf: (uuid) => state && ceremonySize(state, uuid, keys.get(uuid) ?? 0),
   }

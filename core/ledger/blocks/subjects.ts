@@ -5,7 +5,7 @@
  * omits the election's opening and closing, which can be derived from the draft and the block times. The
  * index stays in the node's own database, and is neither signed nor sent.
  */
-import { ok, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
+import { ok, type CodedError, type Result, refuse, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import type { Transaction } from '../transactions/transaction.ts'
 import { decodeTransaction, isEncodedBallot } from '../transactions/transaction-ssz.ts'
@@ -39,7 +39,7 @@ export function subjectsOf(transactions: readonly Transaction[]): readonly Uint8
   return [...uuids].map(subjectOf)
 }
 
-export function subjectsOfBlock(bytes: Uint8Array): Result<readonly Uint8Array[], Refusal<'malformed'>> {
+export function subjectsOfBlock(bytes: Uint8Array): Result<readonly Uint8Array[], CodedError<'malformed'>> {
   const block = decodeBlock(bytes)
   if (!block.ok) return refuse('malformed', block.error.detail)
   const acts: Transaction[] = []

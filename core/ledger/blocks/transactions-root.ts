@@ -31,19 +31,19 @@ export function transactionsRoot(transactions: readonly Uint8Array[]): Uint8Arra
  */
 function rootsOf(transactions: readonly Uint8Array[]): Uint8Array {
   const byLength = new Map<number, number[]>()
-  for (const [place, { length }] of transactions.entries()) {
-    const places = byLength.get(length)
-    if (places === undefined) byLength.set(length, [place])
-    else places.push(place)
+  for (const [index, { length }] of transactions.entries()) {
+    const indexes = byLength.get(length)
+    if (indexes === undefined) byLength.set(length, [index])
+    else indexes.push(index)
   }
   const roots = new Uint8Array(transactions.length * ROOT_BYTES)
-  for (const [length, places] of byLength) {
+  for (const [length, indexes] of byLength) {
     const rows = rootsOfRows(
-      places.map((place) => transactions[place]!),
+      indexes.map((index) => transactions[index]!),
       length,
     )
-    for (const [row, place] of places.entries())
-      roots.set(rows.subarray(row * ROOT_BYTES, (row + 1) * ROOT_BYTES), place * ROOT_BYTES)
+    for (const [row, index] of indexes.entries())
+      roots.set(rows.subarray(row * ROOT_BYTES, (row + 1) * ROOT_BYTES), index * ROOT_BYTES)
   }
   return roots
 }

@@ -2,7 +2,7 @@
  * Defines a *whole block*: a block with its decoded transactions, which are known to match the header. {@link
  * wholeBlock} checks the match, so that later code need not check it again.
  */
-import { equalBytes, ok, type Result, refuse, remembered, toHex } from '../../base/index.ts'
+import { equalBytes, ok, type Result, refuse, memoize, toHex } from '../../base/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../limits.ts'
 import { type Decoded, decodeWithId, type FindBelenios } from '../transactions/decoded.ts'
 import type { Block, BlockHeader, BlockRejection } from '../types.ts'
@@ -33,7 +33,7 @@ export function wholeBlock(
   if (content > MAX_BLOCK_BYTES) return tooLarge(content)
   if (!equalBytes(header.transactionsRoot, transactionsRoot(encoded)))
     return refuse('wrong-transactions-root', 'it has not the transactions of its header')
-  const block = joined(header, transactions)
+  const block = uncheckedWholeBlock(header, transactions)
   return block.bytes.length > MAX_BLOCK_BYTES ? tooLarge(block.bytes.length) : ok(block)
 }
 
@@ -51,12 +51,12 @@ function checkCount({ length }: readonly unknown[]): Result<void, BlockRejection
  * Builds a block without checking that the transactions match the header. The caller must ensure that they
  * do.
  */
-export function joined(header: BlockHeader, transactions: readonly Decoded[]): WholeBlock {
+export function uncheckedWholeBlock(header: BlockHeader, transactions: readonly Decoded[]): WholeBlock {
   const bytes = encodeBlock({ header, transactions: transactions.map((one) => one.bytes) })
   return { id: toHex(blockId(header)), header, transactions, bytes }
 }
 
-const indexOf = remembered(
+const indexOf = memoize(
   ({ transactions }: WholeBlock): ReadonlyMap<string, Decoded> =>
     new Map(transactions.map((transaction) => [transaction.id, transaction])),
 )

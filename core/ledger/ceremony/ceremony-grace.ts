@@ -16,7 +16,7 @@ import { applies } from '../protocol-version.ts'
 import { exchangeFault } from '../record/exchange.ts'
 import { isMotion } from '../record/series.ts'
 import type { ElectionState } from '../state/election-state.ts'
-import type { ElectionRecord, Moment, Parameters } from '../types.ts'
+import type { ElectionRecord, BlockMoment, Parameters } from '../types.ts'
 import { awaitedPlaces } from './ceremony.ts'
 import { areInTime, countedMs, LAST_STEP, leastStepMs } from './ceremony-time.ts'
 
@@ -29,12 +29,12 @@ const GRACE_FRACTION = 32
  * Minimum grace period, as a multiple of a step's minimum length. This is long enough to restart a node or to
  * resend a lost transaction.
  */
-const GRACE_LEAST_STEPS = 3
+const GRACE_MIN_STEPS = 3
 
 type FindRecord = (uuid: string) => { readonly record: ElectionRecord } | undefined
 
 /** Brings the step's deadline forward to the end of the grace period, once enough trustees have published. */
-export function withGrace(election: ElectionState, find: FindRecord, at: Moment): ElectionState {
+export function withGrace(election: ElectionState, find: FindRecord, at: BlockMoment): ElectionState {
   const { record, ceremony } = election
   if (!applies('strictExchanges', record) || record.phase !== 'draft' || at.bounds === undefined)
     return election
@@ -60,8 +60,8 @@ function graceMs(
   if (applies('quickMotions', record) && isMotion(record)) return countedMs(bounds)
   const end = endOfEnrolment(record, find)
   if (end === undefined) return undefined
-  const least = GRACE_LEAST_STEPS * leastStepMs(bounds, record.draft, ceremony.members.length)
-  return Math.max(least, Math.floor((end - time) / GRACE_FRACTION))
+  const min = GRACE_MIN_STEPS * leastStepMs(bounds, record.draft, ceremony.members.length)
+  return Math.max(min, Math.floor((end - time) / GRACE_FRACTION))
 }
 
 /**

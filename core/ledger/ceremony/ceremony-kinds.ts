@@ -12,87 +12,87 @@ import type { ChangeLog } from '../state/image.ts'
 import { failed, frozen } from '../state/life.ts'
 import { withoutRolls } from '../state/update.ts'
 import type { Decoded } from '../transactions/decoded.ts'
-import type { Applied, Applying, CeremonySize, Kind, Known, Proofs } from '../transactions/kind.ts'
-import { capped, inElection, polynomialsPoints } from '../transactions/kind.ts'
+import type { ApplyResult, ApplyContext, CeremonySize, KindRules, StateContext, KindProofs } from '../transactions/kind.ts'
+import { cappedCost, inElection, polynomialsPoints } from '../transactions/kind.ts'
 import type { CeremonyAct, Checked, RejectionCode, TransactionOf } from '../transactions/transaction.ts'
 import type { CeremonyMember, CeremonyStep } from '../types.ts'
 import type { CeremonyOutcome } from './ceremony.ts'
 import { leaveOut, memberNumber, sharesRoot, withPart } from './ceremony.ts'
 import { withGrace } from './ceremony-grace.ts'
 import {
-  authorPlace,
+  authorIndex,
   convictedBy,
-  faultOfCertificate,
-  faultOfComplaint,
-  faultOfDealing,
-  faultOfMandatoryKey,
-  faultOfMemberKey,
+  certificateError,
+  complaintError,
+  dealingError,
+  mandatoryKeyError,
+  memberKeyError,
 } from './verify-ceremony.ts'
 
-export const CEREMONY_CERTIFICATE: Kind<'ceremonyCertificate'> = {
+export const CEREMONY_CERTIFICATE: KindRules<'ceremonyCertificate'> = {
   since: 1,
   phases: ['draft'],
   check: (election, act) =>
-    checkTurn(election, act, {
+    checkStepContext(election, act, {
       by: 'member',
       step: 'certificates',
       part: 'certificate',
       name: 'certificate',
     }),
-  proofs: proofsOf('ceremony-invalid', faultOfCertificate),
+  proofs: proofsOf('ceremony-invalid', certificateError),
   apply: applyCertificate,
   cost: 'none',
 }
 
-export const CEREMONY_COMMITMENT: Kind<'ceremonyCommitment'> = {
+export const CEREMONY_COMMITMENT: KindRules<'ceremonyCommitment'> = {
   since: 1,
   phases: ['draft'],
   check: (election, act) =>
-    checkTurn(election, act, { by: 'both', step: 'commitments', part: 'commitment', name: 'commitment' }),
+    checkStepContext(election, act, { by: 'both', step: 'commitments', part: 'commitment', name: 'commitment' }),
   proofs: 'none',
   apply: (election, act, block) => published(election, act, { commitment: act.commitment }, block),
   cost: 'none',
 }
 
-export const CEREMONY_DEALING: Kind<'ceremonyDealing'> = {
+export const CEREMONY_DEALING: KindRules<'ceremonyDealing'> = {
   since: 1,
   phases: ['draft'],
   check: checkDealing,
-  proofs: proofsOf('ceremony-invalid', faultOfDealing),
+  proofs: proofsOf('ceremony-invalid', dealingError),
   apply: applyDealing,
   cost: ({ shares, polynomial }) => 2 * shares.length + Math.floor(polynomial.length / POINT_BYTES),
 }
 
-export const TRUSTEE_KEY: Kind<'trusteeKey'> = {
+export const TRUSTEE_KEY: KindRules<'trusteeKey'> = {
   since: 1,
   phases: ['draft'],
   check: (election, act) =>
-    checkTurn(election, act, { by: 'mandatory', step: 'dealings', part: 'key', name: 'key' }),
-  proofs: proofsOf('key-invalid', faultOfMandatoryKey),
+    checkStepContext(election, act, { by: 'mandatory', step: 'dealings', part: 'key', name: 'key' }),
+  proofs: proofsOf('key-invalid', mandatoryKeyError),
   apply: (election, act, block) => published(election, act, { key: act.key }, block),
   cost: 'none',
 }
 
-export const CEREMONY_KEY: Kind<'ceremonyKey'> = {
+export const CEREMONY_KEY: KindRules<'ceremonyKey'> = {
   since: 1,
   phases: ['draft'],
   check: (election, act) =>
-    checkTurn(election, act, { by: 'member', step: 'keys', part: 'key', name: 'key share' }),
-  proofs: proofsOf('ceremony-invalid', faultOfMemberKey),
+    checkStepContext(election, act, { by: 'member', step: 'keys', part: 'key', name: 'key share' }),
+  proofs: proofsOf('ceremony-invalid', memberKeyError),
   apply: (election, act, block) => published(election, act, { key: act.key }, block),
   cost: ({ uuid }, { ceremonyOf }) => {
     const size = ceremonyOf(uuid)
     if (size === undefined) return 0
     const isFirstOrLast = size.keys === 0 || size.keys + 1 === size.members
-    return capped(memberPoints(size) + (isFirstOrLast ? polynomialsPoints(size) : 0))
+    return cappedCost(memberPoints(size) + (isFirstOrLast ? polynomialsPoints(size) : 0))
   },
 }
 
-export const CEREMONY_COMPLAINT: Kind<'ceremonyComplaint'> = {
+export const CEREMONY_COMPLAINT: KindRules<'ceremonyComplaint'> = {
   since: 1,
   phases: ['draft'],
   check: checkComplaint,
-  proofs: proofsOf('ceremony-invalid', faultOfComplaint),
+  proofs: proofsOf('ceremony-invalid', complaintError),
   apply: applyComplaint,
   cost: ({ uuid }, { ceremonyOf }) => {
     const size = ceremonyOf(uuid)
@@ -108,7 +108,7 @@ function memberPoints({ threshold }: CeremonySize): number {
 type Parts = Omit<CeremonyMember, 'place'>
 
 /** Says which trustees send a kind of transaction in which step. */
-interface Turn {
+interface StepContext {
   readonly by: 'member' | 'mandatory' | 'both'
   readonly step: CeremonyStep
   /** The part that ends a trustee's turn, and its name in a refusal. */
@@ -117,10 +117,10 @@ interface Turn {
 }
 
 /** Checks author, attempt and step, and that the author has not published this part before. */
-function checkTurn(
+function checkStepContext(
   { record: { draft }, ceremony }: ElectionState,
   { trustee, attempt }: CeremonyAct,
-  { by, step, part, name }: Turn,
+  { by, step, part, name }: StepContext,
 ): Checked {
   const place = trusteePlace(draft, trustee)
   const role = place !== undefined && place < draft.mandatoryTrustees.length ? 'mandatory' : 'member'
@@ -143,7 +143,7 @@ function checkTurn(
 
 /** Checks the size of a dealing early, because verifying it costs a subgroup check for each point. */
 function checkDealing(election: ElectionState, act: TransactionOf<'ceremonyDealing'>): Checked {
-  const turn = checkTurn(election, act, { by: 'member', step: 'dealings', part: 'dealing', name: 'dealing' })
+  const turn = checkStepContext(election, act, { by: 'member', step: 'dealings', part: 'dealing', name: 'dealing' })
   if (!turn.ok) return turn
   const { polynomial, shares } = act
   const size = election.ceremony.members.length
@@ -156,7 +156,7 @@ function checkDealing(election: ElectionState, act: TransactionOf<'ceremonyDeali
 
 function checkComplaint(election: ElectionState, act: TransactionOf<'ceremonyComplaint'>): Checked {
   const name = 'key share, and with it accepted all shares,'
-  const turn = checkTurn(election, act, { by: 'member', step: 'keys', part: 'key', name })
+  const turn = checkStepContext(election, act, { by: 'member', step: 'keys', part: 'key', name })
   if (!turn.ok) return turn
   const { draft } = election.record
   const { dealer } = act
@@ -173,13 +173,13 @@ function checkComplaint(election: ElectionState, act: TransactionOf<'ceremonyCom
 function proofsOf<T extends CeremonyAct>(
   code: RejectionCode,
   faultOf: (election: ElectionState, act: T, networkId: Uint8Array) => string | undefined,
-): Proofs<T> {
-  const verify = (act: T, known: Known): Checked =>
+): KindProofs<T> {
+  const verify = (act: T, known: StateContext): Checked =>
     inElection(act.uuid, known, (entry) => {
       const election = asLoaded(entry)
-      const fault = faultOf(election, act, known.state.networkId)
-      if (fault === undefined) return ok(undefined)
-      return refuse(code, `of ${trusteeName(election.record.draft, authorPlace(election, act))}: ${fault}`)
+      const error = faultOf(election, act, known.state.networkId)
+      if (error === undefined) return ok(undefined)
+      return refuse(code, `of ${trusteeName(election.record.draft, authorIndex(election, act))}: ${error}`)
     })
   return { verify, isLasting: true }
 }
@@ -189,9 +189,9 @@ function published(
   election: ElectionState,
   act: CeremonyAct,
   part: Parts,
-  { find, moment }: Applying,
-): Applied {
-  const place = authorPlace(election, act)
+  { find, moment }: ApplyContext,
+): ApplyResult {
+  const place = authorIndex(election, act)
   const ceremony = withPart(election.record.draft, election.ceremony, place, part, moment)
   return ok(withGrace(frozen({ ...election, ceremony }), find, moment))
 }
@@ -199,8 +199,8 @@ function published(
 function applyCertificate(
   election: ElectionState,
   act: TransactionOf<'ceremonyCertificate'>,
-  block: Applying,
-): Applied {
+  block: ApplyContext,
+): ApplyResult {
   const { certificate } = act
   const twin = election.ceremony.members.find((other) => hasSameSigner(other.certificate, certificate))
   return twin === undefined
@@ -224,9 +224,9 @@ function hasSameSigner(one: Uint8Array | undefined, other: Uint8Array): boolean 
 function applyDealing(
   election: ElectionState,
   act: TransactionOf<'ceremonyDealing'>,
-  block: Applying,
+  block: ApplyContext,
   { hash }: Decoded,
-): Applied {
+): ApplyResult {
   const { polynomial, shares } = act
   const dealing = { polynomial, sharesRoot: sharesRoot(shares), transaction: hash }
   return published(election, act, { dealing }, block)
@@ -236,10 +236,10 @@ function applyDealing(
 function applyComplaint(
   election: ElectionState,
   act: TransactionOf<'ceremonyComplaint'>,
-  { moment, log }: Applying,
-): Applied {
-  const fault = convictedBy(election, act)
-  return ok(afterAttempt(election, leaveOut(election.record.draft, election.ceremony, [fault], moment), log))
+  { moment, log }: ApplyContext,
+): ApplyResult {
+  const error = convictedBy(election, act)
+  return ok(afterAttempt(election, leaveOut(election.record.draft, election.ceremony, [error], moment), log))
 }
 
 /** Stores the changed ceremony, and ends the election if the ceremony has failed. */

@@ -23,13 +23,13 @@
 import { POINT_BYTES } from '../../crypto/index.ts'
 import * as limits from '../limits.ts'
 import { STEPS } from '../record/ceremony-ssz.ts'
-import type { CeremonyStep, ElectionDraft, Moment, Parameters } from '../types.ts'
+import type { CeremonyStep, ElectionDraft, BlockMoment, Parameters } from '../types.ts'
 
 /** Number of steps in an attempt, without `done`. */
 export const LAST_STEP: number = STEPS.length - 1
 
 /** Identifies a step within an attempt of a ceremony. `size` is the number of members in that attempt. */
-export interface StepPlace {
+export interface CeremonyStepId {
   readonly attempt: number
   readonly step: CeremonyStep
   readonly size: number
@@ -63,7 +63,7 @@ export function leastStepMs(
 }
 
 /** Returns the deadline, in block time, of a step that begins at this moment. */
-export function deadlineOf(draft: ElectionDraft, place: StepPlace, { time, bounds }: Moment): number {
+export function deadlineOf(draft: ElectionDraft, place: CeremonyStepId, { time, bounds }: BlockMoment): number {
   const { trusteeThreshold, opensAt } = draft
   const { attempt, step, size } = place
   const left = Math.max(0, opensAt - time)
@@ -72,16 +72,16 @@ export function deadlineOf(draft: ElectionDraft, place: StepPlace, { time, bound
   const parts = attempt === 1 ? limits.FIRST_ATTEMPT_FRACTION : stepsOfThis + stepsOfOthers + 1
   const share = Math.max(1, Math.min(limits.MAX_CEREMONY_STEP_MS, Math.floor(left / parts)))
   if (bounds === undefined) return time + share
-  const least = leastStepMs(bounds, draft, size)
-  const most = left - stepsAfter(place) * least
-  return most < least ? opensAt : time + Math.min(most, Math.max(least, share))
+  const min = leastStepMs(bounds, draft, size)
+  const max = left - stepsAfter(place) * min
+  return max < min ? opensAt : time + Math.min(max, Math.max(min, share))
 }
 
 /**
  * Counts the steps that follow this step in its attempt. If all trustees are mandatory, the last step is
  * `dealings`.
  */
-export function stepsAfter({ step, size }: Pick<StepPlace, 'step' | 'size'>): number {
+export function stepsAfter({ step, size }: Pick<CeremonyStepId, 'step' | 'size'>): number {
   const last = size === 0 ? 'dealings' : 'keys'
   return Math.max(0, STEPS.indexOf(last) - STEPS.indexOf(step))
 }
@@ -93,7 +93,7 @@ export function stepsAfter({ step, size }: Pick<StepPlace, 'step' | 'size'>): nu
 export function areInTime(
   draft: ElectionDraft,
   { steps, size }: { readonly steps: number; readonly size: number },
-  { time, bounds }: Moment,
+  { time, bounds }: BlockMoment,
 ): boolean {
   return bounds === undefined || draft.opensAt - time >= steps * leastStepMs(bounds, draft, size)
 }

@@ -47,7 +47,7 @@ import { assert, concat, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import type { CeremonyContext } from '../../election/index.ts'
 import { TRUSTEES_DEPTH } from '../limits.ts'
-import { type Cause, causeOf, joinedNames, wordsOf } from '../reasons.ts'
+import { type Cause, causeOf, joinedNames, causeSentence } from '../reasons.ts'
 import { STEPS } from '../record/ceremony-ssz.ts'
 import { allTrustees, missingDecryptions, placeOfOwner } from '../record/trustees.ts'
 import type { CeremonyAct } from '../transactions/transaction.ts'
@@ -61,7 +61,7 @@ import type {
   ElectionDraft,
   ElectionRecord,
   MandatoryPart,
-  Moment,
+  BlockMoment,
 } from '../types.ts'
 import { areInTime, deadlineOf, LAST_STEP, leastStepMs, stepsAfter } from './ceremony-time.ts'
 
@@ -96,7 +96,7 @@ export interface CeremonyOutcome {
   readonly failure?: Cause
 }
 
-export function newCeremony(draft: ElectionDraft, at: Moment): Ceremony {
+export function newCeremony(draft: ElectionDraft, at: BlockMoment): Ceremony {
   const mandatory = draft.mandatoryTrustees.length
   const places = draft.trustees.map((_, i) => mandatory + i)
   return { ...attemptOf(draft, places, 1, at), faults: [] }
@@ -113,7 +113,7 @@ function attemptOf(
   draft: ElectionDraft,
   places: readonly number[],
   attempt: number,
-  at: Moment,
+  at: BlockMoment,
 ): Omit<Ceremony, 'faults'> {
   const step = firstStep(places.length)
   return {
@@ -158,7 +158,7 @@ export function withPart(
   ceremony: Ceremony,
   place: number,
   part: Omit<CeremonyMember, 'place'>,
-  moment: Moment,
+  moment: BlockMoment,
 ): Ceremony {
   const members = ceremony.members.map((member) => (member.place === place ? { ...member, ...part } : member))
   const mandatory = ceremony.mandatory.map((one, i) => (i === place ? { ...one, ...part } : one))
@@ -178,7 +178,7 @@ export function withPart(
 export function atDeadline(
   draft: ElectionDraft,
   ceremony: Ceremony,
-  at: Moment & { readonly stalledMs: number },
+  at: BlockMoment & { readonly stalledMs: number },
 ): CeremonyOutcome {
   const { step, attempt, members, mandatory } = ceremony
   const { time, stalledMs } = at
@@ -203,7 +203,7 @@ export function leaveOut(
   draft: ElectionDraft,
   ceremony: Ceremony,
   faults: readonly CeremonyFault[],
-  at: Moment,
+  at: BlockMoment,
 ): CeremonyOutcome {
   assert(faults.length > 0, 'somebody is left out')
   const out = new Set(faults.map(({ place }) => place))
@@ -227,7 +227,7 @@ export function leaveOut(
 }
 
 export function faultText(draft: ElectionDraft, fault: CeremonyFault): string {
-  return wordsOf(faultCause(draft, fault))
+  return causeSentence(faultCause(draft, fault))
 }
 
 export function faultCause(draft: ElectionDraft, { place, kind, other }: CeremonyFault): Cause {
@@ -255,7 +255,7 @@ export function awaitedTrustees(record: ElectionRecord, ceremony: Ceremony): rea
  * only steps are commitments and dealings.
  */
 export function stepText(ceremony: Ceremony): string {
-  return wordsOf(stepCause(ceremony))
+  return causeSentence(stepCause(ceremony))
 }
 
 function stepCause({ step, members }: Ceremony): Cause {
@@ -265,7 +265,7 @@ function stepCause({ step, members }: Ceremony): Cause {
 
 /** Describes for which trustees the ceremony waits; empty if it is done. */
 export function missingTrusteeParts(draft: ElectionDraft, ceremony: Ceremony): readonly string[] {
-  return ceremonyWaits(draft, ceremony).map(wordsOf)
+  return ceremonyWaits(draft, ceremony).map(causeSentence)
 }
 
 /** Returns the cause that names the trustees for which the ceremony waits; none if it is done. */

@@ -18,7 +18,7 @@ import type { Ceremony, CeremonyFault } from '../types.ts'
 import { commitmentTo, contextOf, memberNumber } from './ceremony.ts'
 
 /** Returns the place of a checked transaction's author among the trustees. */
-export function authorPlace({ record }: ElectionState, { trustee }: CeremonyAct): number {
+export function authorIndex({ record }: ElectionState, { trustee }: CeremonyAct): number {
   const place = trusteePlace(record.draft, trustee)
   assert(place !== undefined, 'a checked step of a ceremony is by a trustee')
   return place
@@ -26,13 +26,13 @@ export function authorPlace({ record }: ElectionState, { trustee }: CeremonyAct)
 
 /** Returns the number of a checked transaction's author among the members, from 0. */
 function authorNumber(election: ElectionState, act: CeremonyAct): number {
-  const number = memberNumber(election.ceremony, authorPlace(election, act))
+  const number = memberNumber(election.ceremony, authorIndex(election, act))
   assert(number !== undefined, 'a checked step of a ceremony is by a member')
   return number
 }
 
 /** Verifies that a certificate is signed with its own key. */
-export function faultOfCertificate(
+export function certificateError(
   election: ElectionState,
   act: TransactionOf<'ceremonyCertificate'>,
 ): string | undefined {
@@ -45,7 +45,7 @@ export function faultOfCertificate(
 }
 
 /** Verifies that a dealing opens its commitment, has a valid polynomial, and has well-formed shares. */
-export function faultOfDealing(
+export function dealingError(
   election: ElectionState,
   act: TransactionOf<'ceremonyDealing'>,
   networkId: Uint8Array,
@@ -71,12 +71,12 @@ export function faultOfDealing(
 }
 
 /** Verifies that a mandatory trustee knows its private key, and has committed to the public one. */
-export function faultOfMandatoryKey(
+export function mandatoryKeyError(
   election: ElectionState,
   act: TransactionOf<'trusteeKey'>,
   networkId: Uint8Array,
 ): string | undefined {
-  const commitment = election.ceremony.mandatory[authorPlace(election, act)]?.commitment
+  const commitment = election.ceremony.mandatory[authorIndex(election, act)]?.commitment
   assert(commitment !== undefined, 'a trustee commits to its key before it reveals the key')
   const key = belenios.decodeTrusteeKey(act.key)
   if (!key.ok) return key.error.detail
@@ -87,7 +87,7 @@ export function faultOfMandatoryKey(
 }
 
 /** Verifies that a member's public key share follows from all dealings. */
-export function faultOfMemberKey(
+export function memberKeyError(
   election: ElectionState,
   act: TransactionOf<'ceremonyKey'>,
 ): string | undefined {
@@ -102,7 +102,7 @@ export function faultOfMemberKey(
 }
 
 /** Verifies a complaint. It is valid even if it proves that the accuser, not the dealer, is at fault. */
-export function faultOfComplaint(
+export function complaintError(
   election: ElectionState,
   act: TransactionOf<'ceremonyComplaint'>,
 ): string | undefined {
@@ -112,7 +112,7 @@ export function faultOfComplaint(
   assert(dealing !== undefined, 'every member has dealt before complaints')
   if (!isInList(dealing.sharesRoot, TRUSTEES_DEPTH, number, sha256(act.share), act.branch))
     return 'this is not the share that the dealer has dealt to it'
-  const judged = verdictOn(election, act, number)
+  const judged = judgementOf(election, act, number)
   return judged === 'proof-invalid' || judged === undefined
     ? 'the proof of what it received is wrong'
     : undefined
@@ -139,7 +139,7 @@ function productOf({ members }: Ceremony): readonly Point[] {
   return points
 }
 
-function verdictOn(
+function judgementOf(
   { ceremony }: ElectionState,
   { dealer: place, share, complaint }: TransactionOf<'ceremonyComplaint'>,
   number: number,
@@ -161,10 +161,10 @@ export function convictedBy(
   election: ElectionState,
   transaction: TransactionOf<'ceremonyComplaint'>,
 ): CeremonyFault {
-  const accuser = authorPlace(election, transaction)
+  const accuser = authorIndex(election, transaction)
   const number = authorNumber(election, transaction)
   const { attempt } = election.ceremony
-  return verdictOn(election, transaction, number) === 'dealer'
+  return judgementOf(election, transaction, number) === 'dealer'
     ? { place: transaction.dealer, attempt, kind: 'bad-share', other: accuser }
     : { place: accuser, attempt, kind: 'false-complaint', other: transaction.dealer }
 }

@@ -2,7 +2,7 @@
  * Decides from an election's record whether a change is possible. Clients use the same rules to explain a
  * refusal before a registrar signs. `spares.ts` has the rules that need the roll.
  */
-import { equalBytes, remembered, unreachable } from '../../base/index.ts'
+import { equalBytes, memoize, unreachable } from '../../base/index.ts'
 import { isLists } from '../../election/index.ts'
 import { exchangeIn } from '../../election/internal.ts'
 import { abstentionsOf, type ClosingRange } from '../../election/rules/index.ts'
@@ -16,7 +16,7 @@ import { isRoster } from '../record/series.ts'
 import { type ElectionStatus, statusOf } from '../record/status.ts'
 import type { Act, ElectionRecord, PendingChange, PlanChange, VoterChange, Withdrawal } from '../types.ts'
 
-const exchangeOf = remembered(exchangeIn)
+const exchangeOf = memoize(exchangeIn)
 
 const BEFORE_COUNT: readonly ElectionStatus[] = ['draft', 'frozen', 'open', 'closed']
 const COUNTING: readonly ElectionStatus[] = ['sorting', 'decrypting']
@@ -46,7 +46,7 @@ export const ACT_STATUSES: Readonly<Record<Act['kind'], readonly ElectionStatus[
 }
 
 /** Says for each status why an act that belongs to another one is refused. */
-const STATUS_FAULTS: Readonly<Record<ElectionStatus, string>> = {
+const STATUS_ERRORS: Readonly<Record<ElectionStatus, string>> = {
   draft: 'the election lacks its key or its roll',
   frozen: 'the election has not opened',
   open: 'the voting is running',
@@ -65,15 +65,15 @@ const STATUS_FAULTS: Readonly<Record<ElectionStatus, string>> = {
  * Describes why an election's status allows no such act at `time`; undefined if it does. Past its closing, an
  * election counts as closed even if no block has closed it yet.
  */
-export function faultOfStatus(record: ElectionRecord, kind: Act['kind'], time: number): string | undefined {
+export function statusError(record: ElectionRecord, kind: Act['kind'], time: number): string | undefined {
   const recorded = statusOf(record)
   const status =
     recorded === 'on-hold' || (recorded === 'open' && time >= course.closingOf(record)) ? 'closed' : recorded
-  return ACT_STATUSES[kind].includes(status) ? undefined : STATUS_FAULTS[status]
+  return ACT_STATUSES[kind].includes(status) ? undefined : STATUS_ERRORS[status]
 }
 
 /** Describes why an election of protocol version 4 is past the time for a change. */
-function faultOfOlderPhase(record: ElectionRecord, { kind }: PlanChange): string | undefined {
+function olderPhaseError(record: ElectionRecord, { kind }: PlanChange): string | undefined {
   const { phase } = record
   if (phase === 'abandoned') return 'the election is cancelled or abandoned'
   if (phase === 'decrypting' || phase === 'tallied') return 'the count has begun'
@@ -96,8 +96,8 @@ export function faultOfChange(record: ElectionRecord, change: PlanChange, time: 
     return 'an exchange cannot change; change its election'
   if (change.kind === 'cancel' && canBeVoided(record)) return undefined
   const late = applies('endings', record)
-    ? faultOfStatus(record, change.kind, time)
-    : faultOfOlderPhase(record, change)
+    ? statusError(record, change.kind, time)
+    : olderPhaseError(record, change)
   if (late !== undefined) return late
   if (change.kind === 'cancel')
     return time < (givingUpFrom(record) ?? 0)
@@ -107,18 +107,18 @@ export function faultOfChange(record: ElectionRecord, change: PlanChange, time: 
   if (course.madeChanges(record).length >= limits.MAX_MADE_CHANGES - 1) return 'the list of changes is full'
   switch (change.kind) {
     case 'open':
-      return faultOfOpening(record, time)
+      return openingError(record, time)
     case 'close':
-      return faultOfClosing(record, time)
+      return closingError(record, time)
     case 'move':
-      return faultOfMove(record, change, time)
+      return moveError(record, change, time)
     case 'withdraw':
-      return faultOfWithdrawal(record, change)
+      return withdrawalError(record, change)
     case 'replace':
     case 'proxy':
     case 'add':
     case 'remove':
-      return faultOfVoterChange(record, change, time)
+      return voterChangeError(record, change, time)
     default:
       return unreachable(change)
   }
@@ -145,7 +145,7 @@ export function countChanges(record: ElectionRecord, kind: PlanChange['kind']): 
   return course.madeChanges(record).filter(({ request }) => request.change.kind === kind).length
 }
 
-function faultOfOpening(record: ElectionRecord, time: number): string | undefined {
+function openingError(record: ElectionRecord, time: number): string | undefined {
   if (record.course?.awaitsOpening !== true) return 'the election does not wait to be opened by hand'
   if (isRoster(record)) return 'this election only holds the roll of a meeting; open a motion'
   if (record.phase !== 'frozen') return 'the election lacks its key or its roll'
@@ -154,17 +154,17 @@ function faultOfOpening(record: ElectionRecord, time: number): string | undefine
 
 const FIXED_CLOSING = 'the draft does not allow another closing'
 
-function faultOfClosing(record: ElectionRecord, time: number): string | undefined {
+function closingError(record: ElectionRecord, time: number): string | undefined {
   const { closing } = course.provisionsOf(record)
   if (closing === undefined) return FIXED_CLOSING
   if (record.phase !== 'open') return 'the election has not opened'
   const { heldUntil, reopenUntil = 0 } = record.course ?? {}
   if (heldUntil !== undefined && time < reopenUntil) return undefined
   const to = time + limits.CLOSING_NOTICE_MS
-  return to < course.closingOf(record) ? faultOfNewClosing(record, closing, to) : 'the voting has ended'
+  return to < course.closingOf(record) ? newClosingError(record, closing, to) : 'the voting has ended'
 }
 
-function faultOfMove(
+function moveError(
   record: ElectionRecord,
   { from, to }: Extract<PlanChange, { kind: 'move' }>,
   time: number,
@@ -177,10 +177,10 @@ function faultOfMove(
   if (to < time + limits.CLOSING_NOTICE_MS) return 'the new closing has passed'
   if (countChanges(record, 'move') >= limits.MAX_MOVES)
     return `the closing has moved ${limits.MAX_MOVES} times`
-  return faultOfNewClosing(record, closing, to)
+  return newClosingError(record, closing, to)
 }
 
-function faultOfNewClosing(record: ElectionRecord, range: ClosingRange, to: number): string | undefined {
+function newClosingError(record: ElectionRecord, range: ClosingRange, to: number): string | undefined {
   if (to < range.earliest) return 'that is before the earliest closing that the draft states'
   if (to > range.latest) return 'that is after the latest closing that the draft states'
   const isEarly = to < record.draft.closesAt && to < course.closingOf(record)
@@ -189,7 +189,7 @@ function faultOfNewClosing(record: ElectionRecord, range: ClosingRange, to: numb
     : undefined
 }
 
-function faultOfWithdrawal(
+function withdrawalError(
   record: ElectionRecord,
   { question, answer, candidate }: Withdrawal,
 ): string | undefined {
@@ -218,9 +218,9 @@ export function maxRemovals(record: ElectionRecord): number {
   return applies('removals', record) ? limits.MAX_REMOVALS : (course.provisionsOf(record).spares ?? 0)
 }
 
-function faultOfVoterChange(record: ElectionRecord, change: VoterChange, time: number): string | undefined {
-  const most = maxRemovals(record)
-  if (course.provisionsOf(record).spares === undefined && ('spare' in change || most === 0))
+function voterChangeError(record: ElectionRecord, change: VoterChange, time: number): string | undefined {
+  const max = maxRemovals(record)
+  if (course.provisionsOf(record).spares === undefined && ('spare' in change || max === 0))
     return 'the draft allows no spare codes, so its voters cannot change'
   // A client's clock can be behind the block that closed the election.
   const hasClosed = statusOf(record) === 'closed' || time >= course.closingOf(record)
@@ -234,7 +234,7 @@ function faultOfVoterChange(record: ElectionRecord, change: VoterChange, time: n
   if (change.kind === 'add' && isAdded(record, change.person)) return 'this person was added already'
   if (change.kind !== 'remove') return undefined
   if (course.eligibleOf(record)?.voters === 1) return 'this is the last voter; cancel the election instead'
-  return countChanges(record, 'remove') < most ? undefined : `the draft allows no more than ${most} removals`
+  return countChanges(record, 'remove') < max ? undefined : `the draft allows no more than ${max} removals`
 }
 
 function isAdded(record: ElectionRecord, person: Uint8Array): boolean {

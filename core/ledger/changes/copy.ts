@@ -14,9 +14,9 @@ import { companionOf, type WithCompanion } from '../record/companion.ts'
 import { hasFinalTally, withdrawalsOf } from '../record/course.ts'
 import { awaitsItsPoll, electoratesOf, INCOMPLETE_POLL, originOf } from '../record/group.ts'
 import { isVoided, statusOf } from '../record/status.ts'
-import { type ElectionState, type Find, recordsIn } from '../state/election-state.ts'
+import { type ElectionState, type FindElection, recordsIn } from '../state/election-state.ts'
 import { withCourse, withEnding } from '../state/update.ts'
-import type { Applying } from '../transactions/kind.ts'
+import type { ApplyContext } from '../transactions/kind.ts'
 import type { ElectionRecord } from '../types.ts'
 
 /** Whether an election will never have a result, and its trustees cannot bring one about. */
@@ -28,7 +28,7 @@ export function canBeCopied(record: ElectionRecord): boolean {
 }
 
 /** Describes why a draft cannot be the copy that it claims to be; undefined if it can, or claims nothing. */
-export function faultOfCopy(copy: WithCompanion, find: Find): string | undefined {
+export function copyError(copy: WithCompanion, find: FindElection): string | undefined {
   const { corrects } = companionOf(copy)
   if (corrects === undefined) return undefined
   const original = find(corrects)?.record
@@ -48,7 +48,7 @@ export function faultOfCopy(copy: WithCompanion, find: Find): string | undefined
  * Refuses the copy of a copy that never had a roll, from protocol version 5 on. That one never took its
  * original's place, so a poll or series would not find the new copy.
  */
-export function faultOfChain(copy: WithCompanion, find: Find): string | undefined {
+export function chainError(copy: WithCompanion, find: FindElection): string | undefined {
   const { corrects } = companionOf(copy)
   const original = corrects === undefined ? undefined : find(corrects)?.record
   const earlier =
@@ -59,7 +59,7 @@ export function faultOfChain(copy: WithCompanion, find: Find): string | undefine
 }
 
 /** Describes why a draft cannot be the copy of an electorate, from protocol version 6 on. */
-export function faultOfPollCopy(copy: WithCompanion, find: Find): string | undefined {
+export function pollCopyError(copy: WithCompanion, find: FindElection): string | undefined {
   const { corrects } = companionOf(copy)
   const original = corrects === undefined ? undefined : find(corrects)?.record
   if (original === undefined) return undefined
@@ -95,13 +95,13 @@ function askedText(election: WithCompanion): string {
  * If an election whose roll was just accepted is a copy, puts it in the place of its original. The copy of an
  * electorate takes over the poll's withdrawals, because the poll's verdict needs the same ones in all of them.
  */
-export function inPlaceOfOriginal(copy: ElectionState, { find, touch }: Applying): ElectionState {
+export function replaceOriginal(copy: ElectionState, { find, touch }: ApplyContext): ElectionState {
   const { corrects } = companionOf(copy.record)
   const original = corrects === undefined ? undefined : find(corrects)
   if (original === undefined) return copy
   // Each withdrawal is made in all electorates that are not void, so the longest list has all of them.
   const lists = electoratesOf(original.record, recordsIn(find)).map(withdrawalsOf)
-  const withdrawals = lists.reduce((most, list) => (list.length > most.length ? list : most), [])
+  const withdrawals = lists.reduce((max, list) => (list.length > max.length ? list : max), [])
   touch(withCourse(original, { successor: copy.record.draft.uuid }))
   if (lists.length === 0) return copy
   // The copy's own record must show that it is only a part of a poll, and so decides nothing alone.

@@ -5,7 +5,7 @@ import { closingOf } from '../record/course.ts'
 import { asLive, type ElectionEntry } from '../state/election-state.ts'
 import { cancelled, failed, opened, resumed } from '../state/life.ts'
 import { revised, withChanges, withCourse, withoutRequests, withoutRolls } from '../state/update.ts'
-import type { Applying } from '../transactions/kind.ts'
+import type { ApplyContext } from '../transactions/kind.ts'
 import type { ChangeRequest } from '../types.ts'
 import { givingUpFrom, isVoterChange } from './allowed.ts'
 import { weightOf, withVoterChange } from './spares.ts'
@@ -14,7 +14,7 @@ export function withMade(
   election: ElectionEntry,
   request: ChangeRequest,
   signers: readonly number[],
-  block: Applying,
+  block: ApplyContext,
 ): ElectionEntry {
   const next = withEffect(election, request, block)
   const entry = {
@@ -33,7 +33,7 @@ const CLOSINGS = ['close', 'move'] as const
 function withEffect(
   election: ElectionEntry,
   { change, reason }: ChangeRequest,
-  block: Applying,
+  block: ApplyContext,
 ): ElectionEntry {
   const { time, log } = block
   switch (change.kind) {

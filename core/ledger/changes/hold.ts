@@ -17,19 +17,19 @@ import { originOf } from '../record/group.ts'
 import { electorateUuid } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'
 import { membershipOf, memberUuids, seriesIdIn } from '../record/series.ts'
-import { type ElectionState, type Find, recordsIn } from '../state/election-state.ts'
+import { type ElectionState, type FindElection, recordsIn } from '../state/election-state.ts'
 import { resumed, waiting } from '../state/life.ts'
 import { withChanges, withCourse, withoutRequests } from '../state/update.ts'
 import type { ElectionRecord, Standstill } from '../types.ts'
 
 /** Returns the elections that are counted together with an election. */
-export type Siblings = (record: ElectionRecord) => readonly ElectionRecord[]
+export type FindSiblings = (record: ElectionRecord) => readonly ElectionRecord[]
 
 /** Notes a standstill in an open election, and begins, prolongs or ends the hold on its count. */
 export function withHold(
   before: ElectionState,
   { time, standstill }: { readonly time: number; readonly standstill?: Standstill },
-  siblingsOf: Siblings,
+  siblingsOf: FindSiblings,
 ): ElectionState {
   const election = standstill === undefined ? before : withStandstill(before, standstill)
   const { record } = election
@@ -55,7 +55,7 @@ export function withStandstill(election: ElectionState, standstill: Standstill):
 }
 
 /** Returns the time from which an open election may be counted, unless plans change before then. */
-function countableFrom(record: ElectionRecord, siblingsOf: Siblings): number {
+function countableFrom(record: ElectionRecord, siblingsOf: FindSiblings): number {
   const { closing } = provisionsOf(record)
   if (closing === undefined) return closingOf(record)
   // An election that was drafted during the voting does not count. It would let the administrator alone
@@ -70,7 +70,7 @@ function endOf(record: ElectionRecord): number {
 }
 
 /** Finds siblings in one state. Each poll or series is looked up once, however many members ask. */
-export function siblingsIn(find: Find): Siblings {
+export function siblingsIn(find: FindElection): FindSiblings {
   const known = new Map<string, readonly ElectionRecord[]>()
   return (asking) => {
     const record = originOf(asking, recordsIn(find))
@@ -87,7 +87,7 @@ export function siblingsIn(find: Find): Siblings {
   }
 }
 
-function siblingUuids(record: ElectionRecord, find: Find): readonly string[] {
+function siblingUuids(record: ElectionRecord, find: FindElection): readonly string[] {
   const member = membershipOf(record)
   if (member?.series.kind === 'papers') return memberUuids(member.id, member.series)
   const poll = pollIdIn(record.draft.uuid)

@@ -15,9 +15,9 @@ import { eligibleOf, isUnusedSpare, provisionsOf } from '../record/course.ts'
 import { MAKER_SEAT } from '../record/maker.ts'
 import { seatOf } from '../record/registrars.ts'
 import { type ElectionState, isStruckOff } from '../state/election-state.ts'
-import { placeOf, type Roll, weightAt } from '../state/roll.ts'
+import { rollIndexOf, type StoredRoll, weightAt } from '../state/roll.ts'
 import { changesOf, withChanges, withCourse } from '../state/update.ts'
-import type { Applying } from '../transactions/kind.ts'
+import type { ApplyContext } from '../transactions/kind.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
 import type { ElectionRecord, VoterChange } from '../types.ts'
@@ -63,11 +63,11 @@ export function hasSignedRoll(
 }
 
 /** Checks the spares that a signature under this roll names. */
-export function checkSpares(record: ElectionRecord, { voters }: Roll, spares: Spares = []): Checked {
-  const most = provisionsOf(record).spares ?? 0
-  if (spares.length > most)
-    return refuse('roll-invalid', `${spares.length} spare codes, but the draft allows ${most}`)
-  if (spares.some((place, i) => place >= voters || place <= (spares[i - 1] ?? -1)))
+export function checkSpares(record: ElectionRecord, { voters }: StoredRoll, spares: Spares = []): Checked {
+  const max = provisionsOf(record).spares ?? 0
+  if (spares.length > max)
+    return refuse('roll-invalid', `${spares.length} spare codes, but the draft allows ${max}`)
+  if (spares.some((rollIndex, i) => rollIndex >= voters || rollIndex <= (spares[i - 1] ?? -1)))
     return refuse('roll-invalid', 'the spare codes are not ascending places on the roll')
   return spares.length < voters ? ok(undefined) : refuse('roll-invalid', 'the roll has only spare codes')
 }
@@ -86,17 +86,17 @@ export function withSignedSpares(
 }
 
 /** Sets the spares aside when the roll is accepted. */
-export function withSpares(election: ElectionState, roll: Roll, spares: Spares = []): ElectionState {
+export function withSpares(election: ElectionState, roll: StoredRoll, spares: Spares = []): ElectionState {
   if (spares.length === 0) return election
-  const weight = spares.reduce((sum, place) => sum + weightAt(roll, place), 0n)
+  const weight = spares.reduce((sum, rollIndex) => sum + weightAt(roll, rollIndex), 0n)
   const aside = withChanges(election, () => ({ unusedSpares: spares }))
   return withMoreEligible(aside, -spares.length, -weight)
 }
 
 /** Describes why the credentials of a change do not fit the roll; undefined if they do. */
-export function faultOfCredentials(election: ElectionState, change: VoterChange): string | undefined {
+export function credentialsError(election: ElectionState, change: VoterChange): string | undefined {
   const { record } = election
-  const { roll, voter, spare } = placesIn(election, change)
+  const { roll, voter, spare } = indexesIn(election, change)
   if ('spare' in change && (spare === undefined || !isUnusedSpare(record, spare)))
     return 'the new code is not an unused spare of this roll'
   if (change.kind === 'add') return undefined
@@ -108,39 +108,39 @@ export function faultOfCredentials(election: ElectionState, change: VoterChange)
 
 /** Returns the weight of the voter in a checked change. */
 export function weightOf(election: ElectionState, change: VoterChange): bigint {
-  const { roll, voter, spare } = placesIn(election, change)
+  const { roll, voter, spare } = indexesIn(election, change)
   return weightAt(roll, voter ?? spare!)
 }
 
 export function withVoterChange(
   before: ElectionState,
   change: VoterChange,
-  { tallyOf, log }: Applying,
+  { tallyOf, log }: ApplyContext,
 ): ElectionState {
   const election = change.kind === 'remove' ? withoutWaitingStrike(before, change.credential, log) : before
   const tally = tallyOf(election)
-  const { voter, spare } = placesIn(election, change)
+  const { voter, spare } = indexesIn(election, change)
   const weight = weightOf(election, change)
   const revoked =
     voter === undefined ? election : withMoreEligible(withoutVote(election, voter, tally), -1, -weight)
   if (spare === undefined) return revoked
   return withChanges(withMoreEligible(revoked, 1, weight), ({ unusedSpares }) => ({
-    unusedSpares: unusedSpares.filter((place) => place !== spare),
+    unusedSpares: unusedSpares.filter((rollIndex) => rollIndex !== spare),
   }))
 }
 
-interface Places {
-  readonly roll: Roll
+interface RollIndexes {
+  readonly roll: StoredRoll
   readonly voter: number | undefined
   readonly spare: number | undefined
 }
 
-function placesIn({ roll }: ElectionState, change: VoterChange): Places {
+function indexesIn({ roll }: ElectionState, change: VoterChange): RollIndexes {
   assert(roll !== undefined, 'voters change only after the roll is accepted')
   return {
     roll,
-    voter: 'credential' in change ? placeOf(roll, change.credential) : undefined,
-    spare: 'spare' in change ? placeOf(roll, change.spare) : undefined,
+    voter: 'credential' in change ? rollIndexOf(roll, change.credential) : undefined,
+    spare: 'spare' in change ? rollIndexOf(roll, change.spare) : undefined,
   }
 }
 

@@ -23,21 +23,21 @@ import type { ElectionState } from '../state/election-state.ts'
 import { waiting } from '../state/life.ts'
 import { withEnding } from '../state/update.ts'
 import { undecidedStrikes } from '../tickets/tickets.ts'
-import type { Awaited, ElectionRecord, Standstill } from '../types.ts'
+import type { CountAwaits, ElectionRecord, Standstill } from '../types.ts'
 
 /** A block's time, and the time that the network has lost since the previous block. */
-export interface Passing {
+export interface ElapsedTime {
   readonly time: number
   readonly stalledMs: number
   readonly standstill?: Standstill
 }
 
 /** How a closed election stands in a block. */
-export interface Wait {
+export interface CountWait {
   readonly deadline: number
   readonly calmAt: number | undefined
   /** Undefined if the count begins. */
-  readonly awaits: Awaited | undefined
+  readonly awaits: CountAwaits | undefined
 }
 
 /** The facts about a poll or series on which the wait of each member depends. Times are 0 if there is none. */
@@ -53,7 +53,7 @@ interface Company {
  * Returns a function that says how an election past its closing stands in a block. `find` gives the records
  * before that block. Each poll or series is looked up once, however many members ask.
  */
-export function waitsIn(find: FindRecord, at: Passing): (record: ElectionRecord) => Wait {
+export function waitsIn(find: FindRecord, at: ElapsedTime): (record: ElectionRecord) => CountWait {
   const known = new Map<string, { readonly company: Company; readonly areAllDue: boolean }>()
   return (record) => {
     if (!known.has(record.draft.uuid)) {
@@ -83,7 +83,7 @@ function companyOf(members: readonly ElectionRecord[], time: number): Company {
   }
 }
 
-function ownWait(record: ElectionRecord, company: Company, find: FindRecord, at: Passing): Wait {
+function ownWait(record: ElectionRecord, company: Company, find: FindRecord, at: ElapsedTime): CountWait {
   const { time, stalledMs, standstill } = at
   const releaseMs = releaseMsOf(record)
   const before = record.course?.heldUntil
@@ -110,7 +110,7 @@ function reasonToWait(
   find: FindRecord,
   time: number,
   calmAt = 0,
-): Awaited | undefined {
+): CountAwaits | undefined {
   if (company.copyVotesUntil > 0 && !isReleased(record)) return 'voting' // [C4]
   if (tooFewBallots(record) && !(isReleased(record) && sealsFewBallots(record))) return 'ballots'
   if (isReleased(record)) return undefined
@@ -144,7 +144,7 @@ export function unfinishedStrikes(record: ElectionRecord, find: FindRecord): num
 }
 
 /** Closes an election, or notes how its wait has changed. Returns the same object if nothing changes. */
-export function withWait(election: ElectionState, { deadline, calmAt, awaits }: Wait): ElectionState {
+export function withWait(election: ElectionState, { deadline, calmAt, awaits }: CountWait): ElectionState {
   const closed = waiting(election, deadline)
   const { ending } = closed.record
   return ending?.awaits === awaits && ending?.calmAt === calmAt

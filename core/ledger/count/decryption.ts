@@ -10,7 +10,7 @@ import {
   verifyPartialDecryption,
 } from '../../election/index.ts'
 import { anyDecryptionJson } from '../../election/internal.ts'
-import { inWords } from '../ballots/ballot.ts'
+import { locationText } from '../ballots/ballot.ts'
 import { NO_FACTOR_PROOF, withResult } from '../mixing/mixing.ts'
 import { applies } from '../protocol-version.ts'
 import {
@@ -23,11 +23,11 @@ import {
 } from '../record/trustees.ts'
 import { asLoaded, type ElectionState, withRecord } from '../state/election-state.ts'
 import { withFactorProof } from '../state/update.ts'
-import type { Known } from '../transactions/kind.ts'
-import { type Applied, capped, decryptionPoints, type Kind } from '../transactions/kind.ts'
+import type { StateContext } from '../transactions/kind.ts'
+import { type ApplyResult, cappedCost, decryptionPoints, type KindRules } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 
-export const PARTIAL_DECRYPTION: Kind<'partialDecryption'> = {
+export const PARTIAL_DECRYPTION: KindRules<'partialDecryption'> = {
   since: 1,
   phases: ['decrypting'],
   usesRecordedPhase: true,
@@ -36,7 +36,7 @@ export const PARTIAL_DECRYPTION: Kind<'partialDecryption'> = {
   check: checkDecryption,
   proofs: { verify: verifyDecryption, isLasting: false },
   apply: applyDecryption,
-  cost: ({ decryption }) => capped(decryptionPoints(decryption)),
+  cost: ({ decryption }) => cappedCost(decryptionPoints(decryption)),
 }
 
 function refuseStranger(trustee: Uint8Array): Checked {
@@ -70,7 +70,7 @@ function checkDecryption(
       )
 }
 
-function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { find }: Known): Checked {
+function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { find }: StateContext): Checked {
   const entry = find(transaction.uuid)
   const found = entry && asLoaded(entry)
   if (found?.election === undefined || found.tally === undefined)
@@ -87,7 +87,7 @@ function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { fin
   const verified = verifyPartialDecryption(found.election, found.tally, key, decoded.value)
   if (!verified.ok) {
     const { code, detail, place: where } = verified.error
-    return refuse('decryption-invalid', `of ${author}: ${code}: ${detail}${inWords(where)}`)
+    return refuse('decryption-invalid', `of ${author}: ${code}: ${detail}${locationText(where)}`)
   }
   const { factorProof } = transaction
   return factorProof === undefined ||
@@ -99,7 +99,7 @@ function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { fin
 function applyDecryption(
   election: ElectionState,
   { trustee, decryption, factorProof }: TransactionOf<'partialDecryption'>,
-): Applied {
+): ApplyResult {
   const { draft } = election.record
   const place = trusteePlace(draft, trustee)
   const owner = place === undefined ? undefined : ownerOf(draft, election.ceremony, place)

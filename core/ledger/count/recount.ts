@@ -11,14 +11,14 @@
  * A dishonest quorum could have certified any data. So if the data is contradictory, this module returns a
  * refusal and never fails an assertion.
  */
-import { equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
+import { equalBytes, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
 import { encodePoint } from '../../crypto/index.ts'
 import * as belenios from '../../election/index.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { trusteesOf } from '../record/trustees.ts'
 import type { Ceremony, ElectionRecord } from '../types.ts'
 
-type Recounted = Result<belenios.Counts, Refusal<'no-result' | 'result-wrong'>>
+type Recounted = Result<belenios.Counts, CodedError<'no-result' | 'result-wrong'>>
 
 /**
  * Recomputes the result. Refuses with `no-result` if there is none yet, and with `result-wrong` if something

@@ -18,7 +18,7 @@ import { rollEntry } from '../state/roll.ts'
 import { withChanges } from '../state/update.ts'
 import { voterAt } from '../state/voter-places.ts'
 import { valueAt } from '../trees/list-tree.ts'
-import type { ElectionRecord, Moment } from '../types.ts'
+import type { ElectionRecord, BlockMoment } from '../types.ts'
 
 /**
  * Counts the ballots that the `sorting` phase has processed so far: those on the rebuilt board plus those
@@ -36,7 +36,7 @@ export function sortedBallots(record: ElectionRecord): number {
  * Continues rebuilding the board with up to `room` more ballots. After the last ballot, appends the closing
  * events (`EndBallots` and `EncryptedTally`).
  */
-export function sorted(election: ElectionState, room: number, moment: Moment): ElectionState {
+export function continueSorting(election: ElectionState, room: number, moment: BlockMoment): ElectionState {
   const { record, ballots, voters, roll } = election
   const { board, paper } = record
   assert(board !== undefined && paper !== undefined, 'what is sorted has a board, and voters struck off')
@@ -46,10 +46,10 @@ export function sorted(election: ElectionState, room: number, moment: Moment): E
   const upTo = Math.min(from + room, ballots.length)
   let revoked = 0
   for (let position = from; position < upTo; position++) {
-    const place = voterAt(voters, position)
-    if (isStruckOff(election, place)) {
+    const rollIndex = voterAt(voters, position)
+    if (isStruckOff(election, rollIndex)) {
       leftOut += 1
-      if (revocationOf(record, rollEntry(roll!, place).credential) !== undefined) revoked += 1
+      if (revocationOf(record, rollEntry(roll!, rollIndex).credential) !== undefined) revoked += 1
     } else head = nextEvent(head, 'Ballot', valueAt(ballots, position)).head
   }
   const noted =

@@ -11,10 +11,10 @@ import { canSharePoll, electorateUuid, givesPollId } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'
 import type { ElectionEntry } from '../state/election-state.ts'
 import { withEnding } from '../state/update.ts'
-import type { Applying } from '../transactions/kind.ts'
+import type { ApplyContext } from '../transactions/kind.ts'
 
 /** If a new election completes a poll, returns all its electorates, marked. Otherwise returns none. */
-export function completedPoll(drafted: ElectionEntry, { state, find }: Applying): readonly ElectionEntry[] {
+export function completedPoll(drafted: ElectionEntry, { state, find }: ApplyContext): readonly ElectionEntry[] {
   const { uuid } = drafted.record.draft
   const id = pollIdIn(uuid)
   const found: ElectionEntry[] = []

@@ -7,7 +7,7 @@
  */
 import { equalBytes, toHex } from '../../base/index.ts'
 import * as limits from '../limits.ts'
-import { placesOf, type Sized } from '../record/used-places.ts'
+import { quotaCostOf, type SizedRecord } from '../record/used-places.ts'
 import type { State } from '../state/state.ts'
 import { elementAt } from '../trees/vector.ts'
 
@@ -17,40 +17,40 @@ const DAY_MS = 86_400_000
  * Describes which of the administrator's limits this draft would exceed in a block at `time`; undefined if
  * none.
  */
-export function faultOfPlaces(
+export function quotaError(
   state: State,
   administrator: Uint8Array,
-  drafted: Sized,
+  drafted: SizedRecord,
   time: number,
 ): string | undefined {
-  const needed = placesOf(drafted)
+  const needed = quotaCostOf(drafted)
   if ((state.inside.usedPlaces.get(toHex(administrator)) ?? 0) + needed > limits.MAX_PLACES_EVER)
     return 'this administrator has drafted as much as one key ever may; ask the validators to admit a new key'
-  const { own, all } = livePlaces(state, administrator)
+  const { own, all } = liveUsage(state, administrator)
   const share = Math.max(limits.MIN_LIVE_SHARE, limits.LIVE_SHARE * (limits.MAX_LIVE_ELECTIONS - all))
   if (own + needed > share)
     return `this administrator's elections that are under way use its share of the network; wait until some have ended`
-  if (placesSince(state, administrator, time - (time % DAY_MS)) + needed > limits.MAX_PLACES_PER_DAY)
+  if (usageSince(state, administrator, time - (time % DAY_MS)) + needed > limits.MAX_PLACES_PER_DAY)
     return 'this administrator has drafted as much as it may in one day (UTC); draft this election tomorrow'
   return undefined
 }
 
-function livePlaces({ inside }: State, administrator: Uint8Array): { own: number; all: number } {
-  const places = { own: 0, all: 0 }
+function liveUsage({ inside }: State, administrator: Uint8Array): { own: number; all: number } {
+  const usage = { own: 0, all: 0 }
   for (const index of inside.live) {
     const { record } = elementAt(inside.elections, index)
-    places.all += placesOf(record)
-    if (equalBytes(record.administrator, administrator)) places.own += placesOf(record)
+    usage.all += quotaCostOf(record)
+    if (equalBytes(record.administrator, administrator)) usage.own += quotaCostOf(record)
   }
-  return places
+  return usage
 }
 
-function placesSince({ inside }: State, administrator: Uint8Array, since: number): number {
-  let places = 0
+function usageSince({ inside }: State, administrator: Uint8Array, since: number): number {
+  let usage = 0
   for (let index = inside.elections.length - 1; index >= 0; index--) {
     const { record } = elementAt(inside.elections, index)
     if ((record.safeguards?.draftedAt ?? -1) < since) break
-    if (equalBytes(record.administrator, administrator)) places += placesOf(record)
+    if (equalBytes(record.administrator, administrator)) usage += quotaCostOf(record)
   }
-  return places
+  return usage
 }

@@ -3,7 +3,7 @@
  * `new-draft.ts` checks the other rules.
  */
 import { fromUtf8, ok, type Result, refuse, toHex, utf8 } from '../../base/index.ts'
-import { checkedJson, fault, list, object, text } from '../../base/json/index.ts'
+import { checkedJson, throwJsonError, list, object, text } from '../../base/json/index.ts'
 import { PUBLIC_KEY_BYTES } from '../../crypto/index.ts'
 import {
   type AnyQuestion,
@@ -29,11 +29,11 @@ import type { ElectionDraft } from '../types.ts'
 export function checkDraft(draft: ElectionDraft): Checked {
   const checked = checkForm(draft, draft.questions)
   return checked.ok && allTrustees(draft).some(({ name }) => /\p{C}/u.test(name))
-    ? refuse('draft-invalid', NAME_FAULT)
+    ? refuse('draft-invalid', NAME_ERROR)
     : checked
 }
 
-const NAME_FAULT =
+const NAME_ERROR =
   `a trustee's name must be a text of 1 to ${limits.MAX_NAME_LENGTH} characters ` +
   'without control characters'
 
@@ -75,30 +75,30 @@ function isTooDeep(question: AnyQuestion): boolean {
 }
 
 function checkForm(draft: ElectionDraft, questions: readonly AnyQuestion[]): Checked {
-  const fault =
-    faultOfTexts(draft) ??
-    faultOfQuestions(questions) ??
-    faultOfKeys('registrar', draft.registrars, limits.MAX_REGISTRARS) ??
-    faultOfThreshold(draft) ??
-    faultOfTrustees(draft) ??
-    faultOfTimes(draft) ??
-    faultOfSize(draft)
-  return fault === undefined ? ok(undefined) : refuse('draft-invalid', fault)
+  const error =
+    textsError(draft) ??
+    questionsError(questions) ??
+    keysError('registrar', draft.registrars, limits.MAX_REGISTRARS) ??
+    thresholdError(draft) ??
+    trusteesError(draft) ??
+    timesError(draft) ??
+    sizeError(draft)
+  return error === undefined ? ok(undefined) : refuse('draft-invalid', error)
 }
 
-function faultOfTexts(draft: ElectionDraft): string | undefined {
+function textsError(draft: ElectionDraft): string | undefined {
   if (draft.uuid.length > limits.MAX_UUID_LENGTH || !isUuid(draft.uuid))
     return `the uuid must be 14 to ${limits.MAX_UUID_LENGTH} base58 characters`
   if (draft.name.length === 0) return 'the name is empty'
   return (
-    faultOfText('the name', draft.name) ??
-    faultOfText('the description', draft.description, limits.MAX_DESCRIPTION_BYTES) ??
-    faultOfText("the administrator's name", draft.administratorName ?? '') ??
-    faultOfText("the credential authority's name", draft.credentialAuthorityName ?? '')
+    textError('the name', draft.name) ??
+    textError('the description', draft.description, limits.MAX_DESCRIPTION_BYTES) ??
+    textError("the administrator's name", draft.administratorName ?? '') ??
+    textError("the credential authority's name", draft.credentialAuthorityName ?? '')
   )
 }
 
-function faultOfText(what: string, text: string, maxBytes = limits.MAX_TEXT_BYTES): string | undefined {
+function textError(what: string, text: string, maxBytes = limits.MAX_TEXT_BYTES): string | undefined {
   if (!isText(text, maxBytes)) return `${what} must be a text of at most ${maxBytes} bytes in UTF-8`
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern searches for them
   if (/[\u0000-\u0008\u000b-\u001f\u007f]/.test(text)) return `${what} has control characters`
@@ -112,12 +112,12 @@ function isText(text: string, maxBytes: number): boolean {
   return bytes.length <= maxBytes && fromUtf8(bytes) === text
 }
 
-function faultOfQuestions(questions: readonly AnyQuestion[]): string | undefined {
+function questionsError(questions: readonly AnyQuestion[]): string | undefined {
   if (questions.length === 0 || questions.length > limits.MAX_QUESTIONS)
     return `${questions.length} questions, allowed are 1 to ${limits.MAX_QUESTIONS}`
   for (const [i, question] of questions.entries()) {
-    const fault = faultOfQuestion(question, `question ${i + 1}`)
-    if (fault !== undefined) return fault
+    const error = questionError(question, `question ${i + 1}`)
+    if (error !== undefined) return error
   }
   const parsed = parseAnyQuestions(JSON.parse(anyQuestionsJson(questions)))
   if (!parsed.ok) return parsed.error.detail
@@ -132,17 +132,17 @@ function faultOfQuestions(questions: readonly AnyQuestion[]): string | undefined
  * Finds a fault that Belenios allows in a question, but that would keep voters from reading or answering the
  * question.
  */
-function faultOfQuestion(question: AnyQuestion, place: string): string | undefined {
+function questionError(question: AnyQuestion, place: string): string | undefined {
   const answers = question.answers.flat()
   const most = isNumbers(question) ? limits.MAX_NUMBERS : limits.MAX_ANSWERS
   if (answers.length === 0 || answers.length > most)
     return `${place} has ${answers.length} answers, allowed are 1 to ${most}`
-  const fault =
-    faultOfText(place, question.question) ??
+  const error =
+    textError(place, question.question) ??
     answers
-      .map((answer, k) => faultOfText(`${place}, answer ${k + 1}`, answer))
+      .map((answer, k) => textError(`${place}, answer ${k + 1}`, answer))
       .find((found) => found !== undefined)
-  if (fault !== undefined) return fault
+  if (error !== undefined) return error
   if (isNumbers(question) || isLists(question))
     return isText(question.extra ?? '', limits.MAX_EXTRA_BYTES)
       ? undefined
@@ -164,14 +164,14 @@ function ballotBytes(questions: readonly AnyQuestion[]): number {
   return 1024 + 560 * ciphertexts + 400 * proofs
 }
 
-function faultOfKeys(what: string, keys: readonly Uint8Array[], max: number): string | undefined {
+function keysError(what: string, keys: readonly Uint8Array[], max: number): string | undefined {
   if (keys.length === 0 || keys.length > max) return `${keys.length} ${what}s, allowed are 1 to ${max}`
   if (keys.some((key) => key.length !== PUBLIC_KEY_BYTES))
     return `a ${what}'s key must have ${PUBLIC_KEY_BYTES} bytes`
   return new Set(keys.map(toHex)).size < keys.length ? `a ${what} is named twice` : undefined
 }
 
-function faultOfThreshold({ registrars, registrarThreshold }: ElectionDraft): string | undefined {
+function thresholdError({ registrars, registrarThreshold }: ElectionDraft): string | undefined {
   const isGood =
     Number.isSafeInteger(registrarThreshold) &&
     registrarThreshold >= 1 &&
@@ -179,15 +179,15 @@ function faultOfThreshold({ registrars, registrarThreshold }: ElectionDraft): st
   return isGood ? undefined : `registrarThreshold must be a whole number from 1 to ${registrars.length}`
 }
 
-function faultOfTrustees(draft: ElectionDraft): string | undefined {
+function trusteesError(draft: ElectionDraft): string | undefined {
   const { mandatoryTrustees, trustees, trusteeThreshold: threshold } = draft
   const all = allTrustees(draft)
   const name = all.find(
     ({ name: one }) => one.length > limits.MAX_NAME_LENGTH || !isText(one, limits.MAX_NAME_BYTES),
   )
-  if (name !== undefined || all.some(({ name: one }) => one === '')) return NAME_FAULT
+  if (name !== undefined || all.some(({ name: one }) => one === '')) return NAME_ERROR
   if (new Set(all.map(({ name: one }) => one)).size < all.length) return 'two trustees have the same name'
-  const keys = faultOfKeys(
+  const keys = keysError(
     'trustee',
     all.map(({ publicKey }) => publicKey),
     limits.MAX_TRUSTEES,
@@ -207,13 +207,13 @@ function faultOfTrustees(draft: ElectionDraft): string | undefined {
     : undefined
 }
 
-function faultOfTimes({ opensAt, closesAt }: ElectionDraft): string | undefined {
+function timesError({ opensAt, closesAt }: ElectionDraft): string | undefined {
   if (!Number.isSafeInteger(opensAt) || !Number.isSafeInteger(closesAt) || opensAt < 0)
     return 'opensAt and closesAt must be milliseconds since 1970'
   return closesAt > opensAt ? undefined : 'closesAt must be after opensAt'
 }
 
-function faultOfSize(draft: ElectionDraft): string | undefined {
+function sizeError(draft: ElectionDraft): string | undefined {
   const bytes = draftCodec.encode(draft).length
   return bytes > limits.MAX_DRAFT_BYTES
     ? `${bytes} bytes altogether, at most ${limits.MAX_DRAFT_BYTES}`
@@ -248,9 +248,9 @@ function draftOf(json: unknown): ElectionDraft {
       text,
     ),
     ...valuesOf(NUMBERS, (value, where) =>
-      typeof value === 'number' ? value : fault(where, 'must be a number'),
+      typeof value === 'number' ? value : throwJsonError(where, 'must be a number'),
     ),
-    questions: questions.ok ? questions.value : fault('questions', questions.error.detail),
+    questions: questions.ok ? questions.value : throwJsonError('questions', questions.error.detail),
     registrars: list(fields.registrars, 'registrars', [0, limits.MAX_REGISTRARS], publicKey),
     mandatoryTrustees: list(fields.mandatoryTrustees, 'mandatoryTrustees', [0, limits.MAX_TRUSTEES], party),
     trustees: list(fields.trustees, 'trustees', [0, limits.MAX_TRUSTEES], party),

@@ -3,13 +3,13 @@ import { equalBytes } from '../../base/index.ts'
 import { exchangeUuid } from '../../election/internal.ts'
 import { isNamedMaker, namedMakerOf } from '../record/maker.ts'
 import { isMotion, membershipOf, memberUuids } from '../record/series.ts'
-import type { Find } from '../state/election-state.ts'
+import type { FindElection } from '../state/election-state.ts'
 import { isRemoved } from '../state/offices.ts'
-import type { Checking } from '../transactions/kind.ts'
+import type { CheckContext } from '../transactions/kind.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
 
 /** Describes why a draft cannot name its maker, or must name one; undefined if it fits. */
-export function faultOfMaker(drafted: TransactionOf<'draft'>, { find, state }: Checking): string | undefined {
+export function makerError(drafted: TransactionOf<'draft'>, { find, state }: CheckContext): string | undefined {
   if (hasOtherMakerThanPapers(drafted, find)) return 'all ballot papers of a series must name the same maker'
   const maker = namedMakerOf(drafted)
   if (maker === undefined) return undefined
@@ -24,7 +24,7 @@ export function faultOfMaker(drafted: TransactionOf<'draft'>, { find, state }: C
 }
 
 /** Compares the drafts' first holders. A corrected copy is no member, and can have another maker. */
-function hasOtherMakerThanPapers(drafted: TransactionOf<'draft'>, find: Find): boolean {
+function hasOtherMakerThanPapers(drafted: TransactionOf<'draft'>, find: FindElection): boolean {
   const member = membershipOf(drafted)
   if (member?.series.kind !== 'papers') return false
   const other = memberUuids(member.id, member.series).find((uuid) => find(uuid) !== undefined)

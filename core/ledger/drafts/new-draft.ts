@@ -1,43 +1,43 @@
 /** Adds a new election. `draft.ts` has the rules for a draft that do not depend on the state. */
 
-import { equalBytes, ok, present, refuse, remembered, toHex, utf8 } from '../../base/index.ts'
+import { equalBytes, ok, present, refuse, memoize, toHex, utf8 } from '../../base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { ENDING_PROVISIONS, newerForms } from '../../election/rules/index.ts'
 import { newCeremony } from '../ceremony/ceremony.ts'
-import { faultOfChain, faultOfCopy, faultOfPollCopy } from '../changes/copy.ts'
+import { chainError, copyError, pollCopyError } from '../changes/copy.ts'
 import { isReadableName } from '../governance/measure-rules.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
-import { companionOf, faultOfCompanion, type WithCompanion } from '../record/companion.ts'
+import { companionOf, companionError, type WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
 import { electorateUuid, isPollId } from '../record/poll.ts'
 import { membershipOf, memberUuid, memberUuids } from '../record/series.ts'
 import { genesisAt } from '../state/amendments.ts'
-import type { Find } from '../state/election-state.ts'
+import type { FindElection } from '../state/election-state.ts'
 import { newElection, sealed, withRecord } from '../state/election-state.ts'
 import { ceremonyKey, companionKey } from '../state/image.ts'
 import { isRegistered, type State, withElection } from '../state/state.ts'
-import type { Applying, Checking, Kind } from '../transactions/kind.ts'
+import type { ApplyContext, CheckContext, KindRules } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionDraft, Genesis, Party } from '../types.ts'
 import { completedPoll } from './complete-poll.ts'
 import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
-import { faultOfPlaces } from './draft-places.ts'
-import { faultOfMaker } from './maker.ts'
+import { quotaError } from './draft-places.ts'
+import { makerError } from './maker.ts'
 import {
   checkRegistrars,
   chosenTrustees,
-  faultOfCopyOfficers,
-  faultOfMembership,
-  faultOfRemovedTrustees,
+  copyOfficersError,
+  membershipError,
+  removedTrusteesError,
 } from './officers.ts'
 import { firstPieces } from './pieces.ts'
-import { faultOfReturnCodes } from './return-key.ts'
+import { returnCodesError } from './return-key.ts'
 import { newSafeguards } from './safeguards.ts'
 
-export const NEW_DRAFT: Kind<'draft'> = {
+export const NEW_DRAFT: KindRules<'draft'> = {
   since: 1,
   phases: 'none',
   check: checkNewDraft,
@@ -48,13 +48,13 @@ export const NEW_DRAFT: Kind<'draft'> = {
 
 // Cached, because the transaction pool checks a pending draft repeatedly, and these results do not depend on
 // the state.
-const depthOf = remembered(checkExtraDepth)
-const formOf = remembered(checkDraftForm)
-const olderFormOf = remembered(checkDraft)
-const exchangeOf = remembered(exchangeIn)
-const questionsFaultOf = remembered(faultOfQuestions)
+const depthOf = memoize(checkExtraDepth)
+const formOf = memoize(checkDraftForm)
+const olderFormOf = memoize(checkDraft)
+const exchangeOf = memoize(exchangeIn)
+const cachedQuestionsError = memoize(questionsError)
 
-function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Checking): Checked {
+function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: CheckContext): Checked {
   const { find, time } = at
   const { draft, administrator } = transaction
   const { inside } = state
@@ -87,30 +87,30 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
     return refuse('draft-invalid', 'the network has as many elections as it can hold')
   if (!applies('limits', at)) return ok(undefined)
   const pieces = firstPieces(state, find, transaction)
-  const fault =
-    faultOfClosing(draft) ??
-    questionsFaultOf(draft) ??
-    faultOfRemovedTrustees(transaction, at) ??
-    faultOfNames(chosenTrustees(transaction, at), genesis) ??
-    faultOfPlaces(state, administrator, { ...transaction, ...present({ pieces }) }, time) ??
-    faultOfAccompaniedExchange(transaction) ??
-    faultOfCompanion(transaction) ??
-    faultOfClosingRange(transaction) ??
-    faultOfReturnCodes(transaction) ??
-    faultOfMembership(transaction, at) ??
-    faultOfMotionOrder(transaction, find) ??
-    faultOfPaperTimes(transaction, find) ??
-    faultOfMaker(transaction, at) ??
-    faultOfCopy(transaction, find) ??
-    (applies('endings', at) ? faultOfChain(transaction, find) : undefined) ??
-    (applies('pollCopies', at) ? faultOfPollCopy(transaction, find) : undefined) ??
-    faultOfCopyOfficers(transaction, at) ??
-    faultOfExchanges(draft, administrator, find) ??
-    faultOfPollId(draft, find)
-  return fault === undefined ? ok(undefined) : refuse('draft-invalid', fault)
+  const error =
+    closingError(draft) ??
+    cachedQuestionsError(draft) ??
+    removedTrusteesError(transaction, at) ??
+    namesError(chosenTrustees(transaction, at), genesis) ??
+    quotaError(state, administrator, { ...transaction, ...present({ pieces }) }, time) ??
+    accompaniedExchangeError(transaction) ??
+    companionError(transaction) ??
+    closingRangeError(transaction) ??
+    returnCodesError(transaction) ??
+    membershipError(transaction, at) ??
+    motionOrderError(transaction, find) ??
+    paperTimesError(transaction, find) ??
+    makerError(transaction, at) ??
+    copyError(transaction, find) ??
+    (applies('endings', at) ? chainError(transaction, find) : undefined) ??
+    (applies('pollCopies', at) ? pollCopyError(transaction, find) : undefined) ??
+    copyOfficersError(transaction, at) ??
+    exchangesError(draft, administrator, find) ??
+    pollIdError(draft, find)
+  return error === undefined ? ok(undefined) : refuse('draft-invalid', error)
 }
 
-function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: Applying): State {
+function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: ApplyContext): State {
   const { draft, administrator, companion } = transaction
   const index = state.inside.elections.length
   const drafted = newElection(index, draft, administrator, newCeremony(draft, block.moment))
@@ -133,11 +133,11 @@ function isTyped(question: AnyQuestion): boolean {
   return isLists(question) || isNumbers(question)
 }
 
-function faultOfClosing({ closesAt }: ElectionDraft): string | undefined {
+function closingError({ closesAt }: ElectionDraft): string | undefined {
   return closesAt > limits.MAX_CLOSING_MS ? 'closesAt must be before the year 10000' : undefined
 }
 
-function faultOfClosingRange(drafted: WithCompanion): string | undefined {
+function closingRangeError(drafted: WithCompanion): string | undefined {
   const { closing, opensByHand } = provisionsOf(drafted)
   if (closing === undefined) return undefined
   const { opensAt, closesAt } = drafted.draft
@@ -152,7 +152,7 @@ function faultOfClosingRange(drafted: WithCompanion): string | undefined {
 /**
  * Refuses a ballot paper with other times than the rest, because its result could be known before they end.
  */
-function faultOfPaperTimes(drafted: WithCompanion, find: Find): string | undefined {
+function paperTimesError(drafted: WithCompanion, find: FindElection): string | undefined {
   const member = membershipOf(drafted)
   if (member?.series.kind !== 'papers') return undefined
   if (provisionsOf(drafted).opensByHand) return 'a ballot paper cannot open by hand'
@@ -165,7 +165,7 @@ function faultOfPaperTimes(drafted: WithCompanion, find: Find): string | undefin
 }
 
 /** Refuses a motion after a gap in the numbers, because voters' devices would not find it. */
-function faultOfMotionOrder(drafted: WithCompanion, find: Find): string | undefined {
+function motionOrderError(drafted: WithCompanion, find: FindElection): string | undefined {
   const member = membershipOf(drafted)
   if (member?.series.kind !== 'meeting' || member.number === 0) return undefined
   const previous = find(memberUuid(member.id, member.number - 1))?.record
@@ -173,7 +173,7 @@ function faultOfMotionOrder(drafted: WithCompanion, find: Find): string | undefi
 }
 
 /** Refuses a companion of an exchange, because no page or command would show it. */
-function faultOfAccompaniedExchange({ draft, companion }: WithCompanion): string | undefined {
+function accompaniedExchangeError({ draft, companion }: WithCompanion): string | undefined {
   const isAccompanied = companion !== undefined && exchangeOf(draft.questions) !== undefined
   return isAccompanied ? 'an exchange cannot have a companion' : undefined
 }
@@ -182,7 +182,7 @@ function faultOfAccompaniedExchange({ draft, companion }: WithCompanion): string
  * Refuses a draft that mixes an exchange's question with other questions, because the election's displayed
  * terms and results would omit the exchange's question.
  */
-function faultOfQuestions({ questions }: ElectionDraft): string | undefined {
+function questionsError({ questions }: ElectionDraft): string | undefined {
   const isMixed = questions.length > 1 && questions.some((one) => exchangeIn([one]) !== undefined)
   return isMixed ? 'the question of an exchange must be the only question' : undefined
 }
@@ -193,7 +193,7 @@ function faultOfQuestions({ questions }: ElectionDraft): string | undefined {
  * same uuids as `exchangesAmong`. Ignores elections of other administrators, so that no administrator can
  * block another's draft.
  */
-function faultOfExchanges(draft: ElectionDraft, administrator: Uint8Array, find: Find): string | undefined {
+function exchangesError(draft: ElectionDraft, administrator: Uint8Array, find: FindElection): string | undefined {
   for (const uuid of exchangeUuidsWhile(draft.uuid, (one) => find(one) !== undefined)) {
     const { record } = find(uuid)!
     if (!equalBytes(record.administrator, administrator)) continue
@@ -207,7 +207,7 @@ function faultOfExchanges(draft: ElectionDraft, administrator: Uint8Array, find:
  * Refuses a draft whose uuid could be the id of an existing poll. Otherwise, clients would show the poll
  * under that id, and never this election's result.
  */
-function faultOfPollId({ uuid }: ElectionDraft, find: Find): string | undefined {
+function pollIdError({ uuid }: ElectionDraft, find: FindElection): string | undefined {
   const first = isPollId(uuid) ? find(electorateUuid(uuid, 0))?.record : undefined
   if (first === undefined) return undefined
   return (
@@ -217,7 +217,7 @@ function faultOfPollId({ uuid }: ElectionDraft, find: Find): string | undefined 
 }
 
 /** Groups the network's validators and trustees by name, normalised with `comparable`. */
-const institutionsOf = remembered(({ validators, trustees }: Genesis) => {
+const institutionsOf = memoize(({ validators, trustees }: Genesis) => {
   const byName = new Map<string, readonly Party[]>()
   for (const party of [...validators, ...trustees]) {
     const name = comparable(party.name)
@@ -230,7 +230,7 @@ const institutionsOf = remembered(({ validators, trustees }: Genesis) => {
  * Refuses a trustee that has the same name as one of the network's validators or trustees, but a different
  * key.
  */
-function faultOfNames(trustees: readonly Party[], genesis: Genesis): string | undefined {
+function namesError(trustees: readonly Party[], genesis: Genesis): string | undefined {
   const institutions = institutionsOf(genesis)
   for (const { name, publicKey } of trustees) {
     if (!isReadableName(name)) return "a trustee's name has characters that cannot be read"

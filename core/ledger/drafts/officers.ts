@@ -4,7 +4,7 @@
  * From version 6 on a copy may name other trustees, because a lost outside trustee gets no successor.
  */
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
-import { applies, type Versioned } from '../protocol-version.ts'
+import { applies, type VersionedBlock } from '../protocol-version.ts'
 import { companionOf } from '../record/companion.ts'
 import { administratorOf, presentDraft } from '../record/registrars.ts'
 import { faultOfSeries, membershipOf, memberUuid, officersText } from '../record/series.ts'
@@ -12,7 +12,7 @@ import { allTrustees } from '../record/trustees.ts'
 import { genesisAt } from '../state/amendments.ts'
 import { isRemoved } from '../state/offices.ts'
 import { isRegistered } from '../state/state.ts'
-import type { Checking } from '../transactions/kind.ts'
+import type { CheckContext } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionRecord, Party } from '../types.ts'
 
@@ -20,25 +20,25 @@ type Drafted = TransactionOf<'draft'>
 type Staffed = Pick<Drafted, 'administrator' | 'draft'>
 
 /** Returns the roster of a motion, if the rules let motions follow their roster's successions. */
-function rosterOf(drafted: Drafted, at: Checking): ElectionRecord | undefined {
+function rosterOf(drafted: Drafted, at: CheckContext): ElectionRecord | undefined {
   const member = applies('successors', at) ? membershipOf(drafted) : undefined
   if (member?.series.kind !== 'meeting' || member.number === 0) return undefined
   const roster = at.find(memberUuid(member.id, 0))?.record
   return roster && membershipOf(roster) && roster
 }
 
-function originalOf(drafted: Drafted, { find }: Checking): ElectionRecord | undefined {
+function originalOf(drafted: Drafted, { find }: CheckContext): ElectionRecord | undefined {
   const { corrects } = companionOf(drafted)
   return corrects === undefined ? undefined : find(corrects)?.record
 }
 
 /** Returns the election whose seats a draft takes over, even if some of them are vacant. */
-function predecessorOf(drafted: Drafted, at: Checking): ElectionRecord | undefined {
+function predecessorOf(drafted: Drafted, at: CheckContext): ElectionRecord | undefined {
   return applies('successors', at) ? (rosterOf(drafted, at) ?? originalOf(drafted, at)) : undefined
 }
 
 /** Checks that the registrars hold their office. Inherited seats may be vacant if enough others are not. */
-export function checkRegistrars(drafted: Drafted, at: Checking): Checked {
+export function checkRegistrars(drafted: Drafted, at: CheckContext): Checked {
   const { registrars, registrarThreshold } = drafted.draft
   const holders = genesisAt(at.state, at.state.head.height + 1).registrars
   const strangers = registrars.filter((key) => !isRegistered(holders, key))
@@ -50,7 +50,7 @@ export function checkRegistrars(drafted: Drafted, at: Checking): Checked {
 }
 
 /** Returns the trustees that the administrator has chosen, and not inherited under the same name. */
-export function chosenTrustees(drafted: Drafted, at: Checking): readonly Party[] {
+export function chosenTrustees(drafted: Drafted, at: CheckContext): readonly Party[] {
   const predecessor = predecessorOf(drafted, at)
   const inherited = predecessor === undefined ? [] : allTrustees(presentDraft(predecessor))
   return allTrustees(drafted.draft).filter(
@@ -60,7 +60,7 @@ export function chosenTrustees(drafted: Drafted, at: Checking): readonly Party[]
 }
 
 /** Describes why the trustees cannot make a key, because the validators have removed some of them. */
-export function faultOfRemovedTrustees(drafted: Drafted, at: Checking): string | undefined {
+export function removedTrusteesError(drafted: Drafted, at: CheckContext): string | undefined {
   const { mandatoryTrustees, trustees, trusteeThreshold } = drafted.draft
   const isGone = ({ publicKey }: Party): boolean => isRemoved(at.state, 'trustee', publicKey)
   const areEnough = trustees.filter((one) => !isGone(one)).length >= trusteeThreshold
@@ -73,7 +73,7 @@ export function faultOfRemovedTrustees(drafted: Drafted, at: Checking): string |
 }
 
 /** Describes why a draft does not fit the series in its uuid or companion; undefined if it does. */
-export function faultOfMembership(drafted: Drafted, at: Checking): string | undefined {
+export function membershipError(drafted: Drafted, at: CheckContext): string | undefined {
   const roster = rosterOf(drafted, at)
   if (roster === undefined) return faultOfSeries(at.state.networkId, drafted.administrator, drafted)
   // The series' id covers the officers of the roster's draft.
@@ -86,7 +86,7 @@ export function faultOfMembership(drafted: Drafted, at: Checking): string | unde
 }
 
 /** Describes why a copy has not the officers of its original; undefined if it has, or is no copy. */
-export function faultOfCopyOfficers(drafted: Drafted, at: Checking): string | undefined {
+export function copyOfficersError(drafted: Drafted, at: CheckContext): string | undefined {
   const original = originalOf(drafted, at)
   if (original === undefined || keepsOfficers(drafted, original, at)) return undefined
   const officers = applies('pollCopies', at) ? ' and registrars' : ', registrars and trustees'
@@ -94,7 +94,7 @@ export function faultOfCopyOfficers(drafted: Drafted, at: Checking): string | un
 }
 
 /** Whether a copy has those officers of its original that this protocol version or block demands. */
-export function keepsOfficers(copy: Staffed, original: ElectionRecord, where: number | Versioned): boolean {
+export function keepsOfficers(copy: Staffed, original: ElectionRecord, where: number | VersionedBlock): boolean {
   if (!applies('pollCopies', where)) return hasOfficersOf(copy, original)
   const { registrars, registrarThreshold } = copy.draft
   return hasOfficersOf(

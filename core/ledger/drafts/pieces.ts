@@ -2,19 +2,19 @@
  * Tracks the pieces of the files that a companion names. A piece travels in a transaction and stays in its
  * block. The record holds only that transaction's id, by which clients ask for the piece.
  */
-import { equalBytes, ok, refuse, remembered, sha256Hex } from '../../base/index.ts'
+import { equalBytes, ok, refuse, memoize, sha256Hex } from '../../base/index.ts'
 import { type FileReference, filesOf, PIECE_BYTES } from '../../election/rules/index.ts'
-import { companionOf, rememberedByDraft, type WithCompanion } from '../record/companion.ts'
+import { companionOf, memoizeByDraft, type WithCompanion } from '../record/companion.ts'
 import { administratorOf } from '../record/registrars.ts'
 import { membershipOf, memberUuid } from '../record/series.ts'
-import { type ElectionState, type Find, withRecord } from '../state/election-state.ts'
+import { type ElectionState, type FindElection, withRecord } from '../state/election-state.ts'
 import type { State } from '../state/state.ts'
-import type { Kind } from '../transactions/kind.ts'
+import type { KindRules } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord, Pieces } from '../types.ts'
 
-export const FILE_PIECE: Kind<'filePiece'> = {
+export const FILE_PIECE: KindRules<'filePiece'> = {
   since: 4,
   phases: ['draft'],
   check: checkPiece,
@@ -36,7 +36,7 @@ export function pieceNames({ bytes, pieces }: FileReference): readonly string[] 
 }
 
 /** Numbers the different pieces of an election's files, by their names. */
-export const pieceNumbers: (election: WithCompanion) => ReadonlyMap<string, number> = rememberedByDraft(
+export const pieceNumbers: (election: WithCompanion) => ReadonlyMap<string, number> = memoizeByDraft(
   (election) => {
     const names = new Set(filesOf(companionOf(election).appearance).flatMap(pieceNames))
     return new Map([...names].map((name, number) => [name, number]))
@@ -54,7 +54,7 @@ export function pieceId(record: ElectionRecord, name: string): Uint8Array | unde
  */
 export function firstPieces(
   { inside }: State,
-  find: Find,
+  find: FindElection,
   drafted: TransactionOf<'draft'>,
 ): Pieces | undefined {
   const names = [...pieceNumbers(drafted).keys()]
@@ -83,7 +83,7 @@ function checkPiece({ record }: ElectionState, piece: TransactionOf<'filePiece'>
 }
 
 // Cached, because the transaction pool checks a pending piece repeatedly.
-const nameOf = remembered(pieceName)
+const nameOf = memoize(pieceName)
 
 /** Records that the transaction `id` holds the piece with this index. */
 function applyPiece(election: ElectionState, index: number, id: Uint8Array): ElectionState {

@@ -6,7 +6,7 @@
 
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import type { Random } from '../../crypto/index.ts'
-import { dealReturnKey, faultOfLines, faultOfReturnKey } from '../../election/return-codes/index.ts'
+import { dealReturnKey, returnLinesError, returnKeyError } from '../../election/return-codes/index.ts'
 import { contextOf } from '../ceremony/ceremony.ts'
 import type { WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
@@ -15,12 +15,12 @@ import { presentDraft, printerOf } from '../record/registrars.ts'
 import { certificateOf } from '../record/trustees.ts'
 import { type ElectionEntry, type ElectionState, withRecord } from '../state/election-state.ts'
 import { frozen } from '../state/life.ts'
-import type { Kind } from '../transactions/kind.ts'
-import { capped, inElection, polynomialsPoints } from '../transactions/kind.ts'
+import type { KindRules } from '../transactions/kind.ts'
+import { cappedCost, inElection, polynomialsPoints } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { Unsigned } from '../transactions/transaction-ssz.ts'
 
-export const NEW_RETURN_KEY: Kind<'returnKey'> = {
+export const NEW_RETURN_KEY: KindRules<'returnKey'> = {
   since: 4,
   phases: ['draft'],
   check: checkReturnKey,
@@ -31,7 +31,7 @@ export const NEW_RETURN_KEY: Kind<'returnKey'> = {
   apply: (election, { key }) => ok(frozen(withRecord(election, { returnKey: key }))),
   cost: ({ uuid }, { ceremonyOf }) => {
     const size = ceremonyOf(uuid)
-    return size === undefined ? 0 : capped(size.threshold + 1 + polynomialsPoints(size))
+    return size === undefined ? 0 : cappedCost(size.threshold + 1 + polynomialsPoints(size))
   },
 }
 
@@ -54,8 +54,8 @@ function checkReturnKey(
  * done.
  */
 function verifyReturnKey({ record, ceremony }: ElectionEntry, { key }: TransactionOf<'returnKey'>): Checked {
-  const fault = faultOfReturnKey(key, contextOf(record.draft, ceremony))
-  return fault === undefined ? ok(undefined) : refuse('key-invalid', `the key of the return codes: ${fault}`)
+  const error = returnKeyError(key, contextOf(record.draft, ceremony))
+  return error === undefined ? ok(undefined) : refuse('key-invalid', `the key of the return codes: ${error}`)
 }
 
 type WithCeremony = Pick<ElectionState, 'record' | 'ceremony'>
@@ -63,7 +63,7 @@ type WithCeremony = Pick<ElectionState, 'record' | 'ceremony'>
 /**
  * Describes why a draft cannot have the return codes that it provides for; undefined if it can, or has none.
  */
-export function faultOfReturnCodes(drafted: WithCompanion): string | undefined {
+export function returnCodesError(drafted: WithCompanion): string | undefined {
   const { returnCodes, oneBallot, opensByHand } = provisionsOf(drafted)
   if (!returnCodes) return undefined
   // Otherwise a device could cast an honest ballot, show its digits, and replace it.
@@ -71,7 +71,7 @@ export function faultOfReturnCodes(drafted: WithCompanion): string | undefined {
   if (opensByHand) return 'an election with return codes cannot open by hand'
   // Mandatory trustees get no share, and with a threshold of 1 each member would get the whole secret.
   if (drafted.draft.trusteeThreshold < 2) return 'return codes need a threshold of at least 2 trustees'
-  return faultOfLines(drafted.draft.questions)
+  return returnLinesError(drafted.draft.questions)
 }
 
 /**

@@ -12,7 +12,7 @@
  */
 
 import { agreementOf } from '../paper/paper-totals.ts'
-import type { Versioned } from '../protocol-version.ts'
+import type { VersionedBlock } from '../protocol-version.ts'
 import { applies } from '../protocol-version.ts'
 import { allTrustees } from '../record/trustees.ts'
 import { type ElectionEntry, hasLists, withRecord } from '../state/election-state.ts'
@@ -28,7 +28,7 @@ export function newSafeguards(draft: ElectionDraft, draftedAt: number): Safeguar
  * Gives an older election the safeguards if the block's version has them; otherwise returns the same object.
  * All steps start at 1, because the election's earlier transactions count as step 0.
  */
-export function upgraded<E extends ElectionEntry>(election: E, block: Versioned): E {
+export function upgradeSafeguards<E extends ElectionEntry>(election: E, block: VersionedBlock): E {
   const { record } = election
   if (record.safeguards !== undefined || !applies('safeguards', block)) return election
   const agreement = agreementOf(record)

@@ -24,11 +24,11 @@ import {
 import { amendmentsKey, type ChangeLog } from '../state/image.ts'
 import type { Amending, Office } from '../state/measure.ts'
 import type { State } from '../state/state.ts'
-import type { Applying, Kind } from '../transactions/kind.ts'
+import type { ApplyContext, KindRules } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import { noticeBlocks } from './measure-rules.ts'
 
-export const ACCEPTANCE: Kind<'acceptance'> = {
+export const ACCEPTANCE: KindRules<'acceptance'> = {
   since: 1,
   phases: 'none',
   check: checkAcceptance,
@@ -48,7 +48,7 @@ function isTooLate({ measure }: Amendment, height: number): boolean {
   return measure.from < height + SETTLED_AHEAD
 }
 
-function applyAcceptance(state: State, { validator }: TransactionOf<'acceptance'>, { log }: Applying): State {
+function applyAcceptance(state: State, { validator }: TransactionOf<'acceptance'>, { log }: ApplyContext): State {
   const awaited = awaitedSeat(state, validator)
   const list = state.inside.amendments.map((one) => (one === awaited ? { ...one, isAccepted: true } : one))
   return withAmendments(state, movedForward(state, list), log)
@@ -75,10 +75,10 @@ function sorted(list: readonly Amendment[]): readonly Amendment[] {
 function movedForward(state: State, list: readonly Amendment[]): readonly Amendment[] {
   const height = state.head.height + 1
   const noticed = height + noticeBlocks(genesisAt(state, height))
-  const moved = list.map((one, place) => {
+  const moved = list.map((one, index) => {
     const { measure, isAccepted } = one
     if (!isAccepted || measure.kind !== 'offices' || measure.isLatest !== true) return one
-    const from = Math.min(measure.from, Math.max(noticed, lastHeightAhead(list.slice(0, place), measure)))
+    const from = Math.min(measure.from, Math.max(noticed, lastHeightAhead(list.slice(0, index), measure)))
     return { ...one, measure: { kind: measure.kind, changes: measure.changes, from } }
   })
   return sorted(moved)

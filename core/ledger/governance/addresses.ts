@@ -35,8 +35,8 @@ export function checkPublication(state: State, author: Uint8Array, measure: Publ
     return invalid(`the addresses are dated at height ${measure.from}, which has no block yet`)
   const { validators, parameters } = genesisAt(state, height)
   const own = validators.find(({ publicKey }) => equalBytes(publicKey, author))!
-  const fault = addressesFault(own.addresses[0], measure)
-  if (fault !== undefined) return invalid(fault)
+  const error = addressesError(own.addresses[0], measure)
+  if (error !== undefined) return invalid(error)
   const last = lastPublication(state, author)?.measure.from
   if (last === undefined)
     return state.inside.amendments.length < maxAmendments(state) - 1
@@ -53,7 +53,7 @@ export function checkPublication(state: State, author: Uint8Array, measure: Publ
     : ok(undefined)
 }
 
-function addressesFault(present: string | undefined, measure: Publication): string | undefined {
+function addressesError(present: string | undefined, measure: Publication): string | undefined {
   if (present === undefined)
     return 'this validator has no address, and so no known peer id; it needs new keys'
   const { addresses } = measure

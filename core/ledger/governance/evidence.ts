@@ -20,10 +20,10 @@ import {
 import { convictionKey } from '../state/image.ts'
 import { type State, withConvicted } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
-import type { Applying, Kind } from '../transactions/kind.ts'
+import type { ApplyContext, KindRules } from '../transactions/kind.ts'
 import type { Checked } from '../transactions/transaction.ts'
 
-export const EVIDENCE: Kind<'evidence'> = {
+export const EVIDENCE: KindRules<'evidence'> = {
   since: 1,
   phases: 'none',
   check: checkEvidence,
@@ -64,7 +64,7 @@ export function verifyEvidence(networkId: Uint8Array, equivocation: Equivocation
 function convict(
   state: State,
   { validator, slot }: Equivocation,
-  { log }: Applying,
+  { log }: ApplyContext,
   decoded: Decoded,
 ): State {
   const conviction: Conviction = { validator, slot, height: state.head.height + 1, evidence: decoded.hash }

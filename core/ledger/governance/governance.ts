@@ -37,7 +37,7 @@ import { isMovable, type Measure } from '../state/measure.ts'
 import type { State } from '../state/state.ts'
 import { governance, nextBlock, protocolVersionAt } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
-import type { Applying, Checking, Kind } from '../transactions/kind.ts'
+import type { ApplyContext, CheckContext, KindRules } from '../transactions/kind.ts'
 import { checkStep } from '../transactions/steps.ts'
 import type { Checked, Rejection, TransactionOf } from '../transactions/transaction.ts'
 import type { Genesis } from '../types.ts'
@@ -46,7 +46,7 @@ import { checkPublication, withPublication } from './addresses.ts'
 import { convictionOf } from './evidence.ts'
 import { checkContent, checkNear, isSame, noticeBlocks, overtakenBy } from './measure-rules.ts'
 
-export const MOTION: Kind<'motion'> = {
+export const MOTION: KindRules<'motion'> = {
   since: 1,
   phases: 'none',
   check: checkMotion,
@@ -55,7 +55,7 @@ export const MOTION: Kind<'motion'> = {
   cost: 'none',
 }
 
-export const APPROVAL: Kind<'approval'> = {
+export const APPROVAL: KindRules<'approval'> = {
   since: 1,
   phases: 'none',
   check: checkApproval,
@@ -70,12 +70,12 @@ export function lastChance(genesis: Pick<Genesis, 'parameters'>, { from }: Measu
 }
 
 /** Checks that the next block may contain this motion, by rules [G1] to [G5]. */
-function checkMotion(state: State, motion: TransactionOf<'motion'>, at: Checking): Checked {
+function checkMotion(state: State, motion: TransactionOf<'motion'>, at: CheckContext): Checked {
   const isNewForm = motion.measure.kind === 'addresses' || isMovable(motion.measure)
   if (isNewForm && !applies('membership', nextBlock(state)))
     return refuse('wrong-version', 'new addresses and measures with a latest height need protocol version 5')
-  const place = placeOfValidator(state, motion.validator)
-  if (!place.ok) return place
+  const index = validatorIndex(state, motion.validator)
+  if (!index.ok) return index
   const { decisions, motions } = governance(state)
   if (motion.decisions !== decisions)
     return refuse('stale-motion', `made for decision ${motion.decisions + 1}, the next is ${decisions + 1}`)
@@ -89,7 +89,7 @@ function checkMotion(state: State, motion: TransactionOf<'motion'>, at: Checking
   const same = motions.find((open) => isSame(open.measure, motion.measure))
   if (same !== undefined)
     return refuse('motion-exists', `motion ${toHex(same.id)} says the same: approve it instead`)
-  const own = motions.filter(({ approvals }) => approvals[0] === place.value).length
+  const own = motions.filter(({ approvals }) => approvals[0] === index.value).length
   return own < MAX_MOTIONS_PER_VALIDATOR
     ? ok(undefined)
     : refuse(
@@ -119,14 +119,14 @@ export function motionStep(
 function checkApproval(
   state: State,
   { validator, motion }: TransactionOf<'approval'>,
-  at: Checking,
+  at: CheckContext,
 ): Checked {
-  const place = placeOfValidator(state, validator)
-  if (!place.ok) return place
+  const index = validatorIndex(state, validator)
+  if (!index.ok) return index
   const open = governance(state).motions.find(({ id }) => equalBytes(id, motion))
   if (open === undefined)
     return refuse('unknown-motion', `no motion ${toHex(motion)} is open: decided, over, or never made`)
-  if (open.approvals.includes(place.value))
+  if (open.approvals.includes(index.value))
     return refuse('already-approved', 'this validator has approved this motion already')
   const near = checkDistance(open.measure, at)
   if (!near.ok || open.measure.kind !== 'offices' || !applies('overtaking', at)) return near
@@ -134,18 +134,18 @@ function checkApproval(
   return checkContent(state, governance(state), open.measure)
 }
 
-function checkDistance(measure: Measure, at: Checking): Checked {
+function checkDistance(measure: Measure, at: CheckContext): Checked {
   const { state, isPool } = at
   return isPool || applies('overtaking', at)
     ? checkNear(state, measure, state.head.height + 1)
     : ok(undefined)
 }
 
-function placeOfValidator(state: State, key: Uint8Array): Result<number, Rejection> {
-  const place = validatorsAt(state, state.head.height + 1).findIndex((other) => equalBytes(other, key))
-  if (place < 0) return refuse('unknown-validator', `no validator has the key ${toHex(key)}`)
+function validatorIndex(state: State, key: Uint8Array): Result<number, Rejection> {
+  const index = validatorsAt(state, state.head.height + 1).findIndex((other) => equalBytes(other, key))
+  if (index < 0) return refuse('unknown-validator', `no validator has the key ${toHex(key)}`)
   return convictionOf(state, key) === undefined
-    ? ok(place)
+    ? ok(index)
     : refuse('convicted', 'this validator has contradicted itself, and decides on nothing any more')
 }
 
@@ -187,7 +187,7 @@ export function beginGovernance(before: State, log: ChangeLog): State {
 function applyMotion(
   state: State,
   { validator, measure }: TransactionOf<'motion'>,
-  { log }: Applying,
+  { log }: ApplyContext,
   decoded: Decoded,
 ): State {
   if (measure.kind === 'addresses') return withPublication(state, measure, log)
@@ -199,7 +199,7 @@ function applyMotion(
 function applyApproval(
   state: State,
   { validator, motion: id }: TransactionOf<'approval'>,
-  { log }: Applying,
+  { log }: ApplyContext,
 ): State {
   const before = governance(state)
   const motion = before.motions.find((open) => equalBytes(open.id, id))!
@@ -217,7 +217,7 @@ function approved(
   const height = state.head.height + 1
   const validators = validatorsAt(state, height)
   const approvals = [...motion.approvals, validators.findIndex((key) => equalBytes(key, validator))]
-  const counting = approvals.filter((place) => convictionOf(state, validators[place]!) === undefined)
+  const counting = approvals.filter((index) => convictionOf(state, validators[index]!) === undefined)
   if (counting.length < quorum(validators.length)) {
     const motions = before.motions.map((open) => (open === motion ? { ...motion, approvals } : open))
     return withGovernance(state, { ...before, motions }, log)

@@ -82,7 +82,7 @@ export function overtakenBy(network: Amended, measure: Measure): readonly Amendm
     const { measure: later, isAccepted } = amendment
     if (later.kind !== 'offices' || later.from <= measure.from) continue
     const isRival = changesValidators(measure) && changesValidators(later)
-    if (isRival || officesFault(file, later, () => false) !== undefined) dropped.push(amendment)
+    if (isRival || officesError(file, later, () => false) !== undefined) dropped.push(amendment)
     else if (isAccepted) file = withMeasure(file, later)
   }
   return dropped
@@ -109,8 +109,8 @@ export function checkContent(
   if (encodeMeasure(measure).length > limits.MAX_MEASURE_BYTES)
     return invalid(`a measure has at most ${limits.MAX_MEASURE_BYTES} bytes: name fewer addresses`)
   if (measure.kind === 'offices') return checkOffices(state, measure)
-  const fault = parametersFault(withMeasure(genesisAt(state, Number.POSITIVE_INFINITY), measure).parameters)
-  return fault === undefined ? ok(undefined) : invalid(fault)
+  const error = parametersFault(withMeasure(genesisAt(state, Number.POSITIVE_INFINITY), measure).parameters)
+  return error === undefined ? ok(undefined) : invalid(error)
 }
 
 function checkUpgrade(
@@ -138,25 +138,25 @@ function checkOffices(state: State, measure: Offices): Checked {
     return invalid(
       `one seat of a validator changes at a time, and height ${underway.measure.from} already brings such a change`,
     )
-  const fault = officesFault(
+  const error = officesError(
     genesisAt(state, until),
     measure,
     (key) => convictionOf(state, key) !== undefined,
   )
-  return fault === undefined ? ok(undefined) : invalid(fault)
+  return error === undefined ? ok(undefined) : invalid(error)
 }
 
-function officesFault(decided: Genesis, measure: Offices, isConvicted: IsConvicted): string | undefined {
+function officesError(decided: Genesis, measure: Offices, isConvicted: IsConvicted): string | undefined {
   let file = decided
   for (const change of measure.changes) {
-    const fault = changeFault(file, change, isConvicted)
-    if (fault !== undefined) return fault
+    const error = changeError(file, change, isConvicted)
+    if (error !== undefined) return error
     file = withMeasure(file, { ...measure, changes: [change] })
   }
   return undefined
 }
 
-function changeFault(
+function changeError(
   decided: Genesis,
   { office, leaving, joining }: OfficeChange,
   isConvicted: IsConvicted,
@@ -167,9 +167,9 @@ function changeFault(
     return `no ${office} has the key ${toHex(leaving)}`
   if (joining === undefined)
     return holders.length === 1 && office !== 'trustee' ? `the last ${office} cannot leave` : undefined
-  const most = office === 'validator' ? limits.MAX_VALIDATORS : limits.MAX_PARTIES
-  if (leaving === undefined && holders.length >= most)
-    return `there are ${most} ${office}s, and can be no more`
+  const max = office === 'validator' ? limits.MAX_VALIDATORS : limits.MAX_PARTIES
+  if (leaving === undefined && holders.length >= max)
+    return `there are ${max} ${office}s, and can be no more`
   const others = holders.filter(({ publicKey }) => leaving === undefined || !equalBytes(publicKey, leaving))
   if (holders.some(({ publicKey }) => equalBytes(publicKey, joining.publicKey)))
     return `some ${office} has the key ${toHex(joining.publicKey)} already`
@@ -177,7 +177,7 @@ function changeFault(
     return `some ${office} is called "${joining.name}" already`
   if (office === 'validator' && isConvicted(joining.publicKey))
     return 'the key was convicted of contradicting itself'
-  return holderFault(office === 'validator', joining)
+  return holderError(office === 'validator', joining)
 }
 
 /** Control characters, invisible characters, and characters that change the direction of a text. */
@@ -192,7 +192,7 @@ export function isReadableName(name: string): boolean {
   return !UNREADABLE.test(name)
 }
 
-function holderFault(
+function holderError(
   isValidator: boolean,
   { name, publicKey, addresses }: GenesisValidator,
 ): string | undefined {

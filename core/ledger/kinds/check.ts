@@ -4,14 +4,14 @@
  */
 
 import { ok, refuse, toHex } from '../../base/index.ts'
-import { upgraded } from '../drafts/safeguards.ts'
+import { upgradeSafeguards } from '../drafts/safeguards.ts'
 import { applies } from '../protocol-version.ts'
 import { seatOf } from '../record/registrars.ts'
 import { asLive, type ElectionEntry } from '../state/election-state.ts'
 import { phaseAt } from '../state/life.ts'
 import type { State } from '../state/state.ts'
 import { finderIn, nextRules } from '../state/state.ts'
-import type { Checking, ElectionKind, Known } from '../transactions/kind.ts'
+import type { CheckContext, ElectionKind, StateContext } from '../transactions/kind.ts'
 import { checkNotRemoved, inElection, isRecordKind } from '../transactions/kind.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { Checked, Transaction } from '../transactions/transaction.ts'
@@ -37,17 +37,17 @@ export function checkTransaction(state: State, transaction: Transaction, time: n
 }
 
 /** Runs the cheap checks on a transaction for the next block. */
-export function checkIn(transaction: Transaction, at: Checking): Checked {
+export function checkIn(transaction: Transaction, at: CheckContext): Checked {
   const known = checkVersion(transaction, at)
   if (!known.ok) return known
   const kind = kindOf(transaction.kind)
   if (kind.phases === 'none') return kind.check(at.state, transaction, at)
   return inElection(uuidOf(transaction), at, (election) =>
-    checkOnElection(kind, upgraded(election, at), transaction, at),
+    checkOnElection(kind, upgradeSafeguards(election, at), transaction, at),
   )
 }
 
-function checkVersion(transaction: Transaction, at: Checking): Checked {
+function checkVersion(transaction: Transaction, at: CheckContext): Checked {
   const { kind } = transaction
   if (at.versionRules?.takes(kind) !== true)
     return refuse('wrong-version', `the next block's protocol version knows no transaction of kind ${kind}`)
@@ -62,7 +62,7 @@ function checkOnElection(
   kind: ElectionKind<Transaction>,
   election: ElectionEntry,
   transaction: Transaction,
-  at: Checking,
+  at: CheckContext,
 ): Checked {
   const { phases, usesRecordedPhase, isReplacedByRequest, explainPhase } = kind
   if ('registrar' in transaction && seatOf(election.record, transaction.registrar) < 0) {
@@ -87,7 +87,7 @@ function checkOnElection(
 }
 
 /** Refuses a removed key. A removed trustee makes no new keys, but still decrypts with the shares that it has. */
-function checkOffice(transaction: Transaction, { state }: Checking): Checked {
+function checkOffice(transaction: Transaction, { state }: CheckContext): Checked {
   if ('registrar' in transaction) return checkNotRemoved(state, 'registrar', transaction.registrar)
   if ('administrator' in transaction)
     return checkNotRemoved(state, 'administrator', transaction.administrator)
@@ -100,7 +100,7 @@ export function verifyTransaction(state: State, transaction: Transaction): Check
 }
 
 /** Verifies the signatures and proofs of a transaction that has passed {@link checkIn}. */
-export function verifyIn(transaction: Transaction, known: Known): Checked {
+export function verifyIn(transaction: Transaction, known: StateContext): Checked {
   const author = verifyAnyAuthor(known.state, transaction)
   if (!author.ok) return author
   const { proofs } = kindOf(transaction.kind)

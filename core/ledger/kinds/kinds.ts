@@ -29,10 +29,10 @@ import { ROLL_CHUNK } from '../roll/roll-chunk.ts'
 import { ROLL_SIGNATURE } from '../roll/roll-signature.ts'
 import { TICKET_DECRYPTION, TICKET_SHUFFLE } from '../tickets/ticket-batches.ts'
 import { TICKET_STRIKE } from '../tickets/tickets.ts'
-import type { ElectionKind, Kind, NetworkKind } from '../transactions/kind.ts'
+import type { ElectionKind, KindRules, NetworkKind } from '../transactions/kind.ts'
 import type { Transaction, TransactionKind } from '../transactions/transaction.ts'
 
-const KINDS: { readonly [K in TransactionKind]: Kind<K> } = {
+const KINDS: { readonly [K in TransactionKind]: KindRules<K> } = {
   draft: NEW_DRAFT,
   filePiece: FILE_PIECE,
   rollChunk: ROLL_CHUNK,

@@ -3,24 +3,24 @@
  * flat byte arrays, because one object per ballot would use many times more memory than the board's data.
  */
 
-import { fromUtf8, type Refusal, type Result, toHex } from '../../base/index.ts'
+import { fromUtf8, type CodedError, type Result, toHex } from '../../base/index.ts'
 import { MAX_COMPANION_BYTES } from '../../election/rules/index.ts'
 import { STRIKERS_BYTES, WAITING_STRIKE_BYTES } from '../paper/paper.ts'
 import { decodeCeremony } from '../record/ceremony-ssz.ts'
 import { decodeRecord } from '../record/record.ts'
-import { BOARD_ENTRY_BYTES, type Head, headCodec } from '../state/image.ts'
+import { BOARD_ENTRY_BYTES, type StoredHead, headCodec } from '../state/image.ts'
 import type { Ceremony, ElectionRecord } from '../types.ts'
 
 /** The error for a stored state that is invalid. It is thrown and caught only inside the ledger. */
-export class Damage extends Error {
+export class DamagedImageError extends Error {
   override readonly name = 'Damage'
 }
 
 export function damaged(what: string): never {
-  throw new Damage(what)
+  throw new DamagedImageError(what)
 }
 
-export function sound<T>(what: string, decoded: Result<T, Refusal>): T {
+export function unwrapOrDamaged<T>(what: string, decoded: Result<T, CodedError>): T {
   return decoded.ok ? decoded.value : damaged(`${what}: ${decoded.error.detail}`)
 }
 
@@ -32,13 +32,13 @@ export interface EntryParts {
 }
 
 export function storedRecord({ record, companion }: EntryParts): ElectionRecord {
-  const stored = sound('record', decodeRecord(record ?? damaged('no record')))
+  const stored = unwrapOrDamaged('record', decodeRecord(record ?? damaged('no record')))
   // The companion is not checked again, because the state root covers it.
   return companion === undefined ? stored : { ...stored, companion }
 }
 
 export function storedCeremony({ ceremony }: EntryParts): Ceremony {
-  return sound('the ceremony', decodeCeremony(ceremony ?? damaged('no ceremony')))
+  return unwrapOrDamaged('the ceremony', decodeCeremony(ceremony ?? damaged('no ceremony')))
 }
 
 export interface ElectionParts extends EntryParts {
@@ -103,7 +103,7 @@ export class BoardParts {
 
 /** The entries of the stored state that have been read so far. Discarded after loading. */
 export class ImageParts {
-  head: Head | undefined
+  head: StoredHead | undefined
   readonly elections: Map<number, ElectionParts> = new Map()
   readonly convicted: Map<number, Uint8Array> = new Map()
   governance: Uint8Array | undefined

@@ -18,15 +18,15 @@ import {
 } from '../state/election-state.ts'
 import { NO_FURTHER_BALLOTS, withFurther } from '../state/further-ballots.ts'
 import { newPendingRoll, type PendingRoll, withChunk } from '../state/pending-roll.ts'
-import { NO_PLACES, withPlaces } from '../state/place-set.ts'
+import { EMPTY_BIT_SET, withBits } from '../state/place-set.ts'
 import { loadRecent } from '../state/recent-ballots.ts'
 import {
   buildRoll,
   ENTRY_BYTES,
   type HashedChunk,
   hashedChunk,
-  placeOf,
-  type Roll,
+  rollIndexOf,
+  type StoredRoll,
   rollEntry,
   weightIn,
 } from '../state/roll.ts'
@@ -40,17 +40,17 @@ import {
 import { votersFrom } from '../state/voter-places.ts'
 import { EMPTY_TRIE, type IdTrie, positionOf, trieRoot, withId } from '../trees/id-trie.ts'
 import type { ElectionRecord, RollProgress } from '../types.ts'
-import { type BoardParts, damaged, type ElectionParts, sound } from './image-parts.ts'
+import { type BoardParts, damaged, type ElectionParts, unwrapOrDamaged } from './image-parts.ts'
 import { loadNumbers, withMixnet } from './load-mixnet.ts'
-import { hashedList, SLICE_VALUES, type Sliced } from './slices.ts'
+import { hashedList, SLICE_VALUES, type SlicedWork } from './slices.ts'
 
 /** Returns the election with its lists. Throws `Damage` if they are not those of its record. */
 export function* rebuildLists(
   { index, record, ceremony }: ElectionEntry,
   parts: ElectionParts,
-): Sliced<ElectionState> {
+): SlicedWork<ElectionState> {
   const { draft, administrator, tally } = record
-  sound('the draft', checkDraftForm(draft))
+  unwrapOrDamaged('the draft', checkDraftForm(draft))
   const rolls = yield* loadRolls(record, parts)
   const loaded = withBelenios({
     ...newElection(index, draft, administrator, ceremony),
@@ -59,7 +59,7 @@ export function* rebuildLists(
     ...(yield* loadBoard(rolls.roll, parts, record)),
     ...(yield* loadNumbers(rolls.roll, parts)),
     tickets: yield* loadTickets(parts),
-    ...(tally && { tally: sound('the tally', decodeTally(draft.questions, tally)) }),
+    ...(tally && { tally: unwrapOrDamaged('the tally', decodeTally(draft.questions, tally)) }),
   })
   if (record.tickets === undefined && parts.tickets.size > 0) damaged('tickets are named by nobody')
   // `sealed` recomputes the record's roots and counts from the loaded data, so this one comparison checks
@@ -72,7 +72,7 @@ export function* rebuildLists(
 function* loadRolls(
   record: ElectionRecord,
   parts: ElectionParts,
-): Sliced<Pick<ElectionState, 'rolls' | 'roll'>> {
+): SlicedWork<Pick<ElectionState, 'rolls' | 'roll'>> {
   const expected = (record.roll === undefined ? 0 : 1) + record.rolls.length
   if (parts.chunks.size !== expected) damaged(`${parts.chunks.size} rolls, not ${expected}`)
   const rolls = record.rolls.map((progress) => loadPending(progress, parts))
@@ -108,10 +108,10 @@ function checkChunk(
   const isLast = index === count - 1 && length > 0 && length < full && length % ENTRY_BYTES === 0
   if (index >= count || !(length === full || isLast))
     damaged(`chunk ${index} of ${count} of a roll has ${length} bytes`)
-  const most = isWeighted ? MAX_TOTAL_WEIGHT : 1n
+  const max = isWeighted ? MAX_TOTAL_WEIGHT : 1n
   for (let entry = 0; entry < length / ENTRY_BYTES; entry++) {
     const weight = weightIn(bytes, entry)
-    if (weight < 1n || weight > most) damaged(`a weight of ${weight} on a roll`)
+    if (weight < 1n || weight > max) damaged(`a weight of ${weight} on a roll`)
   }
 }
 
@@ -121,16 +121,16 @@ function loadPending(progress: RollProgress, parts: ElectionParts): PendingRoll 
   let pending: PendingRoll = { ...newPendingRoll({ registrar, rollHash: hash, isWeighted, count }), signers }
   for (const [index, bytes] of found) {
     checkChunk(bytes, index, { count, isWeighted })
-    pending = sound('a roll', withChunk(pending, index, bytes))
+    pending = unwrapOrDamaged('a roll', withChunk(pending, index, bytes))
   }
   return pending
 }
 
 function* loadBoard(
-  roll: Roll | undefined,
+  roll: StoredRoll | undefined,
   { board, strikes: strikers }: ElectionParts,
   record: ElectionRecord,
-): Sliced<
+): SlicedWork<
   Pick<
     ElectionState,
     'ballots' | 'seen' | 'counting' | 'voters' | 'voted' | 'further' | 'recent' | 'strikes' | 'withdrawn'
@@ -140,14 +140,14 @@ function* loadBoard(
   const voters = roll?.voters ?? 0
   /** By place on the roll: the position of the voter's last ballot plus one, or 0 if there is none. */
   const last = new Uint32Array(voters)
-  const places = new Uint32Array(board.length())
+  const rollIndexes = new Uint32Array(board.length())
   const again: number[] = []
   const ballots = yield* hashedList(BOARD_DEPTH, board.length(), (position) => {
     const ballot = board.at(position) ?? damaged(`ballot ${position} is missing`)
     if (ballot.place >= voters) damaged('a ballot is from nobody on the roll')
     if (last[ballot.place] !== 0) again.push(ballot.place)
     last[ballot.place] = position + 1
-    places[position] = ballot.place
+    rollIndexes[position] = ballot.place
     return ballot.id
   })
   const idAt = (position: number): Uint8Array => board.at(position)!.id
@@ -159,20 +159,20 @@ function* loadBoard(
     return by && concat(by, new Uint8Array(32 - by.length))
   })
   const marked = new Set<number>()
-  for (const place of roll ? markedPlaces(roll, record, strikers) : [])
+  for (const place of roll ? markedIndexes(roll, record, strikers) : [])
     if (marked.add(place).size % SLICE_VALUES === 0) yield
   const lastOf = (voter: number) => (last[voter] === 0 ? undefined : idAt(last[voter]! - 1))
   const counting = yield* hashedList(ROLL_DEPTH, voters, (voter) =>
     marked.has(voter) ? STRUCK_OFF : lastOf(voter),
   )
-  const voterAt = (position: number): number => places[position]!
+  const voterAt = (position: number): number => rollIndexes[position]!
   return {
     ballots,
     seen,
     counting,
     voters: votersFrom(board.length(), voterAt),
     recent: loadRecent(safeguards?.minute ?? 0, safeguards?.minuteFrom ?? 0, board.length(), voterAt),
-    voted: withPlaces(NO_PLACES, placesIn(last)),
+    voted: withBits(EMPTY_BIT_SET, indexesIn(last)),
     further: withFurther(NO_FURTHER_BALLOTS, again),
     strikes,
     withdrawn: yield* hashedList(ROLL_DEPTH, voters, (voter) =>
@@ -182,7 +182,7 @@ function* loadBoard(
 }
 
 /** Builds the trie of a complete board. It adds ids by their first byte, so each part is hashed only once. */
-function* loadSeen(board: BoardParts): Sliced<IdTrie> {
+function* loadSeen(board: BoardParts): SlicedWork<IdTrie> {
   const byFirstByte: (number[] | undefined)[] = []
   for (let position = 0; position < board.length(); position++) {
     const first = board.at(position)!.id[0]!
@@ -205,13 +205,13 @@ function* loadSeen(board: BoardParts): Sliced<IdTrie> {
 }
 
 /** Yields the places of all credentials that are revoked, or whose voters are struck off. */
-function* markedPlaces(
-  roll: Roll,
+function* markedIndexes(
+  roll: StoredRoll,
   record: ElectionRecord,
   strikers: ReadonlyMap<number, Uint8Array>,
 ): Generator<number> {
   const place = (credential: Uint8Array | undefined): number =>
-    (credential && placeOf(roll, credential)) ?? damaged('a change of voters does not fit the roll')
+    (credential && rollIndexOf(roll, credential)) ?? damaged('a change of voters does not fit the roll')
   for (const { request } of madeChanges(record))
     if ('credential' in request.change) yield place(request.change.credential)
   for (const [first, by] of strikers)
@@ -219,18 +219,18 @@ function* markedPlaces(
       yield place(currentCredential(record, rollEntry(roll, first).credential))
 }
 
-function* placesIn(last: Uint32Array): Generator<number> {
+function* indexesIn(last: Uint32Array): Generator<number> {
   for (let place = 0; place < last.length; place++) if (last[place] !== 0) yield place
 }
 
-function* loadTickets({ tickets }: ElectionParts): Sliced<TicketBook> {
+function* loadTickets({ tickets }: ElectionParts): SlicedWork<TicketBook> {
   const known = new Set<string>()
   let book = emptyBook()
   for (let from = 0; from < tickets.size; from += SLICE_VALUES) {
     const entries: [number, NamedTicket][] = []
     for (let number = from; number < Math.min(tickets.size, from + SLICE_VALUES); number++) {
       const bytes = tickets.get(number) ?? damaged(`named ticket ${number} is missing`)
-      const entry = sound(`named ticket ${number}`, decodeNamedTicket(bytes))
+      const entry = unwrapOrDamaged(`named ticket ${number}`, decodeNamedTicket(bytes))
       const text = toHex(entry.ticket)
       if (known.has(text)) damaged(`ticket ${number} is there twice`)
       known.add(text)

@@ -14,24 +14,24 @@ import { hasFinalTally } from '../record/course.ts'
 import { mixedQuestions } from '../record/needs.ts'
 import { NO_NUMBERS, withNumbersAt } from '../state/cast-numbers.ts'
 import type { ElectionState } from '../state/election-state.ts'
-import type { Roll } from '../state/roll.ts'
-import { damaged, type ElectionParts, sound } from './image-parts.ts'
-import { hashedList, SLICE_VALUES, type Sliced } from './slices.ts'
+import type { StoredRoll } from '../state/roll.ts'
+import { damaged, type ElectionParts, unwrapOrDamaged } from './image-parts.ts'
+import { hashedList, SLICE_VALUES, type SlicedWork } from './slices.ts'
 
 /**
  * Loads the voters' encrypted rankings and grades, and hashes them into a Merkle tree. The caller must
  * compare the tree's root with the root in the election's record.
  */
 export function* loadNumbers(
-  roll: Roll | undefined,
+  roll: StoredRoll | undefined,
   { numbers }: ElectionParts,
-): Sliced<Pick<ElectionState, 'numbers' | 'numbersHashes'>> {
+): SlicedWork<Pick<ElectionState, 'numbers' | 'numbersHashes'>> {
   const voters = roll?.voters ?? 0
-  for (const place of numbers.keys()) if (place >= voters) damaged('nobody on the roll has ranked anything')
+  for (const rollIndex of numbers.keys()) if (rollIndex >= voters) damaged('nobody on the roll has ranked anything')
   const sizes = new Set(Array.from(numbers.values(), ({ length }) => length))
   if (sizes.size > 1) damaged('the encrypted rankings differ in size')
-  const numbersHashes = yield* hashedList(ROLL_DEPTH, voters, (place) => {
-    const bytes = numbers.get(place)
+  const numbersHashes = yield* hashedList(ROLL_DEPTH, voters, (rollIndex) => {
+    const bytes = numbers.get(rollIndex)
     return bytes === undefined ? undefined : sha256(bytes)
   })
   const all = [...numbers]
@@ -44,7 +44,7 @@ export function* loadNumbers(
 }
 
 /** Adds the mixnet to a loaded election, if the mixing of its ballots has begun. */
-export function* withMixnet(election: ElectionState, { mixed, parts }: ElectionParts): Sliced<ElectionState> {
+export function* withMixnet(election: ElectionState, { mixed, parts }: ElectionParts): SlicedWork<ElectionState> {
   const { record, tally } = election
   const { mixing, draft, decryptions, voted } = record
   const isMixed = mixing !== undefined && hasFinalTally(record) && record.review === undefined
@@ -62,13 +62,13 @@ export function* withMixnet(election: ElectionState, { mixed, parts }: ElectionP
   }
   const shuffles: Shuffle[] = []
   for (const [i, { hash }] of mixing.shuffles.entries()) {
-    shuffles.push(sound('a shuffle', decodeShuffle(read(i, hash), rows, voted)))
+    shuffles.push(unwrapOrDamaged('a shuffle', decodeShuffle(read(i, hash), rows, voted)))
     yield
   }
   const decrypted: PartialDecryption[] = []
   for (const [i, { decryption }] of decryptions.entries()) {
     decrypted.push(
-      sound('a decryption', decodeLongDecryption(read(shuffles.length + i, decryption), lengths)),
+      unwrapOrDamaged('a decryption', decodeLongDecryption(read(shuffles.length + i, decryption), lengths)),
     )
     yield
   }

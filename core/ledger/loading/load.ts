@@ -4,7 +4,7 @@
  * the last block. If any root differs, loading fails with `state-damaged`.
  */
 
-import { assert, equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
+import { assert, equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../base/index.ts'
 import { convictionOf } from '../governance/evidence.ts'
 import { genesisState, RELEASE } from '../kinds/release.ts'
 import { MAX_VALIDATORS } from '../limits.ts'
@@ -20,11 +20,11 @@ import { findEntry, type State, stateRoot, withConvicted, withElection, withKeys
 import { elementsOf } from '../trees/vector.ts'
 import type { Genesis } from '../types.ts'
 import {
-  Damage,
+  DamagedImageError,
   damaged,
   type ElectionParts,
   ImageParts,
-  sound,
+  unwrapOrDamaged,
   storedCeremony,
   storedRecord,
 } from './image-parts.ts'
@@ -32,7 +32,7 @@ import { rebuildLists } from './load-lists.ts'
 import { runAtOnce, runInSlices } from './slices.ts'
 import { cachedEntry, type StartCacheItem } from './start-cache.ts'
 
-type Loaded<T = State> = Result<T, Refusal<'state-damaged'>>
+type Loaded<T = State> = Result<T, CodedError<'state-damaged'>>
 
 /**
  * Loads the state from its stored entries. For each key, `entries` has the last value that a finalised block
@@ -49,7 +49,7 @@ export function loadState(
     for (const [key, value] of entries) parts.take(key, value)
     return ok(load(genesisState(genesis, networkId, release), parts, addWhole))
   } catch (error) {
-    return refusalOf(error)
+    return rejectionOf(error)
   }
 }
 
@@ -68,7 +68,7 @@ export async function loadStateFrom(
     for await (const [key, value] of entries) parts.take(key, value)
     return ok(load(genesisState(genesis, networkId, release), parts, addWhole))
   } catch (error) {
-    return refusalOf(error)
+    return rejectionOf(error)
   }
 }
 
@@ -99,8 +99,8 @@ export async function loadLiveState(
     return ok(state)
   } catch (error) {
     // A fault of the cache must not be taken for one of the database.
-    if (error instanceof Damage && cache.length > 0) return loadLiveState(genesis, networkId, read, release)
-    return refusalOf(error)
+    if (error instanceof DamagedImageError && cache.length > 0) return loadLiveState(genesis, networkId, read, release)
+    return rejectionOf(error)
   }
 }
 
@@ -121,7 +121,7 @@ export async function loadLists(
     const work = rebuildLists(entry, parts.election(entry.index))
     return ok(pause === undefined ? runAtOnce(work) : await runInSlices(work, pause))
   } catch (error) {
-    return refusalOf(namingElection(entry.index, error))
+    return rejectionOf(namingElection(entry.index, error))
   }
 }
 
@@ -132,11 +132,11 @@ async function partsIn(ranges: readonly KeyRange[], read: ReadImage): Promise<Im
 }
 
 function namingElection(index: number, error: unknown): unknown {
-  return error instanceof Damage ? new Damage(`election ${index}: ${error.message}`) : error
+  return error instanceof DamagedImageError ? new DamagedImageError(`election ${index}: ${error.message}`) : error
 }
 
-function refusalOf(error: unknown): Loaded<never> {
-  if (error instanceof Damage) return refuse('state-damaged', error.message)
+function rejectionOf(error: unknown): Loaded<never> {
+  if (error instanceof DamagedImageError) return refuse('state-damaged', error.message)
   throw error
 }
 
@@ -162,11 +162,11 @@ function load(
   if (elections.size !== head.elections) damaged(`${elections.size} elections, not ${head.elections}`)
   const { height, id, time } = head
   if (amendments !== undefined)
-    state = withInside(state, { amendments: sound('amendments', decodeAmendments(amendments)) })
+    state = withInside(state, { amendments: unwrapOrDamaged('amendments', decodeAmendments(amendments)) })
   state = loadConvictions(withKeysAt(state, height + 1), convicted)
   // Motions and approvals are not checked again, because the state root covers them.
   if (governance !== undefined)
-    state = withInside(state, { governance: sound('governance', decodeGovernance(governance)) })
+    state = withInside(state, { governance: unwrapOrDamaged('governance', decodeGovernance(governance)) })
   if (height < 1 || time <= before.genesis.time) damaged('the head is not after the genesis')
   if (!equalBytes(stateRoot(state), head.stateRoot))
     damaged(`the state root is ${toHex(stateRoot(state))}, not ${toHex(head.stateRoot)}`)
@@ -184,11 +184,11 @@ function withInside(state: State, changes: Partial<State['inside']>): State {
 function loadConvictions(state: State, convicted: ReadonlyMap<number, Uint8Array>): State {
   if (convicted.size > MAX_VALIDATORS) damaged(`there are ${convicted.size} convictions`)
   let next = state
-  for (let place = 0; place < convicted.size; place++) {
-    const bytes = convicted.get(place) ?? damaged(`conviction ${place} is missing`)
-    const conviction = sound(`conviction ${place}`, decodeConviction(bytes))
+  for (let index = 0; index < convicted.size; index++) {
+    const bytes = convicted.get(index) ?? damaged(`conviction ${index} is missing`)
+    const conviction = unwrapOrDamaged(`conviction ${index}`, decodeConviction(bytes))
     if (convictionOf(next, conviction.validator) !== undefined)
-      damaged(`conviction ${place} is of a key that is convicted already`)
+      damaged(`conviction ${index} is of a key that is convicted already`)
     next = withConvicted(next, conviction)
   }
   return next

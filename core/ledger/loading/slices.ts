@@ -2,13 +2,13 @@
 import { type ListTree, listRoot, withValues, zeroList } from '../trees/list-tree.ts'
 
 /** A computation that yields after each slice of its work. */
-export type Sliced<T> = Generator<void, T, void>
+export type SlicedWork<T> = Generator<void, T, void>
 
 /** Maximum number of a list's values in one slice, which then takes about a millisecond. */
 export const SLICE_VALUES = 1024
 
 /** Runs all slices without a pause. */
-export function runAtOnce<T>(work: Sliced<T>): T {
+export function runAtOnce<T>(work: SlicedWork<T>): T {
   for (;;) {
     const step = work.next()
     if (step.done) return step.value
@@ -16,7 +16,7 @@ export function runAtOnce<T>(work: Sliced<T>): T {
 }
 
 /** Runs all slices, and awaits `pause` between them. */
-export async function runInSlices<T>(work: Sliced<T>, pause: () => Promise<void>): Promise<T> {
+export async function runInSlices<T>(work: SlicedWork<T>, pause: () => Promise<void>): Promise<T> {
   for (;;) {
     const step = work.next()
     if (step.done) return step.value
@@ -29,7 +29,7 @@ export function* hashedList(
   depth: number,
   length: number,
   value: (index: number) => Uint8Array | undefined,
-): Sliced<ListTree> {
+): SlicedWork<ListTree> {
   let list = zeroList(depth, length)
   for (let from = 0; from < length; from += SLICE_VALUES) {
     const values: [number, Uint8Array][] = []

@@ -31,7 +31,7 @@ export const MAX_START_CACHE_BYTES: number = 256 * MAX_ELECTIONS
 /** Part of the checksum. Change it with the form or the meaning of an item. */
 const FORMAT = 'psephos/start-cache/1'
 
-const ITEMS: ssz.Codec<readonly StartCacheItem[]> = ssz.codecOf(
+const ITEMS: ssz.SszCodec<readonly StartCacheItem[]> = ssz.codecOf(
   ssz.listOf(
     ssz.container<StartCacheItem>({
       index: ssz.UINT32,
@@ -58,12 +58,12 @@ const ITEMS: ssz.Codec<readonly StartCacheItem[]> = ssz.codecOf(
   MAX_START_CACHE_BYTES,
 )
 
-export const encodeStartCache: ssz.Encode<readonly StartCacheItem[]> = (items) => {
+export const encodeStartCache: ssz.SszEncode<readonly StartCacheItem[]> = (items) => {
   const bytes = ITEMS.encode(items)
   return concat(checksumOf(bytes), bytes)
 }
 
-export const decodeStartCache: ssz.Decode<readonly StartCacheItem[]> = (file) => {
+export const decodeStartCache: ssz.SszDecode<readonly StartCacheItem[]> = (file) => {
   const bytes = file.subarray(ROOT_BYTES)
   return equalBytes(file.subarray(0, ROOT_BYTES), checksumOf(bytes))
     ? ITEMS.decode(bytes)

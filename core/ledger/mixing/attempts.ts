@@ -7,7 +7,7 @@
 
 import { FREE_ATTEMPTS } from '../limits.ts'
 import { type ElectionState, withRecord } from '../state/election-state.ts'
-import type { ElectionRecord, Moment, Review } from '../types.ts'
+import type { ElectionRecord, BlockMoment, Review } from '../types.ts'
 import { turnMs } from './turns.ts'
 
 /** Whether a trustee has announced work so often that it has to wait. */
@@ -16,7 +16,7 @@ export function isPaused({ review }: Pick<ElectionRecord, 'review'>, owner: numb
 }
 
 /** Returns the attempts after one more announcement of this trustee. */
-export function attemptsAfter(election: ElectionState, owner: number, moment: Moment): Review['attempts'] {
+export function attemptsAfter(election: ElectionState, owner: number, moment: BlockMoment): Review['attempts'] {
   const { attempts } = election.record.review!
   const times = (attempts.find((one) => one.owner === owner)?.times ?? 0) + 1
   const pausedUntil =
@@ -25,7 +25,7 @@ export function attemptsAfter(election: ElectionState, owner: number, moment: Mo
 }
 
 /** Ends the pauses that have run out. Returns the same object if nothing changes. */
-export function atPauseEnd(election: ElectionState, moment: Moment): ElectionState {
+export function atPauseEnd(election: ElectionState, moment: BlockMoment): ElectionState {
   const { review, mixing } = election.record
   if (review === undefined || mixing === undefined) return election
   const ended = review.attempts.filter(({ pausedUntil }) => pausedUntil !== 0 && pausedUntil <= moment.time)

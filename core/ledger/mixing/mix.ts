@@ -12,8 +12,8 @@ import {
   makeDecryption,
   makeShuffle,
   parseShuffle,
-  shuffleFault,
-  shuffleProblem,
+  shuffleError,
+  questionShuffleError,
 } from '../../election/internal.ts'
 import { createTicketDecryption, createTicketShuffle } from '../tickets/ticket-proofs.ts'
 import type { MixedRows } from './mixing-work.ts'
@@ -76,7 +76,7 @@ export function mix(job: MixJob, random: Random): Uint8Array {
     return concat(whole, proveFactors(election.value, tally, decryption.factors, key, random))
   }
   if (typeof job.shuffle !== 'string')
-    return shuffleFault(election.value, rows, job.shuffle) === undefined ? job.shuffle : new Uint8Array(0)
+    return shuffleError(election.value, rows, job.shuffle) === undefined ? job.shuffle : new Uint8Array(0)
   const shuffle = parseShuffle(job.shuffle)
   const isRight =
     shuffle.ok &&
@@ -84,7 +84,7 @@ export function mix(job: MixJob, random: Random): Uint8Array {
     shuffle.value.proofs.length === rows.length &&
     splitRows(rows).every((row, i) => {
       const { ciphertexts, proofs } = shuffle.value
-      return shuffleProblem(election.value, row, ciphertexts[i]!, proofs[i]!) === undefined
+      return questionShuffleError(election.value, row, ciphertexts[i]!, proofs[i]!) === undefined
     })
   return isRight ? encodeShuffle(shuffle.value) : new Uint8Array(0)
 }

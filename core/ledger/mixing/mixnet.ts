@@ -64,15 +64,15 @@ export function withBallotNumbers(
   if (election.record.mixing === undefined) return election
   const added: (readonly [number, Uint8Array])[] = []
   const hashes: (readonly [number, Uint8Array])[] = []
-  for (const [place, { ballot }] of cast) {
+  for (const [rollIndex, { ballot }] of cast) {
     const bytes = concatAll(
       ballot.answers.flatMap((answer) =>
         isNumbersAnswer(answer) ? [answer.choices.alpha, answer.choices.beta] : [],
       ),
     )
-    log.put(numbersKey(election.index, place), bytes)
-    added.push([place, bytes])
-    hashes.push([place, sha256(bytes)])
+    log.put(numbersKey(election.index, rollIndex), bytes)
+    added.push([rollIndex, bytes])
+    hashes.push([rollIndex, sha256(bytes)])
   }
   hashes.sort(([a], [b]) => a - b)
   const numbers = withNumbersAt(election.numbers, added)
@@ -92,8 +92,8 @@ export function unsortedRows(election: ElectionState): FlatRows {
   const { draft, voted } = election.record
   const rows = Array.from({ length: mixedQuestions(draft) }, () => new Uint8Array(voted * CIPHERTEXT_BYTES))
   let count = 0
-  for (const [place, bytes] of allNumbers(election.numbers)) {
-    if (isLeftOut(election, place)) continue
+  for (const [rollIndex, bytes] of allNumbers(election.numbers)) {
+    if (isLeftOut(election, rollIndex)) continue
     assert(count < voted, 'only ballots that count have numbers')
     for (const [i, row] of rows.entries())
       row.set(bytes.subarray(i * CIPHERTEXT_BYTES, (i + 1) * CIPHERTEXT_BYTES), count * CIPHERTEXT_BYTES)

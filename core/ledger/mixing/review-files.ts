@@ -17,7 +17,7 @@ export async function* reviewedFiles(
   const { record, ceremony, election } = found
   const { questions } = record.draft
   const rows = mixedQuestions(record.draft)
-  const tallyOf = (all: belenios.Stored): belenios.FlatTally =>
+  const tallyOf = (all: belenios.StoredBytes): belenios.FlatTally =>
     belenios.flatTally(questions, found.tally!, belenios.equalParts(all, rows))
   const textOf = ({ kind, owner, outcome }: ReviewedWork, whole: Uint8Array): Iterable<Uint8Array> => {
     if (kind === 'tally') return belenios.tallyText(questions, tallyOf(whole))
@@ -36,7 +36,7 @@ export async function* reviewedFiles(
   }
 }
 
-function zeros(length: number): belenios.Stored {
+function zeros(length: number): belenios.StoredBytes {
   return { length, subarray: (from, to) => new Uint8Array(to - from) }
 }
 

@@ -38,7 +38,7 @@ export interface ReviewJob {
   /** The ciphertexts before the work. */
   readonly rows: FlatRows
   /** The joined parts of {@link reviewInput}. */
-  readonly input: belenios.Stored
+  readonly input: belenios.StoredBytes
 }
 
 export interface Reviewed<Bytes = Uint8Array> {
@@ -72,7 +72,7 @@ export async function* reviewInput(
 ): AsyncGenerator<Uint8Array> {
   if (work.kind === 'result') {
     for (const { kind, pieces } of review!.accepted)
-      if (kind === 'decryption') for (const id of pieces) yield belenios.factorsOfPiece(await load(id))
+      if (kind === 'decryption') for (const id of pieces) yield belenios.factorsOfChunk(await load(id))
     return
   }
   for (const id of work.pieces) yield await load(id)
@@ -85,7 +85,7 @@ export function reviewJob(
   uuid: string,
   work: ReviewedWork,
   rows: FlatRows,
-  input: belenios.Stored,
+  input: belenios.StoredBytes,
 ): ReviewJob {
   const found = findElection(state, uuid)
   assert(found?.election !== undefined, 'an election under review was opened')
@@ -104,7 +104,7 @@ export function reviewJob(
 
 const INVALID: Reviewed = { output: [] }
 
-function reviewed(election: AnyElection, job: ReviewJob): Reviewed<belenios.Stored> {
+function reviewed(election: AnyElection, job: ReviewJob): Reviewed<belenios.StoredBytes> {
   const { record, ceremony, work, input } = job
   const { questions } = election
   const rows = work.kind === 'tally' ? job.rows.map((row) => belenios.sortRow(row)) : job.rows
@@ -123,16 +123,16 @@ function reviewed(election: AnyElection, job: ReviewJob): Reviewed<belenios.Stor
   }
   const hashed =
     work.kind === 'shuffle' ? input : belenios.sliceOf(input, 0, input.length - FACTOR_PROOF_BYTES)
-  if (sha256HexOf(belenios.allPiecesIn(hashed)) !== toHex(work.announced!.hash)) return INVALID
+  if (sha256HexOf(belenios.allChunksIn(hashed)) !== toHex(work.announced!.hash)) return INVALID
   if (work.kind === 'shuffle') {
-    if (belenios.shuffleFault(election, rows, input) !== undefined) return INVALID
+    if (belenios.shuffleError(election, rows, input) !== undefined) return INVALID
     return {
       outcome: outcomeOf(belenios.shuffleText(input, rows.length)),
       output: belenios.shuffledRows(input, rows.length),
     }
   }
   const key = verificationKeyOf(record.draft, ceremony, work.owner)
-  if (belenios.decryptionFault(election, tally, key, input) !== undefined) return INVALID
+  if (belenios.decryptionError(election, tally, key, input) !== undefined) return INVALID
   const compact = belenios.compactDecryption(election, key, input)
   return { outcome: outcomeOf(belenios.decryptionText(questions, tally, compact)), output: [] }
 }

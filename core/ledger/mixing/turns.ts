@@ -12,7 +12,7 @@ import { type ElectionState, withRecord } from '../state/election-state.ts'
 import { type ChangeLog, partKey } from '../state/image.ts'
 import { withFactorProof, withSafeguards } from '../state/update.ts'
 import { afterMixingStep } from '../transactions/steps.ts'
-import type { Mixing, MixingFaultKind, Moment, Parameters } from '../types.ts'
+import type { Mixing, MixingFaultKind, BlockMoment, Parameters } from '../types.ts'
 
 function mixingOf({ record }: ElectionState): Mixing {
   assert(record.mixing !== undefined, 'the ballots of this election are mixed')
@@ -28,7 +28,7 @@ export function withTallyEvents(election: ElectionState, file: Uint8Array): Elec
 }
 
 /** Gives the turn to the next trustee, or ends the shuffling if enough trustees have shuffled. */
-export function nextTurn(election: ElectionState, moment: Moment): ElectionState {
+export function nextTurn(election: ElectionState, moment: BlockMoment): ElectionState {
   const mixing = mixingOf(election)
   const { record, ceremony } = election
   const faultsOf = (owner: number): number =>
@@ -41,7 +41,7 @@ export function nextTurn(election: ElectionState, moment: Moment): ElectionState
 }
 
 /** Returns the length of a turn in this election. */
-export function turnMs({ record }: ElectionState, { bounds }: Moment): number {
+export function turnMs({ record }: ElectionState, { bounds }: BlockMoment): number {
   assert(bounds !== undefined, 'protocol versions with a mixnet bound its steps')
   return mixingTurnMs(mixedQuestions(record.draft), record.voted, bounds)
 }
@@ -64,7 +64,7 @@ export function mixingTurnMs(
 /** Skips a trustee whose turn has run out. Returns the same object if nothing changes. */
 export function atTurnEnd(
   election: ElectionState,
-  moment: Moment & { readonly stalledMs: number },
+  moment: BlockMoment & { readonly stalledMs: number },
   log: ChangeLog,
 ): ElectionState {
   const { mixing, review } = election.record
@@ -77,7 +77,7 @@ export function atTurnEnd(
 export function passedOver(
   election: ElectionState,
   kind: MixingFaultKind,
-  moment: Moment,
+  moment: BlockMoment,
   log: ChangeLog,
 ): ElectionState {
   const { turn } = mixingOf(election)
@@ -121,7 +121,7 @@ interface Hashed {
 export function withShuffled(
   election: ElectionState,
   { hash, file, signature, step }: Hashed & { readonly signature: Uint8Array; readonly step: number },
-  moment: Moment,
+  moment: BlockMoment,
 ): ElectionState {
   const mixing = mixingOf(election)
   const { turn: owner, shuffles } = mixing

@@ -16,7 +16,7 @@ import type { ElectionRecord, Requests, WaitingStrike } from '../types.ts'
 const LAPSED = 0
 
 /** A registrar's signature under a list of voters, or its retraction. */
-export interface Striker {
+export interface StrikeSigner {
   readonly seat: number
   readonly isRetraction: boolean
   /** The seats whose keys are removed. Their signatures do not count. */
@@ -25,7 +25,7 @@ export interface Striker {
 }
 
 /** A voter's strike after a signature or retraction. */
-export interface Signed {
+export interface SignedStrike {
   readonly seats: number
   readonly isMade: boolean
   /** Absent if the strike is made, or has no signature left. */
@@ -43,7 +43,7 @@ export function hasSeat(seats: number, seat: number): boolean {
 }
 
 /** Returns the seats whose signatures under a waiting strike still hold, or can be retracted. */
-function validSeats(record: ElectionRecord, waiting: WaitingStrike | undefined, by: Striker): number {
+function validSeats(record: ElectionRecord, waiting: WaitingStrike | undefined, by: StrikeSigner): number {
   if (waiting === undefined || (by.time >= waiting.lapsesAt && !by.isRetraction)) return 0
   const later = successionsOf(record).slice(waiting.successions)
   const passed = later
@@ -56,8 +56,8 @@ function validSeats(record: ElectionRecord, waiting: WaitingStrike | undefined, 
 export function afterStriker(
   record: ElectionRecord,
   before: WaitingStrike | undefined,
-  by: Striker,
-): Signed | undefined {
+  by: StrikeSigner,
+): SignedStrike | undefined {
   const valid = validSeats(record, before, by)
   if (hasSeat(valid, by.seat) !== by.isRetraction) return undefined
   const seats = (valid ^ (1 << by.seat)) >>> 0

@@ -7,7 +7,7 @@
 import { equalBytes, refuse } from '../../base/index.ts'
 import { compareCredentials, type RollEntry } from '../../election/index.ts'
 import { boardPosition } from '../state/election-state.ts'
-import { isOnRoll, placeFor, rollBranch, rollEntry } from '../state/roll.ts'
+import { isOnRoll, rollLowerBound, rollBranch, rollEntry } from '../state/roll.ts'
 import {
   findElection,
   findEntry,
@@ -18,7 +18,7 @@ import {
   uuidsBranch,
 } from '../state/state.ts'
 import { type AbsenceProof, isAbsent, proveAbsence, rootOfAbsence } from '../trees/id-trie.ts'
-import { isUnder, ROOT_BYTES, type Verified, verdict } from '../trees/merkle.ts'
+import { isUnder, ROOT_BYTES, type ProofResult, proofResult } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 
 /**
@@ -29,7 +29,7 @@ export interface NoElectionProof extends AbsenceProof {
   readonly branch: readonly Uint8Array[]
 }
 
-export interface ProvedEntry extends RollEntry {
+export interface RollEntryProof extends RollEntry {
   readonly branch: readonly Uint8Array[]
 }
 
@@ -40,8 +40,8 @@ export interface ProvedEntry extends RollEntry {
  */
 export interface NotOnRollProof {
   readonly place: number
-  readonly before?: ProvedEntry
-  readonly behind?: ProvedEntry
+  readonly before?: RollEntryProof
+  readonly behind?: RollEntryProof
 }
 
 export function proveNoElection(state: State, uuid: string): NoElectionProof | undefined {
@@ -54,9 +54,9 @@ export function verifyNoElection(
   stateRoot: Uint8Array,
   uuid: string,
   { branch, ...path }: NoElectionProof,
-): Verified {
+): ProofResult {
   const root = rootOfAbsence(path, uuidKey(uuid))
-  return verdict(
+  return proofResult(
     root !== undefined && isUnder(stateRoot, STATE_DEPTH, UUIDS_FIELD, root, branch),
     'the state root does not commit to the absence of this election',
   )
@@ -66,7 +66,7 @@ export function verifyNoElection(
  * Verifies that the state with this root has no elections at all. `proof` is a proof of absence for any uuid,
  * and its path must be empty.
  */
-export function verifyNoElections(stateRoot: Uint8Array, proof: NoElectionProof): Verified {
+export function verifyNoElections(stateRoot: Uint8Array, proof: NoElectionProof): ProofResult {
   return proof.siblings.length === 0 && proof.bucket.length === 0
     ? verifyNoElection(stateRoot, '', proof)
     : refuse('bad-proof', 'the set of elections is not empty')
@@ -83,9 +83,9 @@ export function verifyNotOnBoard(
   { idsRoot }: Pick<ElectionRecord, 'idsRoot'>,
   ballotId: Uint8Array,
   proof: AbsenceProof,
-): Verified {
+): ProofResult {
   const isProved = isAbsent(idsRoot, ballotId, proof)
-  return verdict(isProved, 'the record does not commit to the absence of this ballot')
+  return proofResult(isProved, 'the record does not commit to the absence of this ballot')
 }
 
 export function proveNotOnRoll(
@@ -97,8 +97,8 @@ export function proveNotOnRoll(
   if (election === undefined) return undefined
   const { roll } = election
   if (roll === undefined) return { place: 0 }
-  const entryAt = (at: number): ProvedEntry => ({ ...rollEntry(roll, at), branch: rollBranch(roll, at) })
-  const place = placeFor(roll, credential)
+  const entryAt = (at: number): RollEntryProof => ({ ...rollEntry(roll, at), branch: rollBranch(roll, at) })
+  const place = rollLowerBound(roll, credential)
   if (place < roll.voters && equalBytes(rollEntry(roll, place).credential, credential)) return undefined
   return {
     place,
@@ -115,9 +115,9 @@ export function verifyNotOnRoll(
   { roll }: Pick<ElectionRecord, 'roll'>,
   credential: Uint8Array,
   proof: NotOnRollProof,
-): Verified {
+): ProofResult {
   const { place, before, behind } = proof
-  return verdict(
+  return proofResult(
     roll === undefined
       ? place === 0 && before === undefined && behind === undefined
       : isBetween(roll, credential, proof),
@@ -133,7 +133,7 @@ function isBetween(
 ): boolean {
   if (credential.length !== ROOT_BYTES || !Number.isSafeInteger(place) || place < 0 || place > voters)
     return false
-  const isThere = (entry: ProvedEntry | undefined, at: number): entry is ProvedEntry =>
+  const isThere = (entry: RollEntryProof | undefined, at: number): entry is RollEntryProof =>
     entry !== undefined && isOnRoll(root, entry, at, entry.branch)
   const isBefore =
     place === 0

@@ -6,24 +6,24 @@ import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { RECORD_BRANCH_LENGTH, STATE_DEPTH } from '../state/state.ts'
 import { MAX_BUCKET_IDS, MAX_TRIE_SIBLINGS } from '../trees/id-trie.ts'
-import type { ProvedEntry } from './absence.ts'
+import type { RollEntryProof } from './absence.ts'
 import type { BallotProof, BoardGrowthProof, ElectionProof, SummaryProof } from './answers.ts'
 import { OUTLINE } from './outline.ts'
 import type { GovernanceProof, ValidatorsProof } from './proofs.ts'
 
-const hashes = (limit: number): ssz.Schema<readonly Uint8Array[]> => ssz.listOf(ssz.BYTES32, limit)
+const hashes = (limit: number): ssz.SszSchema<readonly Uint8Array[]> => ssz.listOf(ssz.BYTES32, limit)
 
 const PATH = { siblings: hashes(MAX_TRIE_SIBLINGS), bucket: hashes(MAX_BUCKET_IDS) }
 const ENTRY = { credential: ssz.BYTES32, weight: ssz.BIG_UINT64 }
 const NEIGHBOUR = ssz.optional(
-  ssz.container<ProvedEntry>({ ...ENTRY, branch: hashes(limits.ROLL_DEPTH + 1) }),
+  ssz.container<RollEntryProof>({ ...ENTRY, branch: hashes(limits.ROLL_DEPTH + 1) }),
 )
-const OUTLINED: ssz.Fields<SummaryProof> = {
+const OUTLINED: ssz.SszFields<SummaryProof> = {
   outline: ssz.optional(OUTLINE),
   absence: ssz.optional(ssz.container({ ...PATH, branch: hashes(STATE_DEPTH) })),
 }
 
-const elections: ssz.Codec<ElectionProof> = ssz.codecOf(
+const elections: ssz.SszCodec<ElectionProof> = ssz.codecOf(
   ssz.container({
     record: ssz.optional(
       ssz.container({
@@ -37,8 +37,8 @@ const elections: ssz.Codec<ElectionProof> = ssz.codecOf(
   }),
   limits.MAX_ELECTION_PROOF_BYTES,
 )
-const summaries: ssz.Codec<SummaryProof> = ssz.codecOf(ssz.container(OUTLINED), limits.MAX_SMALL_PROOF_BYTES)
-const ballots: ssz.Codec<BallotProof> = ssz.codecOf(
+const summaries: ssz.SszCodec<SummaryProof> = ssz.codecOf(ssz.container(OUTLINED), limits.MAX_SMALL_PROOF_BYTES)
+const ballots: ssz.SszCodec<BallotProof> = ssz.codecOf(
   ssz.container({
     ...OUTLINED,
     onBoard: ssz.optional(
@@ -58,14 +58,14 @@ const ballots: ssz.Codec<BallotProof> = ssz.codecOf(
   }),
   limits.MAX_SMALL_PROOF_BYTES,
 )
-const growths: ssz.Codec<BoardGrowthProof> = ssz.codecOf(
+const growths: ssz.SszCodec<BoardGrowthProof> = ssz.codecOf(
   ssz.container({
     ...OUTLINED,
     growth: ssz.optional(ssz.container({ ballotId: ssz.BYTES32, branch: hashes(limits.BOARD_DEPTH + 1) })),
   }),
   limits.MAX_SMALL_PROOF_BYTES,
 )
-const validators: ssz.Codec<ValidatorsProof> = ssz.codecOf(
+const validators: ssz.SszCodec<ValidatorsProof> = ssz.codecOf(
   ssz.container({
     keys: hashes(limits.MAX_VALIDATORS),
     convictions: ssz.bytesUpTo(limits.MAX_SMALL_PROOF_BYTES),
@@ -73,7 +73,7 @@ const validators: ssz.Codec<ValidatorsProof> = ssz.codecOf(
   }),
   limits.MAX_SMALL_PROOF_BYTES,
 )
-const governances: ssz.Codec<GovernanceProof> = ssz.codecOf(
+const governances: ssz.SszCodec<GovernanceProof> = ssz.codecOf(
   ssz.container({
     keys: hashes(limits.MAX_VALIDATORS),
     governance: ssz.bytesUpTo(limits.MAX_GOVERNANCE_BYTES),
@@ -83,15 +83,15 @@ const governances: ssz.Codec<GovernanceProof> = ssz.codecOf(
   limits.MAX_GOVERNANCE_PROOF_BYTES,
 )
 
-export const encodeElectionProof: ssz.Encode<ElectionProof> = elections.encode
-export const decodeElectionProof: ssz.Decode<ElectionProof> = elections.decode
-export const encodeSummaryProof: ssz.Encode<SummaryProof> = summaries.encode
-export const decodeSummaryProof: ssz.Decode<SummaryProof> = summaries.decode
-export const encodeBallotProof: ssz.Encode<BallotProof> = ballots.encode
-export const decodeBallotProof: ssz.Decode<BallotProof> = ballots.decode
-export const encodeBoardGrowthProof: ssz.Encode<BoardGrowthProof> = growths.encode
-export const decodeBoardGrowthProof: ssz.Decode<BoardGrowthProof> = growths.decode
-export const encodeValidatorsProof: ssz.Encode<ValidatorsProof> = validators.encode
-export const decodeValidatorsProof: ssz.Decode<ValidatorsProof> = validators.decode
-export const encodeGovernanceProof: ssz.Encode<GovernanceProof> = governances.encode
-export const decodeGovernanceProof: ssz.Decode<GovernanceProof> = governances.decode
+export const encodeElectionProof: ssz.SszEncode<ElectionProof> = elections.encode
+export const decodeElectionProof: ssz.SszDecode<ElectionProof> = elections.decode
+export const encodeSummaryProof: ssz.SszEncode<SummaryProof> = summaries.encode
+export const decodeSummaryProof: ssz.SszDecode<SummaryProof> = summaries.decode
+export const encodeBallotProof: ssz.SszEncode<BallotProof> = ballots.encode
+export const decodeBallotProof: ssz.SszDecode<BallotProof> = ballots.decode
+export const encodeBoardGrowthProof: ssz.SszEncode<BoardGrowthProof> = growths.encode
+export const decodeBoardGrowthProof: ssz.SszDecode<BoardGrowthProof> = growths.decode
+export const encodeValidatorsProof: ssz.SszEncode<ValidatorsProof> = validators.encode
+export const decodeValidatorsProof: ssz.SszDecode<ValidatorsProof> = validators.decode
+export const encodeGovernanceProof: ssz.SszEncode<GovernanceProof> = governances.encode
+export const decodeGovernanceProof: ssz.SszDecode<GovernanceProof> = governances.decode

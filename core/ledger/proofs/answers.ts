@@ -7,10 +7,10 @@
  * The verifiers are safe to call with hostile input. They return undefined if the proof shows that the
  * election does not exist.
  */
-import { equalBytes, ok, present, RecentMap, refuse, remembered } from '../../base/index.ts'
+import { equalBytes, ok, present, LruMap, refuse, memoize } from '../../base/index.ts'
 import type { State } from '../state/state.ts'
 import type { AbsenceProof } from '../trees/id-trie.ts'
-import type { Verified } from '../trees/merkle.ts'
+import type { ProofResult } from '../trees/merkle.ts'
 import type { BoardProof, Ceremony, CountingProof, ElectionRecord, RecordProof } from '../types.ts'
 import {
   type NoElectionProof,
@@ -61,7 +61,7 @@ export function verifyElection(
   stateRoot: Uint8Array,
   uuid: string,
   proof: ElectionProof,
-): Verified<{ readonly record: ElectionRecord; readonly ceremony: Ceremony } | undefined> {
+): ProofResult<{ readonly record: ElectionRecord; readonly ceremony: Ceremony } | undefined> {
   if (proof.record === undefined) return absent(stateRoot, uuid, proof.absence)
   const record = verifyRecord(stateRoot, proof.record)
   if (!record.ok) return refuse('bad-proof', `record: ${record.error.detail}`)
@@ -78,7 +78,7 @@ function absent(
   stateRoot: Uint8Array,
   uuid: string,
   proof: NoElectionProof | undefined,
-): Verified<undefined> {
+): ProofResult<undefined> {
   if (proof === undefined) return refuse('bad-proof', 'neither an election nor a proof that there is none')
   const verified = verifyNoElection(stateRoot, uuid, proof)
   return verified.ok ? ok(undefined) : verified
@@ -99,7 +99,7 @@ export function verifySummary(
   stateRoot: Uint8Array,
   uuid: string,
   proof: SummaryProof,
-): Verified<ElectionSummary | undefined> {
+): ProofResult<ElectionSummary | undefined> {
   return verifyFields(stateRoot, uuid, proof, SUMMARY_FIELDS)
 }
 
@@ -114,7 +114,7 @@ function verifyFields<F extends OutlineField>(
   uuid: string,
   { outline, absence }: SummaryProof,
   fields: readonly (F | 'uuid')[],
-): Verified<Outline<F | 'uuid'> | undefined> {
+): ProofResult<Outline<F | 'uuid'> | undefined> {
   if (outline === undefined) return absent(stateRoot, uuid, absence)
   const verified = verifyOutline(stateRoot, outline, fields)
   if (!verified.ok) return refuse('bad-proof', `outline: ${verified.error.detail}`)
@@ -163,9 +163,9 @@ export interface BallotStanding {
 }
 
 /** Maximum number of elections whose outline for ballots is kept with a state. */
-const OUTLINES_KEPT = 8
+const MAX_CACHED_OUTLINES = 8
 /** All voters of an election get the same outline, so it is proved once a block. */
-const outlinesOf = remembered((_: State) => new RecentMap<SummaryProof>(OUTLINES_KEPT))
+const outlinesOf = memoize((_: State) => new LruMap<SummaryProof>(MAX_CACHED_OUTLINES))
 
 export function proveBallot(state: State, { uuid, ballotId, credential }: BallotQuestion): BallotProof {
   const election = outlinesOf(state).get(uuid) ?? proveFields(state, uuid, BALLOT_FIELDS)
@@ -185,9 +185,9 @@ export function verifyBallot(
   stateRoot: Uint8Array,
   { uuid, ballotId, credential }: BallotQuestion,
   proof: BallotProof,
-): Verified<BallotStanding | undefined> {
+): ProofResult<BallotStanding | undefined> {
   const election = verifyFields(stateRoot, uuid, proof, BALLOT_FIELDS)
-  if (!election.ok || election.value === undefined) return election as Verified<undefined>
+  if (!election.ok || election.value === undefined) return election as ProofResult<undefined>
   const { value } = election
   const onBoard =
     ballotId === undefined
@@ -218,8 +218,8 @@ function presence<P, A>(
   what: string,
   place: P | undefined,
   absence: A | undefined,
-  verify: { readonly isThere: (place: P) => Verified; readonly isAbsent: (absence: A) => Verified },
-): Verified<P | undefined> {
+  verify: { readonly isThere: (place: P) => ProofResult; readonly isAbsent: (absence: A) => ProofResult },
+): ProofResult<P | undefined> {
   if (place === undefined && absence === undefined)
     return refuse('bad-proof', `neither ${what} nor a proof that it is not there`)
   const verified = place === undefined ? verify.isAbsent(absence!) : verify.isThere(place)
@@ -256,9 +256,9 @@ export function verifyBoardGrowth(
   uuid: string,
   earlier: BoardSize,
   { growth, ...proof }: BoardGrowthProof,
-): Verified<BoardGrowth | undefined> {
+): ProofResult<BoardGrowth | undefined> {
   const board = verifyFields(stateRoot, uuid, proof, BOARD_FIELDS)
-  if (!board.ok || board.value === undefined) return board as Verified<undefined>
+  if (!board.ok || board.value === undefined) return board as ProofResult<undefined>
   const doesExtend = verifyExtends(earlier, board.value, growth)
   return doesExtend.ok ? ok({ board: board.value, doesExtend: doesExtend.value }) : doesExtend
 }

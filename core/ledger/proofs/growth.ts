@@ -12,7 +12,7 @@ import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { BOARD_DEPTH, MAX_BALLOTS } from '../limits.ts'
 import { findElection, type State } from '../state/state.ts'
 import { listBranch, valueAt } from '../trees/list-tree.ts'
-import { isInList, lengthChunk, rootOfBranch, type Verified, ZERO_ROOT } from '../trees/merkle.ts'
+import { isInList, lengthChunk, rootOfBranch, type ProofResult, ZERO_ROOT } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 
 export type BoardSize = Pick<ElectionRecord, 'ballotsRoot' | 'ballots'>
@@ -44,7 +44,7 @@ export function verifyExtends(
   earlier: BoardSize,
   later: BoardSize,
   proof: GrowthProof | undefined,
-): Verified<boolean> {
+): ProofResult<boolean> {
   const { ballots } = earlier
   if (!Number.isSafeInteger(ballots) || ballots < 0 || ballots > MAX_BALLOTS)
     return refuse('bad-proof', 'no board has so many ballots')

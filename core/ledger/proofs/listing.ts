@@ -11,7 +11,7 @@ import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { ELECTIONS_DEPTH } from '../limits.ts'
 import { RECORD_FIELDS } from '../record/record.ts'
 import type { State } from '../state/state.ts'
-import { lengthChunk, type Verified } from '../trees/merkle.ts'
+import { lengthChunk, type ProofResult } from '../trees/merkle.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import { proveNoElection, verifyNoElections } from './absence.ts'
@@ -48,7 +48,7 @@ const ADMINISTRATOR_FIELD = Object.keys(RECORD_FIELDS).indexOf('administrator')
 
 /** Returns the elections that are live, meaning neither tallied nor abandoned. Reads no other elections. */
 export function liveElections({ inside: { elections, live } }: State): readonly ElectionRecord[] {
-  return live.map((place) => elementAt(elections, place).record)
+  return live.map((index) => elementAt(elections, index).record)
 }
 
 /**
@@ -59,8 +59,8 @@ export function* proveListing(state: State, from: number): Generator<SummaryProo
   const { elections } = state.inside
   const absence = elections.length === 0 ? proveNoElection(state, '') : undefined
   if (absence !== undefined) yield { absence }
-  for (const place of placesFrom(state, from)) {
-    const outline = proveOutline(state, elementAt(elections, place).record.draft.uuid, SUMMARY_FIELDS)
+  for (const index of indexesFrom(state, from)) {
+    const outline = proveOutline(state, elementAt(elections, index).record.draft.uuid, SUMMARY_FIELDS)
     if (outline !== undefined) yield { outline }
   }
 }
@@ -69,39 +69,39 @@ export function* proveListing(state: State, from: number): Generator<SummaryProo
  * Yields the positions of the elections to list. A selection always ends with the network's last election,
  * even if that election is not selected. This tells the client that the answer ends there.
  */
-function* placesFrom(state: State, from: number): Generator<number> {
+function* indexesFrom(state: State, from: number): Generator<number> {
   const { elections, live } = state.inside
   const last = elections.length - 1
   const kind = Math.floor(from / LIVE_FROM)
   if (kind === 0) {
-    for (let place = from; place <= last; place++) yield place
+    for (let index = from; index <= last; index++) yield index
     return
   }
   const selected = kind === 1 ? live : kind === 2 ? currentIndexes(state) : recentIndexes(state, kind - 2)
-  yield* [...selected.filter((place) => place < last), last].filter((place) => place >= from % LIVE_FROM)
+  yield* [...selected.filter((index) => index < last), last].filter((index) => index >= from % LIVE_FROM)
 }
 
-/** Verifies a proof of the election at index `place`, or a proof that the state has no elections at all. */
+/** Verifies a proof of the election at index `index`, or a proof that the state has no elections at all. */
 export function verifyListed(
   stateRoot: Uint8Array,
-  place: number,
+  index: number,
   { outline, absence }: SummaryProof,
-): Verified<Listed> {
+): ProofResult<Listed> {
   if (outline === undefined) {
-    if (absence === undefined || place !== 0)
+    if (absence === undefined || index !== 0)
       return refuse('bad-proof', 'neither an election nor a proof that there is none')
     const verified = verifyNoElections(stateRoot, absence)
     return verified.ok ? ok({ length: 0 }) : verified
   }
-  if (outline.index !== place)
-    return refuse('bad-proof', `the election at place ${outline.index} in place of ${place}`)
+  if (outline.index !== index)
+    return refuse('bad-proof', `the election at place ${outline.index} in place of ${index}`)
   const election = verifyOutline(stateRoot, outline, SUMMARY_FIELDS)
   if (!election.ok) return election
   // SSZ hashes a list's length together with the root of its elements, so the branch contains the length at
   // this level. The branch has been verified, so the length can be trusted.
   const chunk = outline.branch[ELECTIONS_DEPTH]!
   const length = new DataView(chunk.buffer, chunk.byteOffset).getUint32(0, true)
-  return equalBytes(lengthChunk(length), chunk) && place < length
+  return equalBytes(lengthChunk(length), chunk) && index < length
     ? ok({ length, election: election.value, administrator: outline.roots[ADMINISTRATOR_FIELD]! })
     : refuse('bad-proof', 'the list of elections has no such length')
 }

@@ -7,14 +7,14 @@
  */
 
 import { hashInto } from '@chainsafe/persistent-merkle-tree'
-import { assert, equalBytes, ok, refuse, remembered } from '../../base/index.ts'
+import { assert, equalBytes, ok, refuse, memoize } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_DRAFT_BYTES, MAX_RECORD_BYTES } from '../limits.ts'
 import { type AnnexedRecord, annexed } from '../record/annex.ts'
 import { withReason } from '../record/ending-ssz.ts'
 import { DRAFT_FIELDS, fieldCount, RECORD_FIELDS } from '../record/record.ts'
 import { findEntry, isRecordIn, RECORD_BRANCH_LENGTH, recordBranch, type State } from '../state/state.ts'
-import { isBranch, isZero, ROOT_BYTES, type Verified } from '../trees/merkle.ts'
+import { isBranch, isZero, ROOT_BYTES, type ProofResult } from '../trees/merkle.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 
 /**
@@ -62,30 +62,30 @@ export interface OutlineProof {
   readonly branch: readonly Uint8Array[]
 }
 
-type FieldCodecs<T> = ReadonlyMap<keyof T & string, ssz.Codec<unknown>>
+type FieldCodecs<T> = ReadonlyMap<keyof T & string, ssz.SszCodec<unknown>>
 
-function codecsOf<T>(fields: ssz.Fields<T>, maxBytes: number): FieldCodecs<T> {
-  const all = Object.entries(fields) as [keyof T & string, ssz.Schema<unknown>][]
+function codecsOf<T>(fields: ssz.SszFields<T>, maxBytes: number): FieldCodecs<T> {
+  const all = Object.entries(fields) as [keyof T & string, ssz.SszSchema<unknown>][]
   return new Map(all.map(([name, field]) => [name, ssz.codecOf(field, maxBytes)]))
 }
 
 const OF_RECORD: FieldCodecs<AnnexedRecord> = codecsOf(RECORD_FIELDS, MAX_RECORD_BYTES)
 const OF_DRAFT: FieldCodecs<ElectionDraft> = codecsOf(DRAFT_FIELDS, MAX_DRAFT_BYTES)
-const DRAFT_PLACE: number = [...OF_RECORD.keys()].indexOf('draft')
+const DRAFT_INDEX: number = [...OF_RECORD.keys()].indexOf('draft')
 assert(
   new Set([...OF_RECORD.keys(), ...OF_DRAFT.keys()]).size === OF_RECORD.size + OF_DRAFT.size,
   'no field of a draft has the name of a field of a record',
 )
 
-const annexedOf = remembered(annexed)
+const annexedOf = memoize(annexed)
 const rootsOfRecord = rootsBy(OF_RECORD, fieldCount)
 const rootsOfDraft = rootsBy(OF_DRAFT, () => OF_DRAFT.size)
 /**
  * The minimum number of fields in a record, which it has when all its trailing optional fields are absent.
  */
-const LEAST_FIELDS = fieldCount({})
+const MIN_FIELDS = fieldCount({})
 
-export const OUTLINE: ssz.Schema<OutlineProof> = ssz.container({
+export const OUTLINE: ssz.SszSchema<OutlineProof> = ssz.container({
   roots: ssz.listOf(ssz.BYTES32, OF_RECORD.size),
   draftRoots: ssz.listOf(ssz.BYTES32, OF_DRAFT.size),
   values: ssz.listOf(ssz.bytesUpTo(MAX_RECORD_BYTES), OF_RECORD.size + OF_DRAFT.size),
@@ -124,7 +124,7 @@ export function verifyOutline<F extends OutlineField>(
   stateRoot: Uint8Array,
   proof: OutlineProof,
   fields: readonly F[],
-): Verified<Outline<F>> {
+): ProofResult<Outline<F>> {
   const { roots, draftRoots, values } = proof
   const ofRecord = chosen(OF_RECORD, fields, roots.length)
   const ofDraft = chosen(OF_DRAFT, fields)
@@ -134,7 +134,7 @@ export function verifyOutline<F extends OutlineField>(
     values.length !== ofRecord.length + ofDraft.length
   )
     return refuse('bad-proof', 'the outline has not the fields that were asked for')
-  if (ofDraft.length > 0 && !equalBytes(rootOfFields(draftRoots), roots[DRAFT_PLACE]!))
+  if (ofDraft.length > 0 && !equalBytes(rootOfFields(draftRoots), roots[DRAFT_INDEX]!))
     return refuse('bad-proof', "the draft's fields do not make the draft")
   if (!isRecordIn(stateRoot, rootOfFields(roots), proof))
     return refuse('bad-proof', 'the state root does not commit to this outline')
@@ -151,8 +151,8 @@ export function verifyOutline<F extends OutlineField>(
  */
 function isRecord(roots: readonly Uint8Array[]): boolean {
   const { length } = roots
-  const isFull = length >= LEAST_FIELDS && length <= OF_RECORD.size && isBranch(roots, length)
-  return isFull && (length === LEAST_FIELDS || !isZero(roots[length - 1]!))
+  const isFull = length >= MIN_FIELDS && length <= OF_RECORD.size && isBranch(roots, length)
+  return isFull && (length === MIN_FIELDS || !isZero(roots[length - 1]!))
 }
 
 /** Returns the fields that an outline carries. From protocol version 5 on, `reason` follows from `ending`. */
@@ -170,7 +170,7 @@ function decoded<T>(
   names: readonly (keyof T & string)[],
   roots: readonly Uint8Array[],
   values: readonly Uint8Array[],
-): Verified<Record<string, unknown>> {
+): ProofResult<Record<string, unknown>> {
   const found: Record<string, unknown> = {}
   const places = [...codecs.keys()]
   for (const [i, name] of names.entries()) {
@@ -192,7 +192,7 @@ function rootsBy<T extends object>(
   codecs: FieldCodecs<T>,
   countOf: (value: T) => number,
 ): (value: T) => readonly Uint8Array[] {
-  return remembered((value) =>
+  return memoize((value) =>
     [...codecs].slice(0, countOf(value)).map(([name, codec]) => codec.root(value[name])),
   )
 }

@@ -26,7 +26,7 @@ import {
   type Governance,
   governanceRoot,
 } from '../state/governance-ssz.ts'
-import { isOnRoll, placeOf, rollBranch, rollEntry } from '../state/roll.ts'
+import { isOnRoll, rollIndexOf, rollBranch, rollEntry } from '../state/roll.ts'
 import {
   CONVICTIONS_FIELD,
   convictionsBranch,
@@ -41,7 +41,7 @@ import {
   validatorsRoot,
 } from '../state/state.ts'
 import { listBranch, valueAt } from '../trees/list-tree.ts'
-import { hashPair, isInList, isUnder, isZero, type Verified, verdict } from '../trees/merkle.ts'
+import { hashPair, isInList, isUnder, isZero, type ProofResult, proofResult } from '../trees/merkle.ts'
 import type {
   BlockHeader,
   BoardProof,
@@ -59,7 +59,7 @@ export function proveRecord(state: State, uuid: string): RecordProof | undefined
   return { record: encodeRecord(record), index, branch: recordBranch(state, index) }
 }
 
-export function verifyRecord(stateRoot: Uint8Array, proof: RecordProof): Verified<ElectionRecord> {
+export function verifyRecord(stateRoot: Uint8Array, proof: RecordProof): ProofResult<ElectionRecord> {
   const record = decodeRecord(proof.record)
   if (!record.ok) return refuse('bad-proof', `the record is malformed: ${record.error.detail}`)
   return isRecordIn(stateRoot, recordRoot(record.value), proof)
@@ -78,7 +78,7 @@ export function proveConvictions(state: State): ConvictionsProof {
 export function verifyConvictions(
   stateRoot: Uint8Array,
   { convictions: bytes, branch }: ConvictionsProof,
-): Verified<readonly Conviction[]> {
+): ProofResult<readonly Conviction[]> {
   const convictions = decodeConvictions(bytes)
   if (!convictions.ok)
     return refuse('bad-proof', `the convictions are malformed: ${convictions.error.detail}`)
@@ -98,7 +98,7 @@ export function proveValidators(state: State): ValidatorsProof {
 export function verifyValidators(
   { stateRoot, nextValidatorsRoot }: Pick<BlockHeader, 'stateRoot' | 'nextValidatorsRoot'>,
   { keys, ...proof }: ValidatorsProof,
-): Verified<{ readonly keys: readonly Uint8Array[]; readonly convictions: readonly Conviction[] }> {
+): ProofResult<{ readonly keys: readonly Uint8Array[]; readonly convictions: readonly Conviction[] }> {
   if (!equalBytes(validatorsRoot(keys), nextValidatorsRoot))
     return refuse('bad-proof', 'the header names other validators')
   const convictions = verifyConvictions(stateRoot, proof)
@@ -135,7 +135,7 @@ export interface ProvedGovernance {
 export function verifyGovernance(
   { stateRoot, nextValidatorsRoot }: Pick<BlockHeader, 'stateRoot' | 'nextValidatorsRoot'>,
   { keys, governance: bytes, amendments: amended, branch }: GovernanceProof,
-): Verified<ProvedGovernance> {
+): ProofResult<ProvedGovernance> {
   if (!equalBytes(validatorsRoot(keys), nextValidatorsRoot))
     return refuse('bad-proof', 'the header names other validators')
   const governance = decodeGovernance(bytes)
@@ -157,7 +157,7 @@ export function proveCeremony(state: State, uuid: string): Uint8Array | undefine
  * Verifies that `record` commits to this key ceremony, and returns the decoded ceremony. The caller must have
  * verified `record`.
  */
-export function verifyCeremony(record: ElectionRecord, bytes: Uint8Array): Verified<Ceremony> {
+export function verifyCeremony(record: ElectionRecord, bytes: Uint8Array): ProofResult<Ceremony> {
   const ceremony = decodeCeremony(bytes)
   if (!ceremony.ok) return refuse('bad-proof', `the ceremony is malformed: ${ceremony.error.detail}`)
   return equalBytes(ceremonyRoot(ceremony.value), record.ceremonyRoot)
@@ -182,9 +182,9 @@ export function proveOnBoard(state: State, uuid: string, ballotId: Uint8Array): 
 export function verifyOnBoard(
   record: Pick<ElectionRecord, 'ballotsRoot' | 'ballots'>,
   proof: BoardProof,
-): Verified {
+): ProofResult {
   const { ballotId, position, branch } = proof
-  return verdict(
+  return proofResult(
     position < record.ballots && isInList(record.ballotsRoot, BOARD_DEPTH, position, ballotId, branch),
     'the record does not commit to this ballot at this position',
   )
@@ -196,7 +196,7 @@ export function verifyOnBoard(
  */
 export function proveCounting(state: State, uuid: string, credential: Uint8Array): CountingProof | undefined {
   const election = findElection(state, uuid)
-  const place = election?.roll === undefined ? undefined : placeOf(election.roll, credential)
+  const place = election?.roll === undefined ? undefined : rollIndexOf(election.roll, credential)
   if (election?.roll === undefined || place === undefined) return undefined
   return {
     entry: rollEntry(election.roll, place),
@@ -214,14 +214,14 @@ export function proveCounting(state: State, uuid: string, credential: Uint8Array
 export function verifyCounting(
   record: Pick<ElectionRecord, 'roll' | 'countingRoot'>,
   proof: CountingProof,
-): Verified {
+): ProofResult {
   const { roll, countingRoot } = record
   const { entry, place, rollBranch, ballotId, countingBranch } = proof
   if (roll === undefined || place >= roll.voters)
     return refuse('bad-proof', 'the record has no such place on its roll')
   if (!isOnRoll(roll.root, entry, place, rollBranch))
     return refuse('bad-proof', 'the record does not commit to this entry of the roll')
-  return verdict(
+  return proofResult(
     isInList(countingRoot, ROLL_DEPTH, place, ballotId, countingBranch),
     isZero(ballotId) ? 'some ballot may count for this voter' : 'this ballot does not count for this voter',
   )

@@ -4,12 +4,12 @@
  * keep their bytes, and receipts and lists of elections carry only the annex's root. Each part is hashed
  * once, however often the record changes.
  */
-import { ok, present, type Refusal, type Result, refuse } from '../../base/index.ts'
+import { ok, present, type CodedError, type Result, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_COMPANION_BYTES, MAX_PIECES } from '../../election/rules/index.ts'
 import { MAX_REGISTRARS } from '../limits.ts'
 import type { ElectionRecord, PaperDetails, PaperTotals, Pieces } from '../types.ts'
-import { rememberedByDraft } from './companion.ts'
+import { memoizeByDraft } from './companion.ts'
 import { withoutReason } from './ending-ssz.ts'
 import { PAPER_DETAILS } from './paper-details.ts'
 
@@ -26,8 +26,8 @@ export interface AnnexedRecord extends Omit<ElectionRecord, 'companion' | 'piece
   readonly annex?: Annex
 }
 
-export const COMPANION: ssz.Schema<string> = ssz.textUpTo(MAX_COMPANION_BYTES)
-export const ANNEX: ssz.Schema<Annex> = ssz.container({
+export const COMPANION: ssz.SszSchema<string> = ssz.textUpTo(MAX_COMPANION_BYTES)
+export const ANNEX: ssz.SszSchema<Annex> = ssz.container({
   companion: ssz.optional(ssz.constant<{ readonly text: string }>({ text: COMPANION })),
   details: ssz.listOf(ssz.optional(PAPER_DETAILS), MAX_REGISTRARS + 1),
   pieces: ssz.optional(
@@ -35,7 +35,7 @@ export const ANNEX: ssz.Schema<Annex> = ssz.container({
   ),
 })
 
-const wrappedCompanion = rememberedByDraft(({ companion }) =>
+const wrappedCompanion = memoizeByDraft(({ companion }) =>
   companion === undefined ? undefined : { text: companion },
 )
 
@@ -49,7 +49,7 @@ export function annexed(whole: ElectionRecord): AnnexedRecord {
 }
 
 /** Reverses {@link annexed}. Refuses an annex that `annexed` would not have made. */
-export function unannexed({ annex, ...record }: AnnexedRecord): Result<ElectionRecord, Refusal<'malformed'>> {
+export function unannexed({ annex, ...record }: AnnexedRecord): Result<ElectionRecord, CodedError<'malformed'>> {
   if (annex === undefined) return ok(record)
   const { companion, details, pieces } = annex
   if (details.length !== allTotals(record).length)

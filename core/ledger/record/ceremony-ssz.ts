@@ -2,7 +2,7 @@
  * Encodes a key ceremony in SSZ. An election's record contains only the ceremony's root. The full encoding
  * appears in the stored state and in responses to clients.
  */
-import { remembered } from '../../base/index.ts'
+import { memoize } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import type { Ceremony, CeremonyFaultKind, CeremonyStep } from '../types.ts'
@@ -22,7 +22,7 @@ const FAULT_KINDS: readonly CeremonyFaultKind[] = [
   'late-key',
 ]
 
-const ceremonies: ssz.Codec<Ceremony> = ssz.codecOf(
+const ceremonies: ssz.SszCodec<Ceremony> = ssz.codecOf(
   ssz.container({
     attempt: ssz.UINT16,
     step: ssz.oneOf('step', STEPS),
@@ -63,9 +63,9 @@ const ceremonies: ssz.Codec<Ceremony> = ssz.codecOf(
   limits.MAX_CEREMONY_BYTES,
 )
 
-export const encodeCeremony: ssz.Encode<Ceremony> = ceremonies.encode
+export const encodeCeremony: ssz.SszEncode<Ceremony> = ceremonies.encode
 
-export const decodeCeremony: ssz.Decode<Ceremony> = ceremonies.decode
+export const decodeCeremony: ssz.SszDecode<Ceremony> = ceremonies.decode
 
 /** Computes the ceremony's `hash_tree_root`. Cached, because every block with ballots needs it. */
-export const ceremonyRoot: (ceremony: Ceremony) => Uint8Array = remembered(ceremonies.root)
+export const ceremonyRoot: (ceremony: Ceremony) => Uint8Array = memoize(ceremonies.root)

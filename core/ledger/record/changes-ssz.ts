@@ -10,9 +10,9 @@ import type { Act } from '../types/requests.ts'
 /** Maximum size of a change: its kind and two credentials. */
 const MAX_CHANGE_BYTES = 65
 
-const bodyOf = <T extends object>(fields: ssz.Fields<Omit<T, 'kind'>>): ssz.Codec<object> =>
+const bodyOf = <T extends object>(fields: ssz.SszFields<Omit<T, 'kind'>>): ssz.SszCodec<object> =>
   ssz.codecOf(ssz.container<object>(fields), MAX_CHANGE_BYTES - 1)
-export const WITHDRAWAL_FIELDS: ssz.Fields<Omit<types.Withdrawal, 'kind'>> = {
+export const WITHDRAWAL_FIELDS: ssz.SszFields<Omit<types.Withdrawal, 'kind'>> = {
   question: ssz.UINT16,
   answer: ssz.UINT16,
   candidate: ssz.optional(ssz.UINT16),
@@ -20,7 +20,7 @@ export const WITHDRAWAL_FIELDS: ssz.Fields<Omit<types.Withdrawal, 'kind'>> = {
 const REPLACEMENT = bodyOf<types.Replacement>({ credential: ssz.BYTES32, spare: ssz.BYTES32 })
 
 /** The body of each kind of change, if it has one. The order gives the first byte, so never change it. */
-const BODIES: Readonly<Record<types.PlanChange['kind'], ssz.Codec<object> | undefined>> = {
+const BODIES: Readonly<Record<types.PlanChange['kind'], ssz.SszCodec<object> | undefined>> = {
   cancel: undefined,
   open: undefined,
   close: undefined,
@@ -45,10 +45,10 @@ export function changeBytes(change: types.PlanChange): Uint8Array {
 
 export function changeIn(bytes: Uint8Array): types.PlanChange {
   const kind = KINDS[(bytes[0] ?? 0) - 1]
-  if (kind === undefined) throw new ssz.Unreadable('an unknown kind of change')
+  if (kind === undefined) throw new ssz.SszDecodeError('an unknown kind of change')
   const body = BODIES[kind]?.decode(bytes.slice(1))
-  if (body?.ok === false) throw new ssz.Unreadable(body.error.detail)
-  if (body === undefined && bytes.length > 1) throw new ssz.Unreadable(`bytes after the change "${kind}"`)
+  if (body?.ok === false) throw new ssz.SszDecodeError(body.error.detail)
+  if (body === undefined && bytes.length > 1) throw new ssz.SszDecodeError(`bytes after the change "${kind}"`)
   return { kind, ...body?.value } as types.PlanChange
 }
 
@@ -62,16 +62,16 @@ export function isSameRequest(one: types.ChangeRequest, other: types.ChangeReque
   )
 }
 
-export const CHANGE_REASON: ssz.Schema<string> = ssz.textUpTo(limits.MAX_CHANGE_REASON_BYTES)
-export const SPARES: ssz.Schema<readonly number[]> = ssz.listOf(ssz.UINT32, MAX_SPARES)
-export const REQUEST: ssz.Schema<types.ChangeRequest> = ssz.container({
+export const CHANGE_REASON: ssz.SszSchema<string> = ssz.textUpTo(limits.MAX_CHANGE_REASON_BYTES)
+export const SPARES: ssz.SszSchema<readonly number[]> = ssz.listOf(ssz.UINT32, MAX_SPARES)
+export const REQUEST: ssz.SszSchema<types.ChangeRequest> = ssz.container({
   change: ssz.converted(ssz.bytesUpTo(MAX_CHANGE_BYTES), changeBytes, changeIn),
   reason: CHANGE_REASON,
   expiresAt: ssz.SAFE_UINT64,
 })
 
-export const REGISTRARS: ssz.Schema<readonly number[]> = ssz.listOf(ssz.UINT8, MAX_REGISTRARS)
-export const CHANGES: ssz.Schema<types.Changes> = ssz.constant({
+export const REGISTRARS: ssz.SszSchema<readonly number[]> = ssz.listOf(ssz.UINT8, MAX_REGISTRARS)
+export const CHANGES: ssz.SszSchema<types.Changes> = ssz.constant({
   made: ssz.listOf(
     ssz.constant<types.MadeChange>({
       request: REQUEST,
@@ -98,13 +98,13 @@ export const CHANGES: ssz.Schema<types.Changes> = ssz.constant({
   unlistedStandstills: ssz.UINT32,
 })
 
-export const FLAG: ssz.Schema<true | undefined> = ssz.converted<true | undefined, boolean>(
+export const FLAG: ssz.SszSchema<true | undefined> = ssz.converted<true | undefined, boolean>(
   ssz.BOOLEAN,
   Boolean,
   (isSet) => isSet || undefined,
 )
 const TIME = ssz.optional(ssz.UINT64)
-export const COURSE: ssz.Schema<types.Course> = ssz.container({
+export const COURSE: ssz.SszSchema<types.Course> = ssz.container({
   awaitsOpening: FLAG,
   openedAt: TIME,
   closesAt: TIME,

@@ -2,7 +2,7 @@
  * Checks and reads a draft's companion. From protocol version 4 on, the companion travels in the draft's
  * transaction and stays in the record, so an election never exists without the companion that it names.
  */
-import { assert, present, remembered } from '../../base/index.ts'
+import { assert, present, memoize } from '../../base/index.ts'
 import {
   type Companion,
   decodeCompanion,
@@ -19,7 +19,7 @@ assert(
 )
 
 /** Maximum length of the reason why a companion is refused. The reason can quote the companion. */
-const MAX_FAULT_LENGTH = 256
+const MAX_ERROR_LENGTH = 256
 
 /** A draft that is about to be sent, with the text of the companion that its description names. */
 export interface AccompaniedDraft extends ElectionDraft {
@@ -43,8 +43,8 @@ export function draftBody(
  * Caches a function of a draft and its companion. The draft is the key, because all versions of an election's
  * record share the same draft object.
  */
-export function rememberedByDraft<V>(compute: (of: WithCompanion) => V): (of: WithCompanion) => V {
-  const valuesOf = remembered((_: ElectionDraft) => new Map<string | undefined, V>())
+export function memoizeByDraft<V>(compute: (of: WithCompanion) => V): (of: WithCompanion) => V {
+  const valuesOf = memoize((_: ElectionDraft) => new Map<string | undefined, V>())
   return (of) => {
     const values = valuesOf(of.draft)
     if (!values.has(of.companion)) values.set(of.companion, compute(of))
@@ -53,7 +53,7 @@ export function rememberedByDraft<V>(compute: (of: WithCompanion) => V): (of: Wi
 }
 
 /** Returns an election's rules, translations and time zone. Without a valid companion, all are missing. */
-export const companionOf: (election: WithCompanion) => Companion = rememberedByDraft(
+export const companionOf: (election: WithCompanion) => Companion = memoizeByDraft(
   ({ draft, companion }) => {
     const decoded = companion === undefined ? undefined : decodeCompanion(companion, draft)
     return decoded?.ok === true ? decoded.value : {}
@@ -61,14 +61,14 @@ export const companionOf: (election: WithCompanion) => Companion = rememberedByD
 )
 
 /** Describes why a companion, or the lack of one, does not fit a draft; undefined if it fits. */
-export const faultOfCompanion: (election: WithCompanion) => string | undefined = rememberedByDraft(
+export const companionError: (election: WithCompanion) => string | undefined = memoizeByDraft(
   ({ draft, companion }) => {
     if (companion === undefined) {
       const isNamed = splitDescription(draft.description).hash !== undefined
       return isNamed ? "the description's last line names a companion, but the draft has none" : undefined
     }
     const decoded = decodeCompanion(companion, draft)
-    return decoded.ok ? undefined : decoded.error.detail.slice(0, MAX_FAULT_LENGTH)
+    return decoded.ok ? undefined : decoded.error.detail.slice(0, MAX_ERROR_LENGTH)
   },
 )
 
@@ -77,5 +77,5 @@ export const faultOfCompanion: (election: WithCompanion) => string | undefined =
  * Blocks before protocol version 4 can hold such a draft.
  */
 export function lacksCompanion(election: WithCompanion): boolean {
-  return faultOfCompanion(election) !== undefined
+  return companionError(election) !== undefined
 }

@@ -2,7 +2,7 @@
  * Reads an election's times, voters and candidates as they are after all changes. Use these functions instead
  * of the times of the draft and the size of the roll.
  */
-import { remembered, toHex } from '../../base/index.ts'
+import { memoize, toHex } from '../../base/index.ts'
 import type { Provisions } from '../../election/rules/index.ts'
 import { DEFAULT_COUNT_MS, DEFAULT_RELEASE_MS } from '../limits.ts'
 import type { MadeChange, PendingChange, Withdrawal } from '../types/changes.ts'
@@ -113,7 +113,7 @@ export function supportersOf({ signers, retracted }: Omit<PendingChange, 'reques
   return signers.filter((signer) => !retracted.includes(signer))
 }
 
-const byCredential = remembered((changes: readonly MadeChange[]) => {
+const byCredential = memoize((changes: readonly MadeChange[]) => {
   const revoked = new Map<string, MadeChange>()
   const issued = new Map<string, MadeChange>()
   for (const made of changes) {
@@ -134,14 +134,14 @@ export function issueOf(election: WithChanges, spare: Uint8Array): MadeChange | 
   return byCredential(madeChanges(election)).issued.get(toHex(spare))
 }
 
-const setOf = remembered((places: readonly number[]) => new Set(places))
+const setOf = memoize((rollIndexes: readonly number[]) => new Set(rollIndexes))
 
-export function isUnusedSpare({ changes }: WithChanges, place: number): boolean {
-  return changes !== undefined && setOf(changes.unusedSpares).has(place)
+export function isUnusedSpare({ changes }: WithChanges, rollIndex: number): boolean {
+  return changes !== undefined && setOf(changes.unusedSpares).has(rollIndex)
 }
 
 /** For each credential of a changed voter, that voter's first credential and the one that is valid now. */
-const holders = remembered((changes: readonly MadeChange[]) => {
+const holders = memoize((changes: readonly MadeChange[]) => {
   const all = new Map<string, { readonly first: Uint8Array; current: Uint8Array | undefined }>()
   for (const { change } of changes.map(({ request }) => request)) {
     if (!('credential' in change)) continue

@@ -1,10 +1,10 @@
 /** Encodes the fields of a record about an election's end, and derives the record's `reason`. */
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_CAUSE_BYTES, MAX_UNSTRIKES, MAX_WITHDRAWALS } from '../limits.ts'
-import { blanksOf, type Cause, type CauseCode, cutReason, wordsOf } from '../reasons.ts'
+import { blanksOf, type Cause, type CauseCode, cutReason, causeSentence } from '../reasons.ts'
 import type {
-  Agreed,
-  Awaited,
+  MadeAct,
+  CountAwaits,
   Declaration,
   ElectionRecord,
   Ending,
@@ -16,7 +16,7 @@ import { CHANGE_REASON, FLAG, REGISTRARS, WITHDRAWAL_FIELDS } from './changes-ss
 import { LOTS } from './requests-ssz.ts'
 
 /** Each value is encoded as its index, so never reorder this list. */
-const AWAITED: readonly Awaited[] = [
+const AWAITED: readonly CountAwaits[] = [
   'voting',
   'ballots',
   'release',
@@ -31,9 +31,9 @@ const AWAITED: readonly Awaited[] = [
 const MAX_CAUSE_DEPTH = 4
 
 /** A cause is the JSON array of its code and its values, without blanks. */
-const CAUSE: ssz.Schema<Cause> = ssz.converted(ssz.textUpTo(MAX_CAUSE_BYTES), causeText, (text) => {
+const CAUSE: ssz.SszSchema<Cause> = ssz.converted(ssz.textUpTo(MAX_CAUSE_BYTES), causeText, (text) => {
   const cause = causeIn(parsed(text), MAX_CAUSE_DEPTH)
-  if (causeText(cause) !== text) throw new ssz.Unreadable('a cause is not in its canonical form')
+  if (causeText(cause) !== text) throw new ssz.SszDecodeError('a cause is not in its canonical form')
   return cause
 })
 
@@ -49,49 +49,49 @@ function parsed(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
-    throw new ssz.Unreadable('a cause is not JSON')
+    throw new ssz.SszDecodeError('a cause is not JSON')
   }
 }
 
 function causeIn(json: unknown, depth: number): Cause {
   const [code, ...values]: unknown[] = Array.isArray(json) && depth > 0 ? json : []
   if (typeof code !== 'string' || blanksOf(code)?.length !== values.length)
-    throw new ssz.Unreadable('an unknown cause')
+    throw new ssz.SszDecodeError('an unknown cause')
   const read = (value: unknown): Cause['values'][number] =>
     typeof value === 'string' ? value : [value].flat().map((part) => causeIn(part, depth - 1))
   return { code: code as CauseCode, values: values.map(read) }
 }
 
-const AGREED: ssz.Fields<Agreed> = { time: ssz.UINT64, signers: REGISTRARS }
+const AGREED: ssz.SszFields<MadeAct> = { time: ssz.UINT64, signers: REGISTRARS }
 const WITHDRAWAL = ssz.converted<Withdrawal, Omit<Withdrawal, 'kind'>>(
   ssz.container(WITHDRAWAL_FIELDS),
   (withdrawal) => withdrawal,
   (fields) => ({ kind: 'withdraw', ...fields }),
 )
 
-export const ENDING: ssz.Schema<Ending> = ssz.constant({
+export const ENDING: ssz.SszSchema<Ending> = ssz.constant({
   electorates: ssz.optional(ssz.UINT16),
   revision: ssz.UINT32,
   awaits: ssz.optional(ssz.oneOf('reason to wait', AWAITED)),
   calmAt: ssz.optional(ssz.UINT64),
-  release: ssz.optional(ssz.container<Agreed>(AGREED)),
+  release: ssz.optional(ssz.container<MadeAct>(AGREED)),
   count: ssz.optional(ssz.container({ begunAt: ssz.UINT64, failsAt: ssz.UINT64 })),
   unfinishedStrikes: ssz.optional(ssz.UINT32),
-  totals: ssz.optional(ssz.container<Agreed>(AGREED)),
+  totals: ssz.optional(ssz.container<MadeAct>(AGREED)),
   declaration: ssz.optional(ssz.container<Declaration>({ ...AGREED, lots: LOTS, reason: CHANGE_REASON })),
   failedIn: ssz.optional(ssz.oneOf('phase of a failed count', ['open', 'sorting', 'decrypting'] as const)),
   cause: ssz.optional(CAUSE),
   withdrawals: ssz.optional(ssz.listOf(WITHDRAWAL, MAX_WITHDRAWALS)),
 })
 
-export const RECONCILIATION: ssz.Schema<Reconciliation> = ssz.constant({
+export const RECONCILIATION: ssz.SszSchema<Reconciliation> = ssz.constant({
   struckWeight: ssz.BIG_UINT64,
   hasNoDeadline: FLAG,
   isAccepted: FLAG,
   sealed: ssz.optional(ssz.container({ ballots: ssz.UINT32, weight: ssz.BIG_UINT64 })),
 })
 
-export const UNSTRIKES: ssz.Schema<readonly MadeUnstrike[]> = ssz.listOf(
+export const UNSTRIKES: ssz.SszSchema<readonly MadeUnstrike[]> = ssz.listOf(
   ssz.container<MadeUnstrike>({ id: ssz.BYTES32, ...AGREED }),
   MAX_UNSTRIKES,
 )
@@ -101,7 +101,7 @@ type Ended = Pick<ElectionRecord, 'ending' | 'reason'>
 /** Words the cause of a record or an outline, if it has one. */
 export function withReason<T extends Ended>(record: T): T {
   const cause = record.ending?.cause
-  return cause === undefined ? record : { ...record, reason: cutReason(wordsOf(cause)) }
+  return cause === undefined ? record : { ...record, reason: cutReason(causeSentence(cause)) }
 }
 
 /** Reverses {@link withReason}. */

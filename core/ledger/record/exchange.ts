@@ -6,12 +6,12 @@
  */
 import { equalBytes, toHex } from '../../base/index.ts'
 import { type AnyElection, electionKey } from '../../election/index.ts'
-import { type Exchange, exchangeIn, isReserveOf } from '../../election/internal.ts'
+import { type ExchangeTerms, exchangeIn, isReserveOf } from '../../election/internal.ts'
 import { MAX_EXCHANGES } from '../limits.ts'
 import { applies, draftedAt } from '../protocol-version.ts'
 import type { Ceremony, ElectionDraft, ElectionRecord, Party } from '../types.ts'
 import { electionOf, electionWith } from './belenios-election.ts'
-import { structureFault, trusteesOf } from './trustees.ts'
+import { structureError, trusteesOf } from './trustees.ts'
 
 /**
  * Builds the Belenios election for a record once the key ceremony has ended. Returns undefined before then,
@@ -20,7 +20,7 @@ import { structureFault, trusteesOf } from './trustees.ts'
 export function preparedElection(record: ElectionRecord, ceremony: Ceremony): AnyElection | undefined {
   const { draft, phase } = record
   if (phase !== 'draft') return electionOf(record)
-  if (ceremony.step !== 'done' || structureFault(draft, ceremony) !== undefined) return undefined
+  if (ceremony.step !== 'done' || structureError(draft, ceremony) !== undefined) return undefined
   return electionWith(draft, electionKey(trusteesOf(draft, ceremony)))
 }
 
@@ -53,8 +53,8 @@ type Drafted = Pick<ElectionRecord, 'draft' | 'administrator' | 'safeguards'>
 export function countingExchanges<T extends { readonly record: Drafted }>(
   election: Drafted,
   numbered: readonly T[],
-): readonly (Exchange & { readonly found: T })[] {
-  const counting: (Exchange & { readonly found: T })[] = []
+): readonly (ExchangeTerms & { readonly found: T })[] {
+  const counting: (ExchangeTerms & { readonly found: T })[] = []
   for (const found of numbered.slice(0, MAX_EXCHANGES)) {
     // Stop at the first exchange that was drafted after the election. Otherwise the administrator could hide
     // exchanges behind a gap in the numbers, and fill the gap later.
@@ -79,7 +79,7 @@ export function isLastCounting(
   return countingExchanges(election, numbered).some(({ found }) => found === numbered.at(-1))
 }
 
-type Found = Exchange & { readonly found: { readonly record: Drafted } }
+type Found = ExchangeTerms & { readonly found: { readonly record: Drafted } }
 
 /**
  * Whether an exchange opens and closes at the same times as the exchanges with lower numbers. Without this
@@ -120,7 +120,7 @@ export function reserveFault(reserve: Times, first: Times): string | undefined {
  * have one exchange, followed by one reserve. All exchanges for the same voter weight must state the same
  * number of groups.
  */
-function isVacant(exchange: Exchange, earlier: readonly Exchange[]): boolean {
+function isVacant(exchange: ExchangeTerms, earlier: readonly ExchangeTerms[]): boolean {
   const ofWeight = earlier.filter(({ weight }) => weight === exchange.weight)
   if (ofWeight.some(({ groups }) => groups !== exchange.groups)) return false
   const ofGroup = ofWeight.filter(({ group }) => group === exchange.group)
@@ -134,8 +134,8 @@ function isVacant(exchange: Exchange, earlier: readonly Exchange[]): boolean {
  * could add voters. {@link countingExchanges} also compares exchanges with each other.
  */
 export function exchangeFault(exchange: Drafted, election: Drafted): string | undefined {
-  const fault = exchangeFaultInVersion3(exchange, election)
-  if (fault !== undefined) return fault
+  const error = exchangeErrorInVersion3(exchange, election)
+  if (error !== undefined) return error
   // If an exchange could be drafted after the election, the administrator could first see who has enrolled,
   // and then delay the roll.
   if (isDraftedAfter(exchange, election)) return 'it was drafted after the election'
@@ -147,7 +147,7 @@ export function exchangeFault(exchange: Drafted, election: Drafted): string | un
  * Runs the subset of the checks in {@link exchangeFault} that protocol version 3 requires. These checks must
  * never change.
  */
-export function exchangeFaultInVersion3(exchange: Drafted, election: Drafted): string | undefined {
+export function exchangeErrorInVersion3(exchange: Drafted, election: Drafted): string | undefined {
   const [own, other] = [exchange.draft, election.draft]
   if (exchangeIn(own.questions)?.election !== other.uuid) return 'it is no exchange for this election'
   if (!equalBytes(exchange.administrator, election.administrator)) return 'another administrator drafted it'

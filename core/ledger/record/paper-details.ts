@@ -21,10 +21,10 @@ import {
 } from '../limits.ts'
 import type { PaperDetails, PaperTotals } from '../types/paper.ts'
 import type { ElectionRecord } from '../types.ts'
-import { faultOfPiles, PILES, pileBytes } from './piles.ts'
+import { pilesError, PILES, pileBytes } from './piles.ts'
 
-export const COUNTS: ssz.Schema<Counts> = ssz.listOf(ssz.listOf(ssz.BIG_UINT64, MAX_CHOICES), MAX_QUESTIONS)
-export const PAPER_DETAILS: ssz.Schema<PaperDetails> = ssz.constant({
+export const COUNTS: ssz.SszSchema<Counts> = ssz.listOf(ssz.listOf(ssz.BIG_UINT64, MAX_CHOICES), MAX_QUESTIONS)
+export const PAPER_DETAILS: ssz.SszSchema<PaperDetails> = ssz.constant({
   weight: ssz.BIG_UINT64,
   invalid: ssz.listOf(ssz.BIG_UINT64, MAX_QUESTIONS),
   numbers: ssz.listOf(PILES, MAX_QUESTIONS),
@@ -40,23 +40,23 @@ export function areSameDetails(one: PaperDetails | undefined, other: PaperDetail
  * Describes the first fault in the details of these totals; undefined if there is none. The counts must have
  * the shape of the election's result.
  */
-export function faultOfDetails({ draft, roll }: ElectionRecord, totals: PaperTotals): string | undefined {
+export function detailsError({ draft, roll }: ElectionRecord, totals: PaperTotals): string | undefined {
   if (totals.details === undefined) return undefined
   const { questions } = draft
   const { weight, invalid, numbers } = totals.details
   if (invalid.length !== questions.length || numbers.length !== questions.length)
     return `the details need one row for each of the ${questions.length} questions`
   const ballots = BigInt(totals.ballots)
-  const most = roll?.isWeighted === true && ballots > 0n ? MAX_TOTAL_WEIGHT : ballots
-  if (weight < ballots || weight > most) return `${ballots} paper ballots cannot have a weight of ${weight}`
+  const max = roll?.isWeighted === true && ballots > 0n ? MAX_TOTAL_WEIGHT : ballots
+  if (weight < ballots || weight > max) return `${ballots} paper ballots cannot have a weight of ${weight}`
   const bytes = pileBytes(numbers.flat())
   if (bytes > MAX_PAPER_PILE_BYTES)
     return `the different rankings and grades take ${bytes} bytes, at most ${MAX_PAPER_PILE_BYTES}`
   for (const [i, question] of questions.entries()) {
     const piles = numbers[i]!
     if (piles.length > 0 && !isNumbers(question)) return `question ${i + 1} has no rankings or grades`
-    const fault = faultOfPiles(question, piles)
-    if (fault !== undefined) return `question ${i + 1}: ${fault}`
+    const error = pilesError(question, piles)
+    if (error !== undefined) return `question ${i + 1}: ${error}`
   }
   const at = unbalancedQuestion(questions, totals)
   if (at === undefined) return undefined

@@ -29,7 +29,7 @@ export function pileBytes(piles: readonly PaperPile[]): number {
 }
 
 /** Describes what is wrong with the form of a ranked or graded question's piles; undefined if nothing is. */
-export function faultOfPiles({ answers }: AnyQuestion, piles: readonly PaperPile[]): string | undefined {
+export function pilesError({ answers }: AnyQuestion, piles: readonly PaperPile[]): string | undefined {
   for (const [i, pile] of piles.entries()) {
     if (pile.numbers.length !== answers.length || !pile.numbers.every(isByte))
       return `each ballot needs ${answers.length} whole numbers from 0 to 255`
@@ -52,7 +52,7 @@ function comparePiles(one: PaperPile, other: PaperPile): number {
  * The piles of one question. Without piles, there are no bytes. Otherwise the first byte is the number of
  * answers, and each pile follows with its numbers and its little-endian count.
  */
-export const PILES: ssz.Schema<readonly PaperPile[]> = ssz.converted(
+export const PILES: ssz.SszSchema<readonly PaperPile[]> = ssz.converted(
   ssz.bytesUpTo(1 + MAX_PAPER_PILE_BYTES),
   encodePiles,
   decodePiles,
@@ -78,7 +78,7 @@ function decodePiles(bytes: Uint8Array): readonly PaperPile[] {
   if (answers === undefined) return []
   const size = answers + PILE_COUNT_BYTES
   const length = (bytes.length - 1) / size
-  if (length === 0 || !Number.isInteger(length)) throw new ssz.Unreadable('a pile of ballots is incomplete')
+  if (length === 0 || !Number.isInteger(length)) throw new ssz.SszDecodeError('a pile of ballots is incomplete')
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   return Array.from({ length }, (_, i) => {
     const at = 1 + i * size

@@ -15,7 +15,7 @@ import {
   concat,
   equalBytes,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   toHex,
@@ -120,7 +120,7 @@ export function verifyPoll(
   networkId: Uint8Array,
   id: string,
   records: readonly ElectionRecord[],
-): Result<PollNames, Refusal<'no-poll'>> {
+): Result<PollNames, CodedError<'no-poll'>> {
   const [first] = records
   if (first === undefined) return refuse('no-poll', `no poll has the id ${id}`)
   const names: string[] = []
@@ -139,10 +139,10 @@ export function verifyPoll(
         'not by its administrator',
     )
   const electorates = found.map((name) => name.slice(poll.length + SEPARATOR.length))
-  const fault = found.every((name) => name.startsWith(poll + SEPARATOR))
+  const error = found.every((name) => name.startsWith(poll + SEPARATOR))
     ? pollFault({ poll, electorates })
     : 'the names of its elections begin differently'
-  return fault === undefined ? ok({ poll, electorates }) : refuse('no-poll', `${id} is no poll: ${fault}`)
+  return error === undefined ? ok({ poll, electorates }) : refuse('no-poll', `${id} is no poll: ${error}`)
 }
 
 /**

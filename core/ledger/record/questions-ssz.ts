@@ -21,9 +21,9 @@ const TEXT = ssz.textUpTo(limits.MAX_TEXT_BYTES)
  * Maximum number of UTF-16 units in one piece of a question's JSON. Each unit takes at most three bytes of
  * UTF-8.
  */
-const PIECE_LENGTH: number = Math.floor(limits.MAX_TEXT_BYTES / 3)
+const CHUNK_LENGTH: number = Math.floor(limits.MAX_TEXT_BYTES / 3)
 
-const WRITTEN: ssz.Schema<Question> = ssz.container({
+const WRITTEN: ssz.SszSchema<Question> = ssz.container({
   question: TEXT,
   answers: ssz.listOf(TEXT, limits.MAX_ANSWERS),
   blank: ssz.BOOLEAN,
@@ -31,39 +31,39 @@ const WRITTEN: ssz.Schema<Question> = ssz.container({
   max: ssz.UINT16,
 })
 
-const QUESTION: ssz.Schema<AnyQuestion> = ssz.converted(WRITTEN, written, (found) => {
+const QUESTION: ssz.SszSchema<AnyQuestion> = ssz.converted(WRITTEN, written, (found) => {
   const { question, answers, blank, min, max } = found
   if (min !== 1 || max !== 0) return found
   const read = questionIn(answers.join(''))
   if (read === undefined || question !== '' || blank || !isSame(written(read).answers, answers))
-    throw new ssz.Unreadable('a question is not in its only form')
+    throw new ssz.SszDecodeError('a question is not in its only form')
   return read
 })
 
-export const QUESTIONS: ssz.Schema<readonly AnyQuestion[]> = ssz.listOf(QUESTION, limits.MAX_QUESTIONS)
+export const QUESTIONS: ssz.SszSchema<readonly AnyQuestion[]> = ssz.listOf(QUESTION, limits.MAX_QUESTIONS)
 
 function written(question: AnyQuestion): Question {
   if (!isLists(question) && !isNumbers(question)) return question
   return {
     question: '',
-    answers: piecesOf(anyQuestionsJson([question]).slice(1, -1)),
+    answers: chunksOf(anyQuestionsJson([question]).slice(1, -1)),
     blank: false,
     min: 1,
     max: 0,
   }
 }
 
-function piecesOf(text: string): readonly string[] {
-  const pieces: string[] = []
+function chunksOf(text: string): readonly string[] {
+  const chunks: string[] = []
   for (let from = 0; from < text.length; ) {
-    const end = from + PIECE_LENGTH
+    const end = from + CHUNK_LENGTH
     // Do not split a surrogate pair.
     const isCut = /[\ud800-\udbff]/.test(text.charAt(end - 1))
     const to = isCut ? end - 1 : end
-    pieces.push(text.slice(from, to))
+    chunks.push(text.slice(from, to))
     from = to
   }
-  return pieces
+  return chunks
 }
 
 function isSame(some: readonly string[], others: readonly string[]): boolean {

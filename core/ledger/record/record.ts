@@ -32,13 +32,13 @@ import { REQUESTS } from './requests-ssz.ts'
 import { REVIEW } from './review-ssz.ts'
 
 const TEXT = ssz.textUpTo(limits.MAX_TEXT_BYTES)
-const PARTIES: ssz.Schema<readonly Party[]> = ssz.listOf(
+const PARTIES: ssz.SszSchema<readonly Party[]> = ssz.listOf(
   ssz.container<Party>({ name: ssz.textUpTo(limits.MAX_NAME_BYTES), publicKey: ssz.BYTES32 }),
   limits.MAX_TRUSTEES,
 )
 
 /** The fields of a draft. Encode only drafts that `checkDraft` has accepted. */
-export const DRAFT_FIELDS: ssz.Fields<ElectionDraft> = {
+export const DRAFT_FIELDS: ssz.SszFields<ElectionDraft> = {
   uuid: ssz.textUpTo(limits.MAX_UUID_LENGTH),
   name: TEXT,
   description: ssz.textUpTo(limits.MAX_DESCRIPTION_BYTES),
@@ -53,11 +53,11 @@ export const DRAFT_FIELDS: ssz.Fields<ElectionDraft> = {
   opensAt: ssz.UINT64,
   closesAt: ssz.UINT64,
 }
-export const DRAFT: ssz.Schema<ElectionDraft> = ssz.constant(DRAFT_FIELDS)
-export const draftCodec: ssz.Codec<ElectionDraft> = ssz.codecOf(DRAFT, limits.MAX_DRAFT_BYTES)
+export const DRAFT: ssz.SszSchema<ElectionDraft> = ssz.constant(DRAFT_FIELDS)
+export const draftCodec: ssz.SszCodec<ElectionDraft> = ssz.codecOf(DRAFT, limits.MAX_DRAFT_BYTES)
 
 /** Paper totals without their details. A record has the details in its annex. */
-export const PAPER_TOTALS: ssz.Schema<PaperTotals> = ssz.container<Omit<PaperTotals, 'details'>>({
+export const PAPER_TOTALS: ssz.SszSchema<PaperTotals> = ssz.container<Omit<PaperTotals, 'details'>>({
   ballots: ssz.UINT32,
   counts: COUNTS,
 })
@@ -66,7 +66,7 @@ export const PAPER_TOTALS: ssz.Schema<PaperTotals> = ssz.container<Omit<PaperTot
 const PHASES: readonly Phase[] = ['draft', 'frozen', 'open', 'decrypting', 'tallied', 'abandoned', 'sorting']
 const SIGNERS = ssz.listOf(ssz.BYTES32, limits.MAX_REGISTRARS)
 
-const FIELDS: ssz.Fields<Omit<AnnexedRecord, LaterField>> = {
+const FIELDS: ssz.SszFields<Omit<AnnexedRecord, LaterField>> = {
   draft: DRAFT,
   administrator: ssz.BYTES32,
   phase: ssz.oneOf('phase', PHASES),
@@ -112,7 +112,7 @@ const FIELDS: ssz.Fields<Omit<AnnexedRecord, LaterField>> = {
   reason: ssz.optional(ssz.textUpTo(limits.MAX_REASON_BYTES)),
 }
 
-const PAPER: ssz.Schema<Paper> = ssz.container({
+const PAPER: ssz.SszSchema<Paper> = ssz.container({
   strikesRoot: ssz.BYTES32,
   lists: ssz.listOf(ssz.UINT32, limits.MAX_REGISTRARS),
   named: ssz.UINT32,
@@ -127,7 +127,7 @@ const PAPER: ssz.Schema<Paper> = ssz.container({
 
 /** Each kind of fault is encoded as its index, so never reorder this list. */
 const MIXING_FAULTS: readonly MixingFaultKind[] = ['silent', 'false-shuffle', 'false-decryption']
-const MIXING: ssz.Schema<Mixing> = ssz.container({
+const MIXING: ssz.SszSchema<Mixing> = ssz.container({
   numbersRoot: ssz.BYTES32,
   turn: ssz.UINT16,
   deadline: ssz.UINT64,
@@ -146,7 +146,7 @@ const MIXING: ssz.Schema<Mixing> = ssz.container({
   votes: ssz.optional(ssz.bytesUpTo(limits.MAX_VOTES_BYTES)),
 })
 
-const TICKETS: ssz.Schema<Tickets> = ssz.container({
+const TICKETS: ssz.SszSchema<Tickets> = ssz.container({
   entriesRoot: ssz.BYTES32,
   lists: ssz.listOf(ssz.UINT32, limits.MAX_REGISTRARS),
   named: ssz.UINT32,
@@ -176,9 +176,9 @@ const TICKETS: ssz.Schema<Tickets> = ssz.container({
   ),
 })
 
-export const FACTOR_PROOF: ssz.Schema<Uint8Array> = ssz.fixedBytes(FACTOR_PROOF_BYTES)
+export const FACTOR_PROOF: ssz.SszSchema<Uint8Array> = ssz.fixedBytes(FACTOR_PROOF_BYTES)
 const BY_REGISTRAR = ssz.listOf(ssz.UINT32, limits.MAX_REGISTRARS)
-const SAFEGUARDS: ssz.Schema<Safeguards> = ssz.container({
+const SAFEGUARDS: ssz.SszSchema<Safeguards> = ssz.container({
   draftedAt: ssz.UINT64,
   rollSteps: BY_REGISTRAR,
   signatureSteps: BY_REGISTRAR,
@@ -190,14 +190,14 @@ const SAFEGUARDS: ssz.Schema<Safeguards> = ssz.container({
   agreement: ssz.optional(ssz.container({ totals: PAPER_TOTALS, numbers: BY_REGISTRAR })),
 })
 
-const SCALAR: ssz.Schema<bigint> = ssz.converted(ssz.BYTES32, (scalar) => toBigEndian(scalar, 32), bigEndian)
-export const RETURN_KEY: ssz.Schema<ReturnKey> = ssz.constant<ReturnKey>({
+const SCALAR: ssz.SszSchema<bigint> = ssz.converted(ssz.BYTES32, (scalar) => toBigEndian(scalar, 32), bigEndian)
+export const RETURN_KEY: ssz.SszSchema<ReturnKey> = ssz.constant<ReturnKey>({
   coefficients: ssz.listOf(ssz.BYTES32, limits.MAX_TRUSTEES),
   ephemeral: ssz.BYTES32,
   shares: ssz.listOf(SCALAR, limits.MAX_TRUSTEES),
 })
 
-export const RECORD_FIELDS: ssz.Fields<AnnexedRecord> = {
+export const RECORD_FIELDS: ssz.SszFields<AnnexedRecord> = {
   ...FIELDS,
   paper: ssz.optional(PAPER),
   mixing: ssz.optional(MIXING),
@@ -241,7 +241,7 @@ export function fieldCount(record: Pick<AnnexedRecord, LaterField>): number {
 }
 
 interface Form {
-  readonly codec: ssz.Codec<AnnexedRecord>
+  readonly codec: ssz.SszCodec<AnnexedRecord>
   /**
    * The first byte of every record in this form. It identifies the form, because the SSZ encoding begins with
    * the draft's offset in little-endian order, and that equals the size of the form's fixed-size part.
@@ -252,11 +252,11 @@ interface Form {
 /** The possible encodings ("forms") of a record. Form n includes the first n of `LATER_FIELDS`. */
 const FORMS: readonly Form[] = [0, ...LATER_FIELDS.keys()].map((_, later) => {
   const fields = Object.entries(RECORD_FIELDS).slice(0, FIRST_FIELDS + later)
-  const schema: ssz.Schema<AnnexedRecord> = ssz.container(
-    Object.fromEntries(fields) as ssz.Fields<AnnexedRecord>,
+  const schema: ssz.SszSchema<AnnexedRecord> = ssz.container(
+    Object.fromEntries(fields) as ssz.SszFields<AnnexedRecord>,
   )
-  const { fixedEnd } = schema.type as ContainerType<ssz.Fields<never>>
-  const codec: ssz.Codec<AnnexedRecord> = ssz.codecOf(schema, limits.MAX_RECORD_BYTES)
+  const { fixedEnd } = schema.type as ContainerType<ssz.SszFields<never>>
+  const codec: ssz.SszCodec<AnnexedRecord> = ssz.codecOf(schema, limits.MAX_RECORD_BYTES)
   return { codec, firstByte: fixedEnd % 256 }
 })
 assert(
@@ -264,15 +264,15 @@ assert(
   'one byte tells the forms apart',
 )
 
-const codecFor = (record: AnnexedRecord): ssz.Codec<AnnexedRecord> =>
+const codecFor = (record: AnnexedRecord): ssz.SszCodec<AnnexedRecord> =>
   FORMS[fieldCount(record) - FIRST_FIELDS]!.codec
 
-export const encodeRecord: ssz.Encode<ElectionRecord> = (record) => {
+export const encodeRecord: ssz.SszEncode<ElectionRecord> = (record) => {
   const whole = annexed(record)
   return codecFor(whole).encode(whole)
 }
 
-export const decodeRecord: ssz.Decode<ElectionRecord> = (bytes) => {
+export const decodeRecord: ssz.SszDecode<ElectionRecord> = (bytes) => {
   const { codec } = FORMS.find(({ firstByte }) => firstByte === bytes[0]) ?? FORMS[0]!
   const record = codec.decode(bytes)
   if (!record.ok) return record

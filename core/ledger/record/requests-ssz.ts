@@ -1,5 +1,5 @@
 /** Encodes the registrars' acts and requests, and the field `requests` of a record. */
-import { concat, equalBytes, remembered, utf8 } from '../../base/index.ts'
+import { concat, equalBytes, memoize, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import * as limits from '../limits.ts'
@@ -14,17 +14,17 @@ const FIRST_NUMBER = 32
 /** The first byte of a declaration with `acceptsDifference`. */
 const ACCEPTING_NUMBER = 64
 
-export const LOTS: ssz.Schema<readonly types.Lot[]> = ssz.listOf(
+export const LOTS: ssz.SszSchema<readonly types.Lot[]> = ssz.listOf(
   ssz.container<types.Lot>({ question: ssz.UINT16, order: ssz.listOf(ssz.UINT16, limits.MAX_ANSWERS) }),
   limits.MAX_QUESTIONS,
 )
-const SEAT_CHANGE: ssz.Fields<Omit<types.SuccessionAct, 'kind'>> = {
+const SEAT_CHANGE: ssz.SszFields<Omit<types.SuccessionAct, 'kind'>> = {
   office: ssz.oneOf('office', ['administrator', 'registrar', 'trustee'] as const, 1),
   leaving: ssz.BYTES32,
   joining: ssz.BYTES32,
 }
 
-const bodyOf = <T extends object>(fields: ssz.Fields<Omit<T, 'kind'>>): ssz.Codec<object> =>
+const bodyOf = <T extends object>(fields: ssz.SszFields<Omit<T, 'kind'>>): ssz.SszCodec<object> =>
   ssz.codecOf(ssz.container<object>(fields), limits.MAX_TRANSACTION_BYTES)
 const VOTERS = ssz.listOf(ssz.BYTES32, limits.MAX_STRIKES)
 const STRIKE = bodyOf<types.Strike>({ voters: VOTERS, step: ssz.UINT32 })
@@ -32,7 +32,7 @@ const STRIKE = bodyOf<types.Strike>({ voters: VOTERS, step: ssz.UINT32 })
 type OtherKind = Exclude<types.Act, PlanChange>['kind']
 
 /** The body of each other act. The order gives the first byte, so never change it. */
-const BODIES: Readonly<Record<OtherKind, ssz.Codec<object>>> = {
+const BODIES: Readonly<Record<OtherKind, ssz.SszCodec<object>>> = {
   roll: bodyOf<types.RollAct>({ step: ssz.UINT32 }),
   strike: STRIKE,
   ticketStrike: STRIKE,
@@ -57,7 +57,7 @@ function actIn(bytes: Uint8Array): types.Act {
   const kind = acceptsDifference ? 'declare' : KINDS[(bytes[0] ?? 0) - FIRST_NUMBER]
   if (kind === undefined) return changeIn(bytes)
   const body = BODIES[kind].decode(bytes.slice(1))
-  if (!body.ok) throw new ssz.Unreadable(body.error.detail)
+  if (!body.ok) throw new ssz.SszDecodeError(body.error.detail)
   return { kind, ...body.value, ...(acceptsDifference && { acceptsDifference }) } as types.Act
 }
 
@@ -88,12 +88,12 @@ const WHOLE_ACT = ssz.converted<types.WholeAct, types.Act>(
   ACT,
   (act) => act,
   (act) => {
-    if (!isWholeAct(act)) throw new ssz.Unreadable(`the act "${act.kind}" does not wait in a record`)
+    if (!isWholeAct(act)) throw new ssz.SszDecodeError(`the act "${act.kind}" does not wait in a record`)
     return act
   },
 )
 
-export const WHOLE_REQUEST: ssz.Schema<types.Request> = ssz.container({
+export const WHOLE_REQUEST: ssz.SszSchema<types.Request> = ssz.container({
   parts: ssz.listOf(
     ssz.container<types.RequestPart>({ uuid: ssz.textUpTo(limits.MAX_UUID_LENGTH), act: ACT }),
     limits.MAX_REQUEST_PARTS,
@@ -104,11 +104,11 @@ export const WHOLE_REQUEST: ssz.Schema<types.Request> = ssz.container({
 const { encode } = ssz.codecOf(WHOLE_REQUEST, limits.MAX_TRANSACTION_BYTES)
 
 /** Computes the 32 bytes that identify a request in the records of all its elections. */
-export const requestId: (request: types.Request) => Uint8Array = remembered((request) =>
+export const requestId: (request: types.Request) => Uint8Array = memoize((request) =>
   sha256(concat(ID_DOMAIN, encode(request))),
 )
 
-export const REQUESTS: ssz.Schema<types.Requests> = ssz.constant({
+export const REQUESTS: ssz.SszSchema<types.Requests> = ssz.constant({
   waiting: ssz.listOf(
     ssz.constant<types.WaitingRequest>({
       id: ssz.BYTES32,

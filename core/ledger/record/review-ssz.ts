@@ -13,7 +13,7 @@ import {
 } from '../limits.ts'
 import type { Review, ReviewedWork, WorkOutcome } from '../types/mixing.ts'
 
-export const OUTCOME: ssz.Schema<WorkOutcome> = ssz.container({
+export const OUTCOME: ssz.SszSchema<WorkOutcome> = ssz.container({
   hash: ssz.BYTES32,
   length: ssz.UINT64,
   counts: ssz.listOf(ssz.listOf(ssz.BIG_UINT64, MAX_CHOICES), MAX_QUESTIONS),
@@ -23,7 +23,7 @@ export const OUTCOME: ssz.Schema<WorkOutcome> = ssz.container({
 /** Each kind is encoded as its index, so never reorder this list. */
 const KINDS: readonly ReviewedWork['kind'][] = ['tally', 'shuffle', 'decryption', 'result']
 
-export const WORK: ssz.Schema<ReviewedWork> = ssz.constant<ReviewedWork>({
+export const WORK: ssz.SszSchema<ReviewedWork> = ssz.constant<ReviewedWork>({
   kind: ssz.oneOf('kind of work', KINDS),
   owner: ssz.UINT16,
   step: ssz.UINT32,
@@ -39,7 +39,7 @@ export const WORK: ssz.Schema<ReviewedWork> = ssz.constant<ReviewedWork>({
   outcome: ssz.optional(OUTCOME),
 })
 
-export const REVIEW: ssz.Schema<Review> = ssz.container<Omit<Review, 'votes'>>({
+export const REVIEW: ssz.SszSchema<Review> = ssz.container<Omit<Review, 'votes'>>({
   arriving: ssz.listOf(WORK, MAX_TRUSTEES),
   waiting: ssz.listOf(WORK, MAX_TRUSTEES),
   accepted: ssz.listOf(WORK, 2 * MAX_TRUSTEES + 2),
@@ -53,5 +53,5 @@ export const REVIEW: ssz.Schema<Review> = ssz.container<Omit<Review, 'votes'>>({
   ),
 })
 
-export const workCodec: ssz.Codec<ReviewedWork> = ssz.codecOf(WORK, MAX_TRANSACTION_BYTES)
-export const outcomeCodec: ssz.Codec<WorkOutcome> = ssz.codecOf(OUTCOME, MAX_TRANSACTION_BYTES)
+export const workCodec: ssz.SszCodec<ReviewedWork> = ssz.codecOf(WORK, MAX_TRANSACTION_BYTES)
+export const outcomeCodec: ssz.SszCodec<WorkOutcome> = ssz.codecOf(OUTCOME, MAX_TRANSACTION_BYTES)

@@ -11,7 +11,7 @@
 import { bigEndian, concat, toHex, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { base58Digits, isUuid } from '../../election/index.ts'
-import type { PaperSeries, Series } from '../../election/rules/index.ts'
+import type { PaperSeries, ElectionSeries } from '../../election/rules/index.ts'
 import type { ElectionDraft } from '../types.ts'
 import { companionOf, type WithCompanion } from './companion.ts'
 
@@ -31,7 +31,7 @@ export type Officers = Pick<
 export interface Membership {
   readonly id: string
   readonly number: number
-  readonly series: Series
+  readonly series: ElectionSeries
 }
 
 /** Returns a text that is the same for two elections exactly if the same parties hold their offices. */
@@ -46,7 +46,7 @@ export function seriesId(
   networkId: Uint8Array,
   administrator: Uint8Array,
   officers: Officers,
-  series: Series,
+  series: ElectionSeries,
 ): string {
   const members = series.kind === 'papers' ? papersOf(series) : series.motions
   const facts = JSON.stringify([officersText(administrator, officers), series.name, series.nonce, members])
@@ -63,7 +63,7 @@ export function memberUuid(id: string, number: number): string {
 }
 
 /** Returns the uuids of all members that a series can have, by number. */
-export function memberUuids(id: string, series: Series): readonly string[] {
+export function memberUuids(id: string, series: ElectionSeries): readonly string[] {
   const length = series.kind === 'papers' ? series.papers.length : 1 + series.motions
   return Array.from({ length }, (_, number) => memberUuid(id, number))
 }

@@ -9,7 +9,7 @@
  *
  * A trustee that was left out of the ceremony has a place but no owner number.
  */
-import { assert, equalBytes, remembered, toHex, unwrap } from '../../base/index.ts'
+import { assert, equalBytes, memoize, toHex, unwrap } from '../../base/index.ts'
 import { type Point, pointToHex } from '../../crypto/index.ts'
 import * as belenios from '../../election/index.ts'
 import { type Cause, causeOf } from '../reasons.ts'
@@ -45,8 +45,8 @@ export function placeOfOwner(draft: ElectionDraft, ceremony: Ceremony, owner: nu
   return member.place
 }
 
-const readCertificate = remembered((bytes: Uint8Array) => unwrap(belenios.decodeTrusteeCertificate(bytes)))
-const readPolynomial = remembered((bytes: Uint8Array) => unwrap(belenios.decodePublicPolynomial(bytes)))
+const readCertificate = memoize((bytes: Uint8Array) => unwrap(belenios.decodeTrusteeCertificate(bytes)))
+const readPolynomial = memoize((bytes: Uint8Array) => unwrap(belenios.decodePublicPolynomial(bytes)))
 
 /** Decodes a member's certificate without verifying it; the ledger verified it on arrival. */
 export function certificateOf({ certificate }: CeremonyMember): belenios.TrusteeCertificate {
@@ -96,7 +96,7 @@ function thresholdItem({ trusteeThreshold }: ElectionDraft, { members }: Ceremon
  * Returns the reason why the trustees' keys cannot be combined, or undefined if they can. Keys that are each
  * valid can fail this check only if trustees collude. The key ceremony must have ended.
  */
-export function structureFault(draft: ElectionDraft, ceremony: Ceremony): Cause | undefined {
+export function structureError(draft: ElectionDraft, ceremony: Ceremony): Cause | undefined {
   const trustees = trusteesOf(draft, ceremony)
   const owners = new Map<string, number>()
   // With threshold 1, all members have the same key, because each of them can decrypt alone.

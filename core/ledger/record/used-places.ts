@@ -6,21 +6,21 @@
 import { toHex, utf8 } from '../../base/index.ts'
 import { choiceCount } from '../../election/index.ts'
 import type { ElectionRecord } from '../types.ts'
-import { rememberedByDraft, type WithCompanion } from './companion.ts'
+import { memoizeByDraft, type WithCompanion } from './companion.ts'
 import { draftCodec } from './record.ts'
 import { allTrustees } from './trustees.ts'
 
 /** The parts of a record that decide its size. */
-export type Sized = WithCompanion & Pick<ElectionRecord, 'pieces'>
+export type SizedRecord = WithCompanion & Pick<ElectionRecord, 'pieces'>
 
 /**
  * Measures an election in places: one, and more for files and a large draft, companion, tally or ceremony.
  */
-export function placesOf(election: Sized): number {
-  return placesInMemory(election) + (election.pieces?.own ?? 0)
+export function quotaCostOf(election: SizedRecord): number {
+  return memoryCostOf(election) + (election.pieces?.own ?? 0)
 }
 
-const placesInMemory = rememberedByDraft(({ draft, companion }) => {
+const memoryCostOf = memoizeByDraft(({ draft, companion }) => {
   const bytes = draftCodec.encode(draft).length + utf8(companion ?? '').length
   const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)
   const coefficients = draft.trustees.length * draft.trusteeThreshold
@@ -32,13 +32,13 @@ const placesInMemory = rememberedByDraft(({ draft, companion }) => {
  * Maps each administrator's key, in hexadecimal, to the total size in places of all the elections that it has
  * ever drafted.
  */
-export type UsedPlaces = ReadonlyMap<string, number>
+export type QuotaUsage = ReadonlyMap<string, number>
 
 /** Adds the size of a new election to its administrator's total. */
-export function withPlacesOf(
-  used: UsedPlaces,
+export function withQuotaUsed(
+  used: QuotaUsage,
   { administrator, places }: { readonly administrator: Uint8Array; readonly places: number },
-): UsedPlaces {
+): QuotaUsage {
   const key = toHex(administrator)
   return new Map(used).set(key, (used.get(key) ?? 0) + places)
 }

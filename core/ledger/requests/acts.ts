@@ -4,7 +4,7 @@
  */
 import { equalBytes, unreachable } from '../../base/index.ts'
 import { exchangeIn } from '../../election/internal.ts'
-import { faultOfChange, faultOfStatus } from '../changes/allowed.ts'
+import { faultOfChange, statusError } from '../changes/allowed.ts'
 import { MAX_SUCCESSIONS, MAX_TOTALS_MS } from '../limits.ts'
 import { agreedTotals, areSameTotals, faultOfTotals } from '../paper/paper-totals.ts'
 import { hasUncertainBallots } from '../paper/uncertain.ts'
@@ -28,17 +28,17 @@ import type {
   SuccessionAct,
 } from '../types.ts'
 import { releaseFigures, resultFigures } from './figures.ts'
-import { faultOfUnstrike } from './unstrike.ts'
+import { unstrikeError } from './unstrike.ts'
 
 const NO_PAPER = 'the draft says that there are no paper ballots'
 const NO_TOTALS = 'the registrars must first agree on the paper totals'
 
 /** Describes why an act cannot be made in this election at `time`; undefined if its record allows it. */
-export function faultOfAct(record: ElectionRecord, act: Act, time: number): string | undefined {
+export function actError(record: ElectionRecord, act: Act, time: number): string | undefined {
   if (act.kind !== 'succeed' && !applies('requests', record))
     return 'the election was drafted before protocol version 5'
   if (isPlanChange(act)) return faultOfChange(record, act, time)
-  const late = faultOfStatus(record, act.kind, time)
+  const late = statusError(record, act.kind, time)
   if (late !== undefined) return late
   switch (act.kind) {
     case 'roll':
@@ -47,21 +47,21 @@ export function faultOfAct(record: ElectionRecord, act: Act, time: number): stri
     case 'ticketStrike':
       return provisionsOf(record).paper === false ? NO_PAPER : undefined
     case 'unstrike':
-      return faultOfUnstrike(record, act)
+      return unstrikeError(record, act)
     case 'totals':
-      return faultOfNewTotals(record, act.totals, time)
+      return newTotalsError(record, act.totals, time)
     case 'release':
-      return faultOfRelease(record, act.figures)
+      return releaseError(record, act.figures)
     case 'declare':
-      return faultOfDeclaration(record, act)
+      return declarationError(record, act)
     case 'succeed':
-      return faultOfSeatChange(record, act)
+      return seatChangeError(record, act)
     default:
       return unreachable(act)
   }
 }
 
-function faultOfNewTotals(record: ElectionRecord, totals: PaperTotals, time: number): string | undefined {
+function newTotalsError(record: ElectionRecord, totals: PaperTotals, time: number): string | undefined {
   if (provisionsOf(record).paper === false) return NO_PAPER
   const { awaits, count } = record.ending!
   if (awaits === 'voting')
@@ -73,7 +73,7 @@ function faultOfNewTotals(record: ElectionRecord, totals: PaperTotals, time: num
   return faultOfTotals(record, totals)
 }
 
-function faultOfRelease(record: ElectionRecord, figures: Uint8Array): string | undefined {
+function releaseError(record: ElectionRecord, figures: Uint8Array): string | undefined {
   if (record.ending?.release !== undefined) return 'the count is released already'
   if (fatalShortage(record) !== undefined)
     return `a count needs ${provisionsOf(record).leastBallots} ballots to keep them secret, and the election has ${record.voted}`
@@ -89,7 +89,7 @@ export function lacksTotals(record: ElectionRecord): boolean {
   return hasPaper && agreedTotals(record) === undefined
 }
 
-function faultOfDeclaration(record: ElectionRecord, act: DeclarationAct): string | undefined {
+function declarationError(record: ElectionRecord, act: DeclarationAct): string | undefined {
   const { figures, lots } = act
   if (act.acceptsDifference && !applies('reconciliation', record))
     return 'the election was drafted before protocol version 6, so its declaration cannot name a difference'
@@ -111,7 +111,7 @@ export function seatHolders(record: ElectionRecord, office: ElectionOffice): rea
   return office === 'registrar' ? draft.registrars : allTrustees(draft).map(({ publicKey }) => publicKey)
 }
 
-function faultOfSeatChange(
+function seatChangeError(
   record: ElectionRecord,
   { office, leaving, joining }: SuccessionAct,
 ): string | undefined {
@@ -129,7 +129,7 @@ function faultOfSeatChange(
  * Describes why one request cannot name exactly these elections; undefined if it can. `find` must know all of
  * them, and the other members of their poll or series.
  */
-export function faultOfScope(parts: readonly RequestPart[], find: FindRecord): string | undefined {
+export function scopeError(parts: readonly RequestPart[], find: FindRecord): string | undefined {
   const [first] = parts
   if (first === undefined) return 'the request names no election'
   const { act } = first
@@ -148,20 +148,20 @@ export function faultOfScope(parts: readonly RequestPart[], find: FindRecord): s
   if (act.kind !== 'withdraw' && act.kind !== 'declare' && !isVoiding) return undefined
   const electorates = electoratesOf(lead, find)
   return (
-    faultOfWholePoll(parts, electorates, find) ?? (isVoiding ? faultOfVoidedPoll(electorates) : undefined)
+    wholePollError(parts, electorates, find) ?? (isVoiding ? voidedPollError(electorates) : undefined)
   )
 }
 
-function faultOfVoidedPoll(electorates: readonly ElectionRecord[]): string | undefined {
-  const standing = electorates.filter((one) => !isVoid(one))
-  if (!standing.every(hasResult)) return 'a result can be voided only when all electorates are counted'
-  return standing.length === 0 || standing.some(hasUncertainBallots)
+function voidedPollError(electorates: readonly ElectionRecord[]): string | undefined {
+  const remaining = electorates.filter((one) => !isVoid(one))
+  if (!remaining.every(hasResult)) return 'a result can be voided only when all electorates are counted'
+  return remaining.length === 0 || remaining.some(hasUncertainBallots)
     ? undefined
     : 'the ballots are counted, and none of them is uncertain'
 }
 
 /** A poll's verdict needs the same candidates and lots in all its electorates. */
-function faultOfWholePoll(
+function wholePollError(
   parts: readonly RequestPart[],
   electorates: readonly ElectionRecord[],
   find: FindRecord,

@@ -18,9 +18,9 @@
 import { equalBytes, ok, refuse, toHex, unreachable } from '../../base/index.ts'
 import { isVoterChange } from '../changes/allowed.ts'
 import { withMade } from '../changes/effects.ts'
-import { faultOfReason, mostActsOf } from '../changes/requests.ts'
-import { faultOfCredentials } from '../changes/spares.ts'
-import { upgraded } from '../drafts/safeguards.ts'
+import { reasonError, maxActsOf } from '../changes/requests.ts'
+import { credentialsError } from '../changes/spares.ts'
+import { upgradeSafeguards } from '../drafts/safeguards.ts'
 import * as limits from '../limits.ts'
 import { struckBallots, withdrawnBallot } from '../paper/paper.ts'
 import { withAgreedTotals } from '../paper/paper-totals.ts'
@@ -32,27 +32,27 @@ import { administratorOf, everSeatOf, seatOf, successionsOf } from '../record/re
 import { isStrike, isWholeAct, needsReason, requestId } from '../record/requests-ssz.ts'
 import { hasEnded, statusOf } from '../record/status.ts'
 import { withoutSignature } from '../roll/roll-signature.ts'
-import { asLive, countingBallots, type ElectionEntry, type Find, recordsIn } from '../state/election-state.ts'
+import { asLive, countingBallots, type ElectionEntry, type FindElection, recordsIn } from '../state/election-state.ts'
 import { declared } from '../state/life.ts'
 import { vacantSeats } from '../state/offices.ts'
 import type { State } from '../state/state.ts'
 import { changesOf, requestsOf, withChanges, withEnding, withRequests } from '../state/update.ts'
 import type { Decoded } from '../transactions/decoded.ts'
 import {
-  type Applying,
-  type Checking,
-  capped,
+  type ApplyContext,
+  type CheckContext,
+  cappedCost,
   checkNotRemoved,
-  type Kind,
+  type KindRules,
   strikePoints,
 } from '../transactions/kind.ts'
 import { checkStep } from '../transactions/steps.ts'
 import type { Checked, RejectionCode, TransactionOf } from '../transactions/transaction.ts'
 import type { Act, ElectionRecord, Request, WaitingRequest, WholeAct } from '../types.ts'
-import { faultOfAct, faultOfScope } from './acts.ts'
+import { actError, scopeError } from './acts.ts'
 import { applyStrikes, checkStrikes } from './strikes.ts'
-import { faultOfSuccessor, isStandIn, withSuccessor } from './succession.ts'
-import { faultOfUnstruck, withUnstruck } from './unstrike.ts'
+import { successorError, isStandIn, withSuccessor } from './succession.ts'
+import { unstruckError, withUnstruck } from './unstrike.ts'
 import {
   isSpent,
   missingSignatures,
@@ -65,7 +65,7 @@ import {
 
 type Signature = TransactionOf<'request'>
 
-export const SIGNED_REQUEST: Kind<'request'> = {
+export const SIGNED_REQUEST: KindRules<'request'> = {
   since: 5,
   phases: 'none',
   check: checkRequest,
@@ -73,7 +73,7 @@ export const SIGNED_REQUEST: Kind<'request'> = {
   proofs: 'none',
   apply: applyRequest,
   withdraws: withdrawnBallots,
-  cost: ({ request }) => capped(request.parts.reduce((sum, { act }) => sum + pointsOf(act), 0)),
+  cost: ({ request }) => cappedCost(request.parts.reduce((sum, { act }) => sum + pointsOf(act), 0)),
 }
 
 /** The work of storing one more election's record, in the unit of `MAX_BLOCK_POINTS`. */
@@ -86,7 +86,7 @@ function pointsOf(act: Act): number {
   return 'credential' in act ? strikePoints([act.credential]) : PART_POINTS
 }
 
-function withdrawnBallots(find: Find, { request }: Signature): readonly Uint8Array[] {
+function withdrawnBallots(find: FindElection, { request }: Signature): readonly Uint8Array[] {
   return request.parts.flatMap(({ uuid, act }) => {
     const entry = find(uuid)
     if (entry === undefined || hasEnded(entry.record)) return []
@@ -107,9 +107,9 @@ interface Part<A extends Act = Act> {
 }
 
 /** Returns the named elections without expired requests and without the signatures of removed keys [R3]. */
-function partsOf({ request, registrar }: Signature, at: Checking): readonly Part[] {
+function partsOf({ request, registrar }: Signature, at: CheckContext): readonly Part[] {
   return request.parts.map(({ uuid, act }) => {
-    const found = withoutExpired(upgraded(at.find(uuid)!, at), at.time)
+    const found = withoutExpired(upgradeSafeguards(at.find(uuid)!, at), at.time)
     const removed = vacantSeats(at.state, found.record)
     const election = withVoidSeats(found, removed)
     const vacant = applies('vacantSeats', at) ? removed : []
@@ -126,7 +126,7 @@ function standsIn(parts: readonly Part[], { registrar }: Signature): boolean {
 
 // ---- checks -----------------------------------------------------------------------------------------------
 
-function checkRequest(state: State, signature: Signature, at: Checking): Checked {
+function checkRequest(state: State, signature: Signature, at: CheckContext): Checked {
   const { registrar, request } = signature
   const unknown = request.parts.find(({ uuid }) => at.find(uuid) === undefined)
   if (unknown !== undefined) return refuse('unknown-election', `no election ${unknown.uuid}`)
@@ -138,8 +138,8 @@ function checkRequest(state: State, signature: Signature, at: Checking): Checked
     return refuse('unknown-registrar', `the election has no registrar with the key ${toHex(registrar)}`)
   const inOffice = checkNotRemoved(state, office, registrar)
   if (!inOffice.ok) return inOffice
-  const fault = faultOfForm(request, at.time)
-  if (fault !== undefined) return refuse('change-invalid', fault)
+  const error = formError(request, at.time)
+  if (error !== undefined) return refuse('change-invalid', error)
   const parts = partsOf(signature, at)
   const { election, act } = parts[0]!
   // A signature can be retracted even if its act has become impossible.
@@ -152,7 +152,7 @@ function checkRequest(state: State, signature: Signature, at: Checking): Checked
     : checkSignature(parts, signature)
 }
 
-function isByAdministrator(signature: Signature, at: Checking): boolean {
+function isByAdministrator(signature: Signature, at: CheckContext): boolean {
   // The comparison of keys comes first, so that a stranger's request costs little.
   const isNamed = signature.request.parts.every(({ uuid }) =>
     equalBytes(administratorOf(at.find(uuid)!.record), signature.registrar),
@@ -160,10 +160,10 @@ function isByAdministrator(signature: Signature, at: Checking): boolean {
   return isNamed && standsIn(partsOf(signature, at), signature)
 }
 
-function faultOfForm({ parts, reason, expiresAt }: Request, time: number): string | undefined {
+function formError({ parts, reason, expiresAt }: Request, time: number): string | undefined {
   if (time >= expiresAt) return 'the request has expired; make a new one'
   if (expiresAt > time + limits.MAX_REQUEST_MS) return 'the request must expire within four days'
-  return reason === '' && !parts.some(({ act }) => needsReason(act)) ? undefined : faultOfReason(reason)
+  return reason === '' && !parts.some(({ act }) => needsReason(act)) ? undefined : reasonError(reason)
 }
 
 /** The code with which each act is refused, if it is not `change-invalid`. */
@@ -175,21 +175,21 @@ const CODES: Partial<Record<Act['kind'], RejectionCode>> = {
 }
 
 /** Checks that the act can be made in all named elections [R2]. */
-function checkPossible(parts: readonly Part[], request: Request, at: Checking): Checked {
-  const misplaced = faultOfScope(request.parts, recordsIn(at.find))
+function checkPossible(parts: readonly Part[], request: Request, at: CheckContext): Checked {
+  const misplaced = scopeError(request.parts, recordsIn(at.find))
   if (misplaced !== undefined) return refuse('change-invalid', misplaced)
   for (const { election, act } of parts) {
     const { record } = election
-    const fault =
+    const error =
       (applies('completePolls', record) && awaitsItsPoll(record) ? INCOMPLETE_POLL : undefined) ??
-      faultOfAct(record, act, at.time) ??
-      (isVoterChange(act) ? faultOfCredentials(asLive(election), act) : undefined) ??
-      (act.kind === 'unstrike' ? faultOfUnstruck(asLive(election), act) : undefined) ??
-      (act.kind === 'succeed' ? faultOfSuccessor(at.state, record, act) : undefined)
-    if (fault !== undefined)
+      actError(record, act, at.time) ??
+      (isVoterChange(act) ? credentialsError(asLive(election), act) : undefined) ??
+      (act.kind === 'unstrike' ? unstruckError(asLive(election), act) : undefined) ??
+      (act.kind === 'succeed' ? successorError(at.state, record, act) : undefined)
+    if (error !== undefined)
       return refuse(
         CODES[act.kind] ?? 'change-invalid',
-        parts.length > 1 ? `election ${record.draft.uuid}: ${fault}` : fault,
+        parts.length > 1 ? `election ${record.draft.uuid}: ${error}` : error,
       )
   }
   return ok(undefined)
@@ -206,8 +206,8 @@ function checkRollRetraction(
     signers.some((key) => equalBytes(key, signature.registrar)),
   )
   if (!hasSigned) return refuse('roll-invalid', 'this registrar has no signature to retract')
-  const fault = faultOfActs(election.record, seat, 'roll')
-  if (fault !== undefined) return refuse('roll-invalid', fault)
+  const error = actsError(election.record, seat, 'roll')
+  if (error !== undefined) return refuse('roll-invalid', error)
   return checkStep(act, election.record.safeguards!.signatureSteps[seat]!)
 }
 
@@ -231,10 +231,10 @@ function checkSignature(parts: readonly Part[], { request, registrar }: Signatur
     const waiting = waitingRequest(record, id)
     if (waiting?.signers.includes(seat))
       return refuse('already-signed', 'this registrar has signed this request before')
-    const fault =
-      (seat < 0 ? undefined : faultOfActs(record, seat, act.kind)) ??
-      (waiting === undefined ? faultOfRoom(record, act, registrar) : undefined)
-    if (fault !== undefined) return refuse('change-invalid', fault)
+    const error =
+      (seat < 0 ? undefined : actsError(record, seat, act.kind)) ??
+      (waiting === undefined ? roomError(record, act, registrar) : undefined)
+    if (error !== undefined) return refuse('change-invalid', error)
   }
   return ok(undefined)
 }
@@ -242,32 +242,32 @@ function checkSignature(parts: readonly Part[], { request, registrar }: Signatur
 const ENDING_ACTS: readonly Act['kind'][] = ['cancel', 'unstrike', 'totals', 'release', 'declare', 'succeed']
 
 /** Limits the signatures of each seat's holder. Room is kept for the acts that end an election. */
-function faultOfActs(record: ElectionRecord, seat: number, kind: Act['kind']): string | undefined {
+function actsError(record: ElectionRecord, seat: number, kind: Act['kind']): string | undefined {
   const earlier = successionsOf(record).filter(
     (one) => one.office === 'registrar' && everSeatOf(record, one.leaving) === seat,
   )
-  const own = mostActsOf(record) + (ENDING_ACTS.includes(kind) ? limits.MAX_ENDING_ACTS : 0)
-  const most = own + earlier.length * (mostActsOf(record) + 2 * limits.MAX_ENDING_ACTS)
-  return changesOf(record).acts[seat]! < most
+  const own = maxActsOf(record) + (ENDING_ACTS.includes(kind) ? limits.MAX_ENDING_ACTS : 0)
+  const max = own + earlier.length * (maxActsOf(record) + 2 * limits.MAX_ENDING_ACTS)
+  return changesOf(record).acts[seat]! < max
     ? undefined
     : `this registrar has signed or retracted ${own} requests`
 }
 
 /** Limits each asker separately, so that none can use up the room of the others. */
-function faultOfRoom(record: ElectionRecord, act: Act, asker: Uint8Array): string | undefined {
+function roomError(record: ElectionRecord, act: Act, asker: Uint8Array): string | undefined {
   const isAboutVoter = isVoterChange(act)
   const alike = requestsOf(record).waiting.filter(
     (one) => equalBytes(one.asker, asker) && isVoterChange(one.act) === isAboutVoter,
   )
-  const most = isAboutVoter ? limits.MAX_PENDING_REQUESTS : limits.MAX_OTHER_REQUESTS
-  return alike.length < most
+  const max = isAboutVoter ? limits.MAX_PENDING_REQUESTS : limits.MAX_OTHER_REQUESTS
+  return alike.length < max
     ? undefined
-    : `this registrar has ${most} such requests that are neither made nor expired; another one must ask`
+    : `this registrar has ${max} such requests that are neither made nor expired; another one must ask`
 }
 
 // ---- effects ----------------------------------------------------------------------------------------------
 
-function applyRequest(state: State, signature: Signature, block: Applying, { hash }: Decoded): State {
+function applyRequest(state: State, signature: Signature, block: ApplyContext, { hash }: Decoded): State {
   const parts = partsOf(signature, block)
   const { election, act, seat } = parts[0]!
   if (isStrike(act)) block.touch(applyStrikes(asLive(election), act, signature, hash, block))
@@ -278,7 +278,7 @@ function applyRequest(state: State, signature: Signature, block: Applying, { has
 }
 
 /** Once a member is cancelled, the others must be released anew, because it may get a copy that votes later. */
-function dropReleasesBeside({ draft }: ElectionRecord, { find, touch }: Applying): void {
+function dropReleasesBeside({ draft }: ElectionRecord, { find, touch }: ApplyContext): void {
   const { record } = find(draft.uuid)!
   if (statusOf(record) !== 'cancelled') return
   for (const other of countedWith(record, recordsIn(find)))
@@ -296,7 +296,7 @@ function withAct(election: ElectionEntry, seat: number): ElectionEntry {
 function withSignature(
   parts: readonly Part<WholeAct>[],
   signature: Signature,
-  block: Applying,
+  block: ApplyContext,
 ): readonly ElectionEntry[] {
   const noted = parts.map((part) => ({
     election: withAct(part.election, part.seat),
@@ -347,7 +347,7 @@ function entryAfter(
   return seat < 0 ? before : { ...before, signers: [...before.signers, seat] }
 }
 
-function withEffect(election: ElectionEntry, made: WaitingRequest, block: Applying): ElectionEntry {
+function withEffect(election: ElectionEntry, made: WaitingRequest, block: ApplyContext): ElectionEntry {
   const { act, reason, expiresAt } = made
   const agreed = { time: block.time, signers: supportersOf(made) }
   if (isPlanChange(act)) return withMade(election, { change: act, reason, expiresAt }, agreed.signers, block)

@@ -3,7 +3,7 @@ import { refuse } from '../../base/index.ts'
 import { compareCredentials } from '../../election/index.ts'
 import { MAX_STRIKE_RETRACTIONS, MAX_STRIKES } from '../limits.ts'
 import { applyStrike, checkStrike } from '../paper/paper.ts'
-import type { Striker } from '../paper/waiting-strikes.ts'
+import type { StrikeSigner } from '../paper/waiting-strikes.ts'
 import { applies } from '../protocol-version.ts'
 import { madeStrikes } from '../record/course.ts'
 import { seatOf } from '../record/registrars.ts'
@@ -11,14 +11,14 @@ import type { ElectionState } from '../state/election-state.ts'
 import { vacantSeats } from '../state/offices.ts'
 import { requestsOf, revised, withRequests } from '../state/update.ts'
 import { applyTickets, checkTickets } from '../tickets/tickets.ts'
-import type { Applying, Checking } from '../transactions/kind.ts'
+import type { ApplyContext, CheckContext } from '../transactions/kind.ts'
 import { checkStep } from '../transactions/steps.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionRecord, Strike } from '../types.ts'
 
 type Signature = TransactionOf<'request'>
 
-function strikerOf({ record }: ElectionState, { registrar, isRetraction }: Signature, at: Checking): Striker {
+function strikerOf({ record }: ElectionState, { registrar, isRetraction }: Signature, at: CheckContext): StrikeSigner {
   return {
     seat: seatOf(record, registrar),
     isRetraction,
@@ -31,7 +31,7 @@ export function checkStrikes(
   election: ElectionState,
   act: Strike,
   signature: Signature,
-  at: Checking,
+  at: CheckContext,
 ): Checked {
   const by = strikerOf(election, signature, at)
   const stepped = checkStep(act, requestsOf(election.record).strikeSteps[by.seat]!)
@@ -58,7 +58,7 @@ export function applyStrikes(
   act: Strike,
   signature: Signature,
   id: Uint8Array,
-  block: Applying,
+  block: ApplyContext,
 ): ElectionState {
   const by = strikerOf(election, signature, block)
   const next =

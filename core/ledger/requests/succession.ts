@@ -21,8 +21,8 @@ import { type Amended, holdersOf } from '../state/amendments.ts'
 import type { ElectionEntry } from '../state/election-state.ts'
 import { decidedOffices, hasLeft, replacementOf } from '../state/offices.ts'
 import { removeChunks, withRequests } from '../state/update.ts'
-import type { Applying } from '../transactions/kind.ts'
-import type { Act, Agreed, ElectionRecord, Party, SuccessionAct } from '../types.ts'
+import type { ApplyContext } from '../transactions/kind.ts'
+import type { Act, MadeAct, ElectionRecord, Party, SuccessionAct } from '../types.ts'
 import { withoutSeat } from './waiting.ts'
 
 function successorIn(network: Amended, { office, leaving, joining }: SuccessionAct): Party | undefined {
@@ -35,7 +35,7 @@ function successorIn(network: Amended, { office, leaving, joining }: SuccessionA
 }
 
 /** Describes why the validators' decisions do not allow a succession; undefined if they do. */
-export function faultOfSuccessor(
+export function successorError(
   network: Amended,
   record: ElectionRecord,
   act: SuccessionAct,
@@ -68,8 +68,8 @@ export function isStandIn(
 export function withSuccessor(
   election: ElectionEntry,
   act: SuccessionAct,
-  agreed: Agreed,
-  { state, log }: Applying,
+  agreed: MadeAct,
+  { state, log }: ApplyContext,
 ): ElectionEntry {
   const { office, leaving, joining } = act
   const succession = { office, leaving, joining, name: successorIn(state, act)!.name, ...agreed }
@@ -78,7 +78,7 @@ export function withSuccessor(
 }
 
 /** Drops all that a registrar has begun, so that none of it counts for the successor. */
-function withoutRegistrar(before: ElectionEntry, registrar: Uint8Array, log: Applying['log']): ElectionEntry {
+function withoutRegistrar(before: ElectionEntry, registrar: Uint8Array, log: ApplyContext['log']): ElectionEntry {
   const election = withoutSeat(withoutSignature(before, registrar), seatOf(before.record, registrar))
   const own = election.rolls.find((roll) => equalBytes(roll.registrar, registrar))
   if (own !== undefined) removeChunks(election, own, log)

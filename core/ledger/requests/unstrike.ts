@@ -10,14 +10,14 @@
 import { toHex } from '../../base/index.ts'
 import { compareCredentials } from '../../election/index.ts'
 import { MAX_STRIKES, MAX_UNSTRIKES } from '../limits.ts'
-import { faultOfUnstruckVoter, withVoterUnstruck } from '../paper/paper.ts'
+import { unstruckVoterError, withVoterUnstruck } from '../paper/paper.ts'
 import { applies } from '../protocol-version.ts'
 import { firstCredential } from '../record/course.ts'
 import { isSameAct } from '../record/requests-ssz.ts'
 import { type ElectionState, withRecord } from '../state/election-state.ts'
 import { requestsOf, revised, withRequests, withSpent } from '../state/update.ts'
-import { faultOfUnstruckTicket, withTicketsUnstruck } from '../tickets/tickets.ts'
-import type { Applying } from '../transactions/kind.ts'
+import { unstruckTicketError, withTicketsUnstruck } from '../tickets/tickets.ts'
+import type { ApplyContext } from '../transactions/kind.ts'
 import type { ElectionRecord, MadeUnstrike, Unstrike } from '../types.ts'
 
 /** Returns the act for these credentials and tickets, in any order: an equal one that waits, or a new one. */
@@ -45,7 +45,7 @@ function namesIn(record: ElectionRecord, { voters, tickets }: Unstrike): readonl
 }
 
 /** Describes why an election's record does not allow the act; undefined if it does. */
-export function faultOfUnstrike(record: ElectionRecord, act: Unstrike): string | undefined {
+export function unstrikeError(record: ElectionRecord, act: Unstrike): string | undefined {
   if (!applies('reconciliation', record))
     return 'the election was drafted before protocol version 6, so its strikes are final'
   const names = namesIn(record, act)
@@ -60,18 +60,18 @@ export function faultOfUnstrike(record: ElectionRecord, act: Unstrike): string |
 }
 
 /** Describes why one of the act's strikes cannot be taken back [U1]; undefined if all can. */
-export function faultOfUnstruck(election: ElectionState, { voters, tickets }: Unstrike): string | undefined {
+export function unstruckError(election: ElectionState, { voters, tickets }: Unstrike): string | undefined {
   return [
-    ...voters.map((credential) => faultOfUnstruckVoter(election, credential)),
-    ...tickets.map((ticket) => faultOfUnstruckTicket(election, ticket)),
-  ].find((fault) => fault !== undefined)
+    ...voters.map((credential) => unstruckVoterError(election, credential)),
+    ...tickets.map((ticket) => unstruckTicketError(election, ticket)),
+  ].find((error) => error !== undefined)
 }
 
 export function withUnstruck(
   election: ElectionState,
   act: Unstrike,
   made: MadeUnstrike,
-  block: Applying,
+  block: ApplyContext,
 ): ElectionState {
   const { record } = election
   let next = withTicketsUnstruck(election, act.tickets, block)

@@ -18,7 +18,7 @@ import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { hasSignedSpares } from '../changes/spares.ts'
 import { isNamedMaker, lacksMakersSignature, namedMakerOf } from '../record/maker.ts'
 import { isRemoved } from '../state/offices.ts'
-import type { Checking } from '../transactions/kind.ts'
+import type { CheckContext } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionRecord } from '../types.ts'
 
@@ -37,7 +37,7 @@ export function checkPublisher(record: ElectionRecord, registrar: Uint8Array): C
 export function checkFingerprint(
   record: ElectionRecord,
   { registrar, spares, fingerprint }: TransactionOf<'rollSignature'>,
-  { state }: Checking,
+  { state }: CheckContext,
 ): Checked {
   const maker = namedMakerOf(record)
   if (maker === undefined)

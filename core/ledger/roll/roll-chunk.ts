@@ -1,6 +1,6 @@
 /** Takes the chunks in which a registrar publishes a roll. */
-import { equalBytes, ok, refuse, remembered, toHex } from '../../base/index.ts'
-import { encodePoint, IDENTITY, pointRefusals } from '../../crypto/index.ts'
+import { equalBytes, ok, refuse, memoize, toHex } from '../../base/index.ts'
+import { encodePoint, IDENTITY, pointRejections } from '../../crypto/index.ts'
 import { CHUNK_ENTRIES, MAX_PENDING_CHUNKS, MAX_ROLL_REPLACEMENTS } from '../limits.ts'
 import { maxMixedVoters } from '../mixing/mixnet.ts'
 import { applies } from '../protocol-version.ts'
@@ -11,16 +11,16 @@ import type { ElectionEntry, ElectionState } from '../state/election-state.ts'
 import { chunkKey } from '../state/image.ts'
 import { checkChunk, checkNextChunk, newPendingRoll, withChunk } from '../state/pending-roll.ts'
 import { flatEntries } from '../state/roll.ts'
-import type { Inside, State } from '../state/state.ts'
+import type { StateInternals, State } from '../state/state.ts'
 import { removeChunks } from '../state/update.ts'
-import type { Applied, Applying, Kind } from '../transactions/kind.ts'
+import type { ApplyResult, ApplyContext, KindRules } from '../transactions/kind.ts'
 import { afterRollBegun, checkStep, stepOf } from '../transactions/steps.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import { checkPublisher, WITHOUT_MAKER } from './maker.ts'
 
-export const ROLL_CHUNK: Kind<'rollChunk'> = {
+export const ROLL_CHUNK: KindRules<'rollChunk'> = {
   since: 1,
   phases: ['draft'],
   explainPhase: (_, election) => checkNoRoll(election),
@@ -100,17 +100,17 @@ function checkMixedRoll(
   if (mixedQuestions(record.draft) === 0) return ok(undefined)
   if (isWeighted) return refuse('roll-invalid', 'with rankings or grades, every voter has one vote')
   const voters = (count - 1) * CHUNK_ENTRIES + (index === count - 1 ? entries.length : 1)
-  const most = maxMixedVoters(record)
-  return voters <= most
+  const max = maxMixedVoters(record)
+  return voters <= max
     ? ok(undefined)
-    : refuse('roll-invalid', `with rankings or grades, at most ${most} voters`)
+    : refuse('roll-invalid', `with rankings or grades, at most ${max} voters`)
 }
 
 /**
  * Counts the chunks in each registrar's pending rolls. The map's keys are the registrars' keys in
  * hexadecimal.
  */
-const pendingChunks = remembered(({ elections, live }: Inside): ReadonlyMap<string, number> => {
+const pendingChunks = memoize(({ elections, live }: StateInternals): ReadonlyMap<string, number> => {
   const counts = new Map<string, number>()
   for (const index of live)
     for (const { registrar, chunks } of elementAt(elections, index).rolls) {
@@ -135,12 +135,12 @@ function checkRollShare({ inside }: State, registrar: Uint8Array): Checked {
 
 function verifyChunk(chunk: TransactionOf<'rollChunk'>): Checked {
   const { index, entries } = chunk
-  const refusals = pointRefusals(entries.map(({ credential }) => credential))
+  const refusals = pointRejections(entries.map(({ credential }) => credential))
   for (const [i, { credential }] of entries.entries()) {
-    const fault =
+    const error =
       refusals[i]?.detail ?? (equalBytes(credential, NEUTRAL) ? 'the neutral element is nobody' : undefined)
-    if (fault !== undefined)
-      return refuse('roll-invalid', `entry ${i} of chunk ${index}: ${toHex(credential)}: ${fault}`)
+    if (error !== undefined)
+      return refuse('roll-invalid', `entry ${i} of chunk ${index}: ${toHex(credential)}: ${error}`)
   }
   // If the roll has only one chunk, check the roll's hash here, before the chunk enters the pool. Otherwise
   // each validator would keep an invalid roll in its pool until it tried to put the roll into a block.
@@ -159,8 +159,8 @@ function verifyChunk(chunk: TransactionOf<'rollChunk'>): Checked {
 function applyRollChunk(
   election: ElectionState,
   chunk: TransactionOf<'rollChunk'>,
-  { log }: Applying,
-): Applied {
+  { log }: ApplyContext,
+): ApplyResult {
   const before = election.rolls.find(({ registrar }) => equalBytes(registrar, chunk.registrar))
   const isSame = before !== undefined && equalBytes(before.hash, chunk.rollHash)
   const bytes = flatEntries(chunk.entries)

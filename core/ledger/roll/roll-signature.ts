@@ -1,7 +1,7 @@
 /** Collects the registrars' signatures under a complete roll, and accepts the roll once it has enough. */
 
 import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
-import { faultOfCopy, inPlaceOfOriginal } from '../changes/copy.ts'
+import { copyError, replaceOriginal } from '../changes/copy.ts'
 import { checkSpares, hasSignedSpares, withSignedSpares, withSpares } from '../changes/spares.ts'
 import { ROLL_DEPTH } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
@@ -11,14 +11,14 @@ import { type ElectionEntry, type ElectionState, withRecord } from '../state/ele
 import { frozen } from '../state/life.ts'
 import { isRemoved } from '../state/offices.ts'
 import { removeChunks } from '../state/update.ts'
-import type { Applied, Applying, Checking, Kind } from '../transactions/kind.ts'
-import { capped, polynomialsPoints } from '../transactions/kind.ts'
+import type { ApplyResult, ApplyContext, CheckContext, KindRules } from '../transactions/kind.ts'
+import { cappedCost, polynomialsPoints } from '../transactions/kind.ts'
 import { afterSignatureStep, checkStep, stepOf } from '../transactions/steps.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import { zeroList } from '../trees/list-tree.ts'
 import { checkFingerprint } from './maker.ts'
 
-export const ROLL_SIGNATURE: Kind<'rollSignature'> = {
+export const ROLL_SIGNATURE: KindRules<'rollSignature'> = {
   since: 1,
   phases: ['draft'],
   explainPhase: (_, election) => checkNoRoll(election),
@@ -28,7 +28,7 @@ export const ROLL_SIGNATURE: Kind<'rollSignature'> = {
   cost: ({ uuid }, { ceremonyOf }) => {
     // After the ceremony's last key, a signature can freeze the election.
     const size = ceremonyOf(uuid)
-    return size !== undefined && size.keys >= size.members ? capped(polynomialsPoints(size)) : 0
+    return size !== undefined && size.keys >= size.members ? cappedCost(polynomialsPoints(size)) : 0
   },
 }
 
@@ -39,7 +39,7 @@ function checkNoRoll({ record: { roll } }: ElectionEntry): Checked {
 function checkRollSignature(
   election: ElectionState,
   signature: TransactionOf<'rollSignature'>,
-  at: Checking,
+  at: CheckContext,
 ): Checked {
   const vacant = checkNoRoll(election)
   if (!vacant.ok) return vacant
@@ -53,8 +53,8 @@ function checkRollSignature(
   if (!aside.ok) return aside
   const sealed = checkFingerprint(election.record, signature, at)
   if (!sealed.ok) return sealed
-  const fault = faultOfCopy(election.record, at.find)
-  if (fault !== undefined) return refuse('roll-invalid', fault)
+  const error = copyError(election.record, at.find)
+  if (error !== undefined) return refuse('roll-invalid', error)
   const isSigner = pending.signers.some((key) => equalBytes(key, registrar))
   return isSigner && hasSignedSpares(election.record, registrar, spares, fingerprint)
     ? refuse('already-signed', 'this registrar has signed this roll already')
@@ -68,8 +68,8 @@ function checkRollSignature(
 function applyRollSignature(
   before: ElectionState,
   { registrar, rollHash, spares, fingerprint }: TransactionOf<'rollSignature'>,
-  block: Applying,
-): Applied {
+  block: ApplyContext,
+): ApplyResult {
   const { state, log } = block
   const election = withSignedSpares(withoutSignature(before, registrar), registrar, spares, fingerprint)
   const pending = election.rolls.find(({ roll, hash }) => roll !== undefined && equalBytes(hash, rollHash))
@@ -98,7 +98,7 @@ function applyRollSignature(
     },
     { roll: { registrar: pending.registrar, hash, root, isWeighted, voters, totalWeight, signers } },
   )
-  return ok(frozen(withSpares(inPlaceOfOriginal(accepted, block), roll, spares)))
+  return ok(frozen(withSpares(replaceOriginal(accepted, block), roll, spares)))
 }
 
 /**

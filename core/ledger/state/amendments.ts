@@ -3,7 +3,7 @@
  * (*amendments*) to the genesis file. The file itself never changes, because its hash is the network id. The
  * amendments are stored in the state.
  */
-import { equalBytes, ok, type Refusal, type Result, remembered } from '../../base/index.ts'
+import { equalBytes, ok, type CodedError, type Result, memoize } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_AMENDMENTS, MAX_AMENDMENTS_BYTES, MAX_AMENDMENTS_EVER } from '../limits.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
@@ -28,24 +28,24 @@ export interface Amendment {
   readonly isAccepted: boolean
 }
 
-const AMENDMENT: ssz.Schema<Amendment> = ssz.container({
+const AMENDMENT: ssz.SszSchema<Amendment> = ssz.container({
   measure: ssz.converted(
     MEASURE,
     (measure) => measure,
     (measure) => {
-      if (measure.kind === 'upgrade') throw new ssz.Unreadable('an upgrade amends nothing')
+      if (measure.kind === 'upgrade') throw new ssz.SszDecodeError('an upgrade amends nothing')
       return measure
     },
   ),
   decided: ssz.UINT64,
   isAccepted: ssz.BOOLEAN,
 })
-const amendmentsUpTo = (max: number): ssz.Codec<readonly Amendment[]> =>
+const amendmentsUpTo = (max: number): ssz.SszCodec<readonly Amendment[]> =>
   ssz.codecOf(ssz.listOf(AMENDMENT, max), MAX_AMENDMENTS_BYTES)
 const amendments = amendmentsUpTo(MAX_AMENDMENTS_EVER)
 
-export const encodeAmendments: ssz.Encode<readonly Amendment[]> = amendments.encode
-export const decodeAmendments: ssz.Decode<readonly Amendment[]> = amendments.decode
+export const encodeAmendments: ssz.SszEncode<readonly Amendment[]> = amendments.encode
+export const decodeAmendments: ssz.SszDecode<readonly Amendment[]> = amendments.decode
 
 /**
  * Reads the amendments from the entries of a stored state. The amendments' key sorts first, so only the first
@@ -53,7 +53,7 @@ export const decodeAmendments: ssz.Decode<readonly Amendment[]> = amendments.dec
  */
 export async function amendmentsIn(
   entries: AsyncIterable<readonly [Uint8Array, Uint8Array]>,
-): Promise<Result<readonly Amendment[], Refusal<'malformed'>>> {
+): Promise<Result<readonly Amendment[], CodedError<'malformed'>>> {
   for await (const [key, value] of entries)
     return equalBytes(key, amendmentsKey()) ? decodeAmendments(value) : ok([])
   return ok([])
@@ -63,7 +63,7 @@ export async function amendmentsIn(
  * Computes the SSZ root of the amendments. Without amendments the root is all zeros, as if the state had no
  * such field. A list that fits the limit of older protocol versions keeps the root that it has there.
  */
-export const amendmentsRoot: (list: readonly Amendment[]) => Uint8Array = remembered((list) =>
+export const amendmentsRoot: (list: readonly Amendment[]) => Uint8Array = memoize((list) =>
   list.length === 0
     ? ZERO_ROOT
     : (list.length > MAX_AMENDMENTS ? amendments : amendmentsUpTo(MAX_AMENDMENTS)).root(list),
@@ -80,7 +80,7 @@ export interface Amended {
  * Caches amended genesis files. Each list of amendments has its own map, keyed by the number of amendments in
  * force.
  */
-const filesOf = remembered((_: readonly Amendment[]) => new Map<number, Genesis>())
+const filesOf = memoize((_: readonly Amendment[]) => new Map<number, Genesis>())
 
 /**
  * Returns the amended genesis file at a height. Up to two heights above the state's head, the result is
@@ -181,23 +181,23 @@ export function validatorsAt(state: Amended, height: number): readonly Uint8Arra
  * Returns the public keys, in order, of the validators in a genesis file, amended or not. The same genesis
  * object always gives the same array.
  */
-export const validatorKeysOf: (genesis: Genesis) => readonly Uint8Array[] = remembered(({ validators }) =>
+export const validatorKeysOf: (genesis: Genesis) => readonly Uint8Array[] = memoize(({ validators }) =>
   validators.map(({ publicKey }) => publicKey),
 )
 
 /**
  * Returns the heights from `from` to `to` inclusive whose headers announce a new validator set. The list is
- * ascending, and is cut off after `most` heights.
+ * ascending, and is cut off after `max` heights.
  */
 export function setEnds(
   { inside }: Pick<Amended, 'inside'>,
   from: number,
   to: number,
-  most: number,
+  max: number,
 ): readonly number[] {
   return inside.amendments
     .filter(({ measure, isAccepted }) => isAccepted && changesValidators(measure))
     .map(({ measure }) => measure.from - 1)
     .filter((height) => height >= from && height <= to)
-    .slice(0, most)
+    .slice(0, max)
 }

@@ -5,7 +5,7 @@
 import { exchangeIn } from '../../election/internal.ts'
 import { closingOf } from '../record/course.ts'
 import { type ElectionStatus, statusOf } from '../record/status.ts'
-import { placesOf } from '../record/used-places.ts'
+import { quotaCostOf } from '../record/used-places.ts'
 import type { ElectionRecord } from '../types.ts'
 import type { ElectionEntry } from './election-state.ts'
 
@@ -35,7 +35,7 @@ export function briefOf(entry: ElectionEntry): ElectionBrief {
     status: statusOf(record),
     endsAt: ending?.declaration?.time ?? course?.cancelledAt ?? closingOf(record),
     isExchange: exchangeIn(draft.questions) !== undefined,
-    places: placesOf(record),
+    places: quotaCostOf(record),
   }
 }
 

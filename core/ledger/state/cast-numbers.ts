@@ -3,7 +3,7 @@
  * places on the roll, and a ballot copies only its page. A page holds one entry for each voter who has
  * voted: a byte for the place within the page, then the ciphertexts.
  */
-const PAGE_PLACES = 128
+const PAGE_SLOTS = 128
 
 export interface CastNumbers {
   /** Size of an entry. All ballots of an election have the same number of ciphertexts. */
@@ -15,15 +15,15 @@ export const NO_NUMBERS: CastNumbers = { entryBytes: 0, pages: [] }
 const NO_PAGE = new Uint8Array(0)
 
 /** Returns the offset of a place's entry, or the page's length if the place has none. */
-function offsetIn(page: Uint8Array, entryBytes: number, place: number): number {
+function offsetIn(page: Uint8Array, entryBytes: number, rollIndex: number): number {
   let at = 0
-  while (at < page.length && page[at] !== place % PAGE_PLACES) at += entryBytes
+  while (at < page.length && page[at] !== rollIndex % PAGE_SLOTS) at += entryBytes
   return at
 }
 
-export function numbersAt({ entryBytes, pages }: CastNumbers, place: number): Uint8Array | undefined {
-  const page = pages[Math.floor(place / PAGE_PLACES)] ?? NO_PAGE
-  const at = offsetIn(page, entryBytes, place)
+export function numbersAt({ entryBytes, pages }: CastNumbers, rollIndex: number): Uint8Array | undefined {
+  const page = pages[Math.floor(rollIndex / PAGE_SLOTS)] ?? NO_PAGE
+  const at = offsetIn(page, entryBytes, rollIndex)
   return at < page.length ? page.slice(at + 1, at + entryBytes) : undefined
 }
 
@@ -34,14 +34,14 @@ export function withNumbersAt(
 ): CastNumbers {
   const pages = before.pages.slice()
   let { entryBytes } = before
-  for (const [place, bytes] of cast) {
+  for (const [rollIndex, bytes] of cast) {
     entryBytes = 1 + bytes.length
-    const index = Math.floor(place / PAGE_PLACES)
+    const index = Math.floor(rollIndex / PAGE_SLOTS)
     const old = pages[index] ?? NO_PAGE
-    const at = offsetIn(old, entryBytes, place)
+    const at = offsetIn(old, entryBytes, rollIndex)
     const page = new Uint8Array(Math.max(old.length, at + entryBytes))
     page.set(old)
-    page[at] = place % PAGE_PLACES
+    page[at] = rollIndex % PAGE_SLOTS
     page.set(bytes, at + 1)
     pages[index] = page
   }
@@ -54,6 +54,6 @@ export function* allNumbers({ entryBytes, pages }: CastNumbers): Generator<reado
     if (page === undefined) continue
     const offsets = Array.from({ length: page.length / entryBytes }, (_, i) => i * entryBytes)
     for (const at of offsets.sort((a, b) => page[a]! - page[b]!))
-      yield [index * PAGE_PLACES + page[at]!, page.subarray(at + 1, at + entryBytes)]
+      yield [index * PAGE_SLOTS + page[at]!, page.subarray(at + 1, at + entryBytes)]
   }
 }

@@ -8,7 +8,7 @@
  *
  * Only a node evicts. Executing a block and `loadState` keep all lists.
  */
-import { changed } from '../../base/index.ts'
+import { copyWith } from '../../base/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { mixedQuestions } from '../record/needs.ts'
 import { hasEnded, hasResult } from '../record/status.ts'
@@ -59,12 +59,12 @@ export function evictEnded(
 /** Puts an election's lists into a state. The state's own record stays, because it may be newer. */
 export function withLists(state: State, lists: ElectionState): State {
   const { record } = elementAt(state.inside.elections, lists.index)
-  return withEntry(state, changed(lists, { record }))
+  return withEntry(state, copyWith(lists, { record }))
 }
 
 function withEntry(state: State, entry: ElectionEntry): State {
   const elections = withElement(state.inside.elections, entry.index, entry)
-  return changed(state, { inside: changed(state.inside, { elections }) })
+  return copyWith(state, { inside: copyWith(state.inside, { elections }) })
 }
 
 /** About how many bytes of memory each part of the lists takes. */

@@ -10,7 +10,7 @@
  * network (T15). The two contents are listed in ascending byte order, so that swapping them does not give a
  * second valid encoding.
  */
-import { assert, compareBytes, concat, remembered, utf8 } from '../../base/index.ts'
+import { assert, compareBytes, concat, memoize, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { SIGNATURE_BYTES } from '../../crypto/index.ts'
 import * as limits from '../limits.ts'
@@ -59,24 +59,24 @@ export interface Conviction {
 const STATEMENT_TAG = new Uint8Array(limits.STATEMENT_TAG_BYTES)
 STATEMENT_TAG.set(utf8('psephos/consensus/statement/1'))
 
-const SLOT: ssz.Schema<StatementSlot> = ssz.container({
+const SLOT: ssz.SszSchema<StatementSlot> = ssz.container({
   kind: ssz.oneOf('kind of statement', ['proposal', 'prepare', 'commit', 'roundChange'], 1),
   height: ssz.SAFE_UINT64,
   round: ssz.UINT32,
 })
-const SIGNED_CONTENT: ssz.Schema<SignedContent> = ssz.container({
+const SIGNED_CONTENT: ssz.SszSchema<SignedContent> = ssz.container({
   content: ssz.fixedBytes(limits.STATEMENT_CONTENT_BYTES),
   signature: ssz.fixedBytes(SIGNATURE_BYTES),
 })
-const CONVICTION: ssz.Schema<Conviction> = ssz.container({
+const CONVICTION: ssz.SszSchema<Conviction> = ssz.container({
   validator: ssz.BYTES32,
   slot: SLOT,
   height: ssz.UINT64,
   evidence: ssz.BYTES32,
 })
 
-const slots: ssz.Codec<StatementSlot> = ssz.codecOf(SLOT, limits.STATEMENT_SLOT_BYTES)
-const equivocations: ssz.Codec<Equivocation> = ssz.codecOf(
+const slots: ssz.SszCodec<StatementSlot> = ssz.codecOf(SLOT, limits.STATEMENT_SLOT_BYTES)
+const equivocations: ssz.SszCodec<Equivocation> = ssz.codecOf(
   ssz.converted(
     ssz.container<Equivocation>({
       validator: ssz.BYTES32,
@@ -91,26 +91,26 @@ const equivocations: ssz.Codec<Equivocation> = ssz.codecOf(
     },
     (equivocation) => {
       const order = compareBytes(equivocation.first.content, equivocation.second.content)
-      if (order === 0) throw new ssz.Unreadable('the two statements say the same')
-      if (order > 0) throw new ssz.Unreadable('the contents of the two statements must ascend')
+      if (order === 0) throw new ssz.SszDecodeError('the two statements say the same')
+      if (order > 0) throw new ssz.SszDecodeError('the contents of the two statements must ascend')
       return equivocation
     },
   ),
   limits.EVIDENCE_BODY_BYTES,
 )
-const convictions: ssz.Codec<Conviction> = ssz.codecOf(CONVICTION, limits.CONVICTION_BYTES)
-const convictionLists: ssz.Codec<readonly Conviction[]> = ssz.codecOf(
+const convictions: ssz.SszCodec<Conviction> = ssz.codecOf(CONVICTION, limits.CONVICTION_BYTES)
+const convictionLists: ssz.SszCodec<readonly Conviction[]> = ssz.codecOf(
   ssz.listOf(CONVICTION, limits.MAX_VALIDATORS),
   limits.CONVICTION_BYTES * limits.MAX_VALIDATORS,
 )
 
-export const encodeEquivocation: ssz.Encode<Equivocation> = equivocations.encode
+export const encodeEquivocation: ssz.SszEncode<Equivocation> = equivocations.encode
 
 /**
  * Decodes the body of an evidence transaction. Checks that the body holds two different statements for one
  * slot, but does not verify their signatures. Never throws.
  */
-export const decodeEquivocation: ssz.Decode<Equivocation> = equivocations.decode
+export const decodeEquivocation: ssz.SszDecode<Equivocation> = equivocations.decode
 
 /**
  * Rebuilds the bytes of the two statements, 114 each, that the validator signed if the evidence is genuine
@@ -125,10 +125,10 @@ export function signedStatements(
   return [concat(place, first.content), concat(place, second.content)]
 }
 
-export const convictionsRoot: (list: readonly Conviction[]) => Uint8Array = remembered(convictionLists.root)
+export const convictionsRoot: (list: readonly Conviction[]) => Uint8Array = memoize(convictionLists.root)
 
-export const encodeConviction: ssz.Encode<Conviction> = convictions.encode
-export const decodeConviction: ssz.Decode<Conviction> = convictions.decode
+export const encodeConviction: ssz.SszEncode<Conviction> = convictions.encode
+export const decodeConviction: ssz.SszDecode<Conviction> = convictions.decode
 
-export const encodeConvictions: ssz.Encode<readonly Conviction[]> = convictionLists.encode
-export const decodeConvictions: ssz.Decode<readonly Conviction[]> = convictionLists.decode
+export const encodeConvictions: ssz.SszEncode<readonly Conviction[]> = convictionLists.encode
+export const decodeConvictions: ssz.SszDecode<readonly Conviction[]> = convictionLists.decode

@@ -4,7 +4,7 @@
  */
 
 /** Number of places in one part of the counts. A new version copies only the parts that change. */
-const PART_PLACES = 1024
+const PART_SLOTS = 1024
 /** The largest count of a place. Higher counts make no difference to any rule. */
 const MAX_COUNT = 255
 
@@ -17,19 +17,19 @@ export interface FurtherBallots {
 export const NO_FURTHER_BALLOTS: FurtherBallots = { total: 0, parts: [] }
 
 /** Counts the further ballots of the voter at this place, up to 255. */
-export function furtherBallotsOf({ parts }: FurtherBallots, place: number): number {
-  return parts[Math.floor(place / PART_PLACES)]?.[place % PART_PLACES] ?? 0
+export function furtherBallotsOf({ parts }: FurtherBallots, rollIndex: number): number {
+  return parts[Math.floor(rollIndex / PART_SLOTS)]?.[rollIndex % PART_SLOTS] ?? 0
 }
 
-/** Adds one further ballot for each entry of `places`. */
-export function withFurther(before: FurtherBallots, places: readonly number[]): FurtherBallots {
-  if (places.length === 0) return before
+/** Adds one further ballot for each entry of `rollIndexes`. */
+export function withFurther(before: FurtherBallots, rollIndexes: readonly number[]): FurtherBallots {
+  if (rollIndexes.length === 0) return before
   const parts = [...before.parts]
-  for (const place of places) {
-    const [index, at] = [Math.floor(place / PART_PLACES), place % PART_PLACES]
+  for (const rollIndex of rollIndexes) {
+    const [index, at] = [Math.floor(rollIndex / PART_SLOTS), rollIndex % PART_SLOTS]
     if (parts[index] === before.parts[index])
-      parts[index] = parts[index]?.slice() ?? new Uint8Array(PART_PLACES)
+      parts[index] = parts[index]?.slice() ?? new Uint8Array(PART_SLOTS)
     parts[index]![at] = Math.min(MAX_COUNT, parts[index]![at]! + 1)
   }
-  return { total: before.total + places.length, parts }
+  return { total: before.total + rollIndexes.length, parts }
 }

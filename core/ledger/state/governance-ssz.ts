@@ -1,5 +1,5 @@
 /** The encoding of the governance state: the open motions, and the decisions about the protocol version. */
-import { remembered } from '../../base/index.ts'
+import { memoize } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_GOVERNANCE_BYTES, MAX_MOTIONS, MAX_VALIDATORS } from '../limits.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
@@ -38,7 +38,7 @@ export interface Governance {
   readonly motions: readonly OpenMotion[]
 }
 
-const governances: ssz.Codec<Governance> = ssz.codecOf(
+const governances: ssz.SszCodec<Governance> = ssz.codecOf(
   ssz.container({
     decisions: ssz.UINT32,
     version: ssz.UINT16,
@@ -56,8 +56,8 @@ const governances: ssz.Codec<Governance> = ssz.codecOf(
   MAX_GOVERNANCE_BYTES,
 )
 
-export const encodeGovernance: ssz.Encode<Governance> = governances.encode
-export const decodeGovernance: ssz.Decode<Governance> = governances.decode
+export const encodeGovernance: ssz.SszEncode<Governance> = governances.encode
+export const decodeGovernance: ssz.SszDecode<Governance> = governances.decode
 
 /** Returns the initial governance of a network that begins with this protocol version. */
 export function governanceFrom(version = 1): Governance {
@@ -68,7 +68,7 @@ export function governanceFrom(version = 1): Governance {
  * Computes the SSZ root of governance. In protocol version 1 with no decision and no open motion, the root is
  * all zeros, as if the state had no such field.
  */
-export const governanceRoot: (governance: Governance) => Uint8Array = remembered((governance) => {
+export const governanceRoot: (governance: Governance) => Uint8Array = memoize((governance) => {
   const { decisions, version, upgrade, motions } = governance
   const isNothing = decisions === 0 && version === 1 && upgrade === undefined && motions.length === 0
   return isNothing ? ZERO_ROOT : governances.root(governance)

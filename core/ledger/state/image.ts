@@ -34,7 +34,7 @@ import { concat, toBigEndian, toHex, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import type { Change } from '../types.ts'
 
-export interface Head {
+export interface StoredHead {
   height: number
   id: Uint8Array
   time: number
@@ -42,7 +42,7 @@ export interface Head {
   elections: number
 }
 
-export const headCodec: ssz.Codec<Head> = ssz.codecOf(
+export const headCodec: ssz.SszCodec<StoredHead> = ssz.codecOf(
   ssz.container({
     height: ssz.UINT64,
     id: ssz.BYTES32,
@@ -74,13 +74,13 @@ export const ceremonyKey = (election: number): Uint8Array => keyOf('k', election
 export const chunkKey = (election: number, registrar: Uint8Array, chunk: number): Uint8Array =>
   keyOf('c', election, registrar, chunk)
 export const boardKey = (election: number, position: number): Uint8Array => keyOf('b', election, position)
-export const strikeKey = (election: number, place: number): Uint8Array => keyOf('s', election, place)
-export const numbersKey = (election: number, place: number): Uint8Array => keyOf('n', election, place)
+export const strikeKey = (election: number, rollIndex: number): Uint8Array => keyOf('s', election, rollIndex)
+export const numbersKey = (election: number, rollIndex: number): Uint8Array => keyOf('n', election, rollIndex)
 export const partKey = (election: number, owner: number, part: number): Uint8Array =>
   keyOf('p', election, owner, part)
 export const mixedKey = (election: number, number: number): Uint8Array => keyOf('m', election, number)
 export const ticketKey = (election: number, number: number): Uint8Array => keyOf('t', election, number)
-export const convictionKey = (place: number): Uint8Array => keyOf('v', place)
+export const convictionKey = (rollIndex: number): Uint8Array => keyOf('v', rollIndex)
 
 /** The keys from `from` up to, but not including, `to`. Without `to`, the range has no end. */
 export interface KeyRange {
@@ -115,12 +115,12 @@ export function rangesBesideLists(elections: number): readonly KeyRange[] {
 
 export const BOARD_ENTRY_BYTES: number = 32 + 4
 
-export function boardEntries(ids: readonly Uint8Array[], places: readonly number[]): Uint8Array {
+export function boardEntries(ids: readonly Uint8Array[], rollIndexes: readonly number[]): Uint8Array {
   const bytes = new Uint8Array(ids.length * BOARD_ENTRY_BYTES)
   const view = new DataView(bytes.buffer)
   for (const [i, id] of ids.entries()) {
     bytes.set(id, i * BOARD_ENTRY_BYTES)
-    view.setUint32((i + 1) * BOARD_ENTRY_BYTES - 4, places[i]!)
+    view.setUint32((i + 1) * BOARD_ENTRY_BYTES - 4, rollIndexes[i]!)
   }
   return bytes
 }

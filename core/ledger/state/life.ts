@@ -3,24 +3,24 @@
  * file changes a status. docs/specification/life.md draws the same table.
  */
 
-import { assert, changed } from '../../base/index.ts'
+import { assert, copyWith } from '../../base/index.ts'
 import { encodePoint } from '../../crypto/index.ts'
 import type { Counts } from '../../election/index.ts'
 import { electionKey, emptyTally, nextEvent } from '../../election/index.ts'
 import { applies } from '../protocol-version.ts'
-import { type Cause, causeOf, cutCause, cutReason, wordsOf } from '../reasons.ts'
+import { type Cause, causeOf, cutCause, cutReason, causeSentence } from '../reasons.ts'
 import { electionWith } from '../record/belenios-election.ts'
 import { closingOf, countMsOf } from '../record/course.ts'
 import { awaitsTickets, fatalShortage, lacksReturnKey, mixedQuestions } from '../record/needs.ts'
 import { type ElectionStatus, statusOf } from '../record/status.ts'
-import { structureFault, trusteesOf } from '../record/trustees.ts'
+import { structureError, trusteesOf } from '../record/trustees.ts'
 import { listRoot } from '../trees/list-tree.ts'
 import type { Declaration, ElectionRecord, Mixing, Phase } from '../types.ts'
 import { type ElectionEntry, type ElectionState, setupHead, withRecord } from './election-state.ts'
 import { NO_RECENT_BALLOTS } from './recent-ballots.ts'
 import { withCourse, withEnding, withReconciliation, withSpent } from './update.ts'
 
-export type Move =
+export type LifecycleMove =
   | 'freeze'
   | 'open'
   | 'close'
@@ -36,8 +36,8 @@ export type Move =
   | 'fail'
 
 /** `hold` belongs to protocol version 4. `close`, `declare` and `fail` came with 5, and `void` with 6. */
-export const LIFE: Readonly<
-  Record<Move, { readonly from: readonly ElectionStatus[]; readonly to: ElectionStatus }>
+export const LIFECYCLE: Readonly<
+  Record<LifecycleMove, { readonly from: readonly ElectionStatus[]; readonly to: ElectionStatus }>
 > = {
   freeze: { from: ['draft'], to: 'frozen' },
   open: { from: ['frozen'], to: 'open' },
@@ -73,15 +73,15 @@ const PHASES: Readonly<Record<ElectionStatus, Phase>> = {
 /** Makes a move. `update` sets the fields that tell the new status from others of its phase. */
 function moved<E extends ElectionEntry>(
   election: E,
-  move: Move,
+  move: LifecycleMove,
   update: (election: E) => E = (same) => same,
 ): E {
-  const { from, to } = LIFE[move]
+  const { from, to } = LIFECYCLE[move]
   assert(from.includes(statusOf(election.record)), 'an election makes only the moves of its life')
   const updated = update(election.record.course?.heldUntil === undefined ? election : withoutWait(election))
-  const record = changed(updated.record, { phase: PHASES[to] })
+  const record = copyWith(updated.record, { phase: PHASES[to] })
   assert(statusOf(record) === to, 'a move leads to its status')
-  return changed(updated, { record } as Partial<E>)
+  return copyWith(updated, { record } as Partial<E>)
 }
 
 function withoutWait<E extends ElectionEntry>(election: E): E {
@@ -89,13 +89,13 @@ function withoutWait<E extends ElectionEntry>(election: E): E {
 }
 
 /** A move that the clock makes in the first block whose time is at least `at`. */
-interface Turn {
+interface Transition {
   readonly at: number
   readonly move: 'open' | 'sort' | 'count' | 'abandon' | 'fail'
 }
 
 /** Says what time does next to an election; undefined if only transactions can move it. */
-function turnOf(record: ElectionRecord, hasKey: boolean): Turn | undefined {
+function transitionOf(record: ElectionRecord, hasKey: boolean): Transition | undefined {
   const { phase, draft, course } = record
   const opensByHand = course?.awaitsOpening === true
   switch (phase) {
@@ -126,9 +126,9 @@ export function firstMoveOfCount(record: ElectionRecord): 'sort' | 'count' {
 type Living = Pick<ElectionState, 'record' | 'ceremony'>
 
 /** Returns the move that is due at `time`. None is due while a count waits: see closed.ts and hold.ts. */
-export function dueMove({ record, ceremony }: Living, time: number): Turn['move'] | undefined {
+export function dueMove({ record, ceremony }: Living, time: number): Transition['move'] | undefined {
   if (record.course?.heldUntil !== undefined) return undefined
-  const turn = turnOf(record, ceremony.step === 'done')
+  const turn = transitionOf(record, ceremony.step === 'done')
   return turn !== undefined && time >= turn.at ? turn.move : undefined
 }
 
@@ -137,12 +137,12 @@ export function phaseAt(election: Living, time: number): Phase {
   const { record, ceremony } = election
   const move = dueMove(election, time)
   if (move === undefined) return record.phase
-  return phaseAt({ record: { ...record, phase: PHASES[LIFE[move].to] }, ceremony }, time)
+  return phaseAt({ record: { ...record, phase: PHASES[LIFECYCLE[move].to] }, ceremony }, time)
 }
 
 /** Returns the time of the clock's next move or hold, assuming that the key ceremony ends in time. */
 export function nextTurnOf(record: ElectionRecord): number {
-  return turnOf(record, true)?.at ?? Number.POSITIVE_INFINITY
+  return transitionOf(record, true)?.at ?? Number.POSITIVE_INFINITY
 }
 
 /**
@@ -152,10 +152,10 @@ export function nextTurnOf(record: ElectionRecord): number {
 export function frozen(election: ElectionState): ElectionState {
   const { roll, ceremony, record } = election
   if (roll === undefined || ceremony.step !== 'done' || lacksReturnKey(record)) return election
-  const fault = structureFault(record.draft, ceremony)
+  const error = structureError(record.draft, ceremony)
   // Only colluding trustees can make the keys impossible to combine. Abandon the election instead of stopping
   // the network.
-  if (fault !== undefined) return failed(election, fault)
+  if (error !== undefined) return failed(election, error)
   const publicKey = electionKey(trusteesOf(record.draft, ceremony))
   const computed = electionWith(record.draft, publicKey)
   const fields = { electionKey: encodePoint(publicKey), electionHash: computed.hash }
@@ -250,6 +250,6 @@ export function failed<E extends ElectionEntry>(election: E, cause: Cause): E {
 
 function withCause<E extends ElectionEntry>(election: E, cause: Cause): E {
   return election.record.ending === undefined
-    ? withRecord(election, { reason: cutReason(wordsOf(cause)) })
+    ? withRecord(election, { reason: cutReason(causeSentence(cause)) })
     : withEnding(election, { cause: cutCause(cause) })
 }

@@ -53,7 +53,7 @@ export type Amending =
 
 const ADDRESSES = ssz.listOf(ssz.textUpTo(limits.MAX_ADDRESS_LENGTH), limits.MAX_ADDRESSES)
 
-const CHANGE: ssz.Schema<OfficeChange> = ssz.container({
+const CHANGE: ssz.SszSchema<OfficeChange> = ssz.container({
   office: ssz.oneOf('office', OFFICES),
   leaving: ssz.optional(ssz.BYTES32),
   joining: ssz.optional(
@@ -66,7 +66,7 @@ const CHANGE: ssz.Schema<OfficeChange> = ssz.container({
 })
 
 /** Parameters are encoded as a list of pairs (index in `PARAMETER_NAMES`, value), ascending by index. */
-const PARAMETERS: ssz.Schema<Partial<Parameters>> = ssz.converted(
+const PARAMETERS: ssz.SszSchema<Partial<Parameters>> = ssz.converted(
   ssz.listOf(
     ssz.container<{ readonly parameter: number; readonly value: number }>({
       parameter: ssz.UINT8,
@@ -83,8 +83,8 @@ const PARAMETERS: ssz.Schema<Partial<Parameters>> = ssz.converted(
     const read: { -readonly [K in keyof Parameters]?: number } = {}
     for (const [i, { parameter, value }] of values.entries()) {
       const name = PARAMETER_NAMES[parameter]
-      if (name === undefined) throw new ssz.Unreadable(`no parameter is numbered ${parameter}`)
-      if (i > 0 && values[i - 1]!.parameter >= parameter) throw new ssz.Unreadable('parameters out of order')
+      if (name === undefined) throw new ssz.SszDecodeError(`no parameter is numbered ${parameter}`)
+      if (i > 0 && values[i - 1]!.parameter >= parameter) throw new ssz.SszDecodeError('parameters out of order')
       read[name] = value
     }
     return read
@@ -92,10 +92,10 @@ const PARAMETERS: ssz.Schema<Partial<Parameters>> = ssz.converted(
 )
 
 type Body<K extends Measure['kind']> = Omit<Extract<Measure, { readonly kind: K }>, 'kind' | 'isLatest'>
-const bodyOf = <T extends object>(fields: ssz.Fields<NoInfer<T>>): ssz.Codec<T> =>
+const bodyOf = <T extends object>(fields: ssz.SszFields<NoInfer<T>>): ssz.SszCodec<T> =>
   ssz.codecOf(ssz.container<T>(fields), limits.MAX_MEASURE_BYTES - 1)
 
-const BODIES: { readonly [K in Measure['kind']]: ssz.Codec<Body<K>> } = {
+const BODIES: { readonly [K in Measure['kind']]: ssz.SszCodec<Body<K>> } = {
   upgrade: bodyOf({ version: ssz.UINT16, from: ssz.SAFE_UINT64 }),
   offices: bodyOf({ changes: ssz.listOf(CHANGE, limits.MAX_OFFICE_CHANGES), from: ssz.SAFE_UINT64 }),
   parameters: bodyOf({ values: PARAMETERS, from: ssz.SAFE_UINT64 }),
@@ -117,7 +117,7 @@ export function encodeMeasure(measure: Measure): Uint8Array {
   return concat(Uint8Array.of(first), BODIES[measure.kind].encode(measure as never))
 }
 
-export const decodeMeasure: ssz.Decode<Measure> = (bytes) => {
+export const decodeMeasure: ssz.SszDecode<Measure> = (bytes) => {
   const kind = KINDS[(bytes[0] ?? 0) - FIRST_KIND]
   if (kind === undefined) return refuse('malformed', `no kind of measure is numbered ${bytes[0] ?? 'so'}`)
   const body = BODIES[kind].decode(bytes.slice(1))
@@ -125,12 +125,12 @@ export const decodeMeasure: ssz.Decode<Measure> = (bytes) => {
   return ok({ kind, ...body.value, ...(bytes[0] === LATEST_OFFICES && { isLatest: true }) } as Measure)
 }
 
-export const MEASURE: ssz.Schema<Measure> = ssz.converted(
+export const MEASURE: ssz.SszSchema<Measure> = ssz.converted(
   ssz.bytesUpTo(limits.MAX_MEASURE_BYTES),
   encodeMeasure,
   (bytes) => {
     const measure = decodeMeasure(bytes)
-    if (!measure.ok) throw new ssz.Unreadable(measure.error.detail)
+    if (!measure.ok) throw new ssz.SszDecodeError(measure.error.detail)
     return measure.value
   },
 )

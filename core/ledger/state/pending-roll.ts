@@ -30,7 +30,7 @@ import type { Checked, Rejection, TransactionOf } from '../transactions/transact
 import type { Unsigned } from '../transactions/transaction-ssz.ts'
 import { type ListTree, listRoot, withValue, zeroList } from '../trees/list-tree.ts'
 import type { RollProgress } from '../types.ts'
-import { buildRoll, ENTRY_BYTES, entryAt, type HashedChunk, hashedChunk, linesOf, type Roll } from './roll.ts'
+import { buildRoll, ENTRY_BYTES, entryAt, type HashedChunk, hashedChunk, linesOf, type StoredRoll } from './roll.ts'
 
 export interface PendingRoll {
   readonly registrar: Uint8Array
@@ -43,7 +43,7 @@ export interface PendingRoll {
   readonly hashes: ListTree
   readonly prefix: ListPrefix
   readonly signers: readonly Uint8Array[]
-  readonly roll?: Roll
+  readonly roll?: StoredRoll
 }
 
 /**

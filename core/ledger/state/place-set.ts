@@ -6,24 +6,24 @@
 
 /** Size of one part of the set. A new version of the set copies only the parts that change. */
 const PART_BYTES = 512
-const PART_PLACES: number = 8 * PART_BYTES
+const PART_BITS: number = 8 * PART_BYTES
 
 /** The parts of the set, in order. A part is undefined if none of its places is in the set. */
-export type PlaceSet = readonly (Uint8Array | undefined)[]
+export type BitSet = readonly (Uint8Array | undefined)[]
 
-export const NO_PLACES: PlaceSet = []
+export const EMPTY_BIT_SET: BitSet = []
 
-export function hasPlace(set: PlaceSet, place: number): boolean {
-  const byte = set[Math.floor(place / PART_PLACES)]?.[(place % PART_PLACES) >> 3] ?? 0
-  return (byte & (1 << (place & 7))) !== 0
+export function hasBit(set: BitSet, index: number): boolean {
+  const byte = set[Math.floor(index / PART_BITS)]?.[(index % PART_BITS) >> 3] ?? 0
+  return (byte & (1 << (index & 7))) !== 0
 }
 
-export function withPlaces(set: PlaceSet, places: Iterable<number>): PlaceSet {
+export function withBits(set: BitSet, indexes: Iterable<number>): BitSet {
   const parts = [...set]
-  for (const place of places) {
-    const index = Math.floor(place / PART_PLACES)
+  for (const place of indexes) {
+    const index = Math.floor(place / PART_BITS)
     if (parts[index] === set[index]) parts[index] = set[index]?.slice() ?? new Uint8Array(PART_BYTES)
-    parts[index]![(place % PART_PLACES) >> 3]! |= 1 << (place & 7)
+    parts[index]![(place % PART_BITS) >> 3]! |= 1 << (place & 7)
   }
   return parts
 }

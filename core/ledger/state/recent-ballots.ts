@@ -29,9 +29,9 @@ export const NO_RECENT_BALLOTS: RecentBallots = { minute: 0, from: 0, counts: []
 const minuteOf = (time: number): number => Math.floor(time / MINUTE_MS)
 
 /** Counts the ballots that a voter cast in earlier blocks within the same minute as `time`. */
-export function recentBallotsOf({ minute, counts }: RecentBallots, place: number, time: number): number {
+export function recentBallotsOf({ minute, counts }: RecentBallots, rollIndex: number, time: number): number {
   if (minute !== minuteOf(time)) return 0
-  return counts.reduce((sum, ofBlock) => sum + (ofBlock.get(place) ?? 0), 0)
+  return counts.reduce((sum, ofBlock) => sum + (ofBlock.get(rollIndex) ?? 0), 0)
 }
 
 /** Whether the ballot at this position was cast in the present period, which began at the time `since`. */
@@ -68,8 +68,8 @@ export function loadRecent(
   if (minute === 0) return NO_RECENT_BALLOTS
   const counts = new Map<number, number>()
   for (let position = from; position < length; position++) {
-    const place = voterAt(position)
-    counts.set(place, (counts.get(place) ?? 0) + 1)
+    const rollIndex = voterAt(position)
+    counts.set(rollIndex, (counts.get(rollIndex) ?? 0) + 1)
   }
   return { minute, from, counts: [counts] }
 }

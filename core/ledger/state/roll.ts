@@ -42,7 +42,7 @@ export interface HashedChunk {
   readonly nodes: Uint8Array
 }
 
-export interface Roll {
+export interface StoredRoll {
   readonly voters: number
   readonly totalWeight: bigint
   /** The chunks in order. All chunks but the last are full. */
@@ -81,13 +81,13 @@ export function entriesIn(bytes: Uint8Array): readonly RollEntry[] {
   return entries
 }
 
-export function entryAt(bytes: Uint8Array, place: number): RollEntry {
-  const at = place * ENTRY_BYTES
-  return { credential: bytes.slice(at, at + CREDENTIAL_BYTES), weight: weightIn(bytes, place) }
+export function entryAt(bytes: Uint8Array, rollIndex: number): RollEntry {
+  const at = rollIndex * ENTRY_BYTES
+  return { credential: bytes.slice(at, at + CREDENTIAL_BYTES), weight: weightIn(bytes, rollIndex) }
 }
 
-export function weightIn(bytes: Uint8Array, place: number): bigint {
-  const view = new DataView(bytes.buffer, bytes.byteOffset + place * ENTRY_BYTES + CREDENTIAL_BYTES, 8)
+export function weightIn(bytes: Uint8Array, rollIndex: number): bigint {
+  const view = new DataView(bytes.buffer, bytes.byteOffset + rollIndex * ENTRY_BYTES + CREDENTIAL_BYTES, 8)
   return view.getBigUint64(0, true)
 }
 
@@ -95,10 +95,10 @@ export function weightIn(bytes: Uint8Array, place: number): bigint {
 export function linesOf(bytes: Uint8Array, isWeighted: boolean): string {
   const digits = toHex(bytes)
   const lines: string[] = []
-  for (let place = 0; place * ENTRY_BYTES < bytes.length; place++) {
-    const at = 2 * place * ENTRY_BYTES
+  for (let rollIndex = 0; rollIndex * ENTRY_BYTES < bytes.length; rollIndex++) {
+    const at = 2 * rollIndex * ENTRY_BYTES
     const credential = digits.slice(at, at + 2 * CREDENTIAL_BYTES)
-    lines.push(isWeighted ? `${credential},${weightIn(bytes, place)}` : credential)
+    lines.push(isWeighted ? `${credential},${weightIn(bytes, rollIndex)}` : credential)
   }
   return `"${lines.join('","')}"`
 }
@@ -113,7 +113,7 @@ const TEXT_ENTRIES = 1024
  * Yields the roll as the JSON of Belenios' list of credentials, in pieces, so that the whole text need not be
  * in memory.
  */
-export function* rollTexts({ chunks }: Roll, isWeighted: boolean): Iterable<string> {
+export function* rollTexts({ chunks }: StoredRoll, isWeighted: boolean): Iterable<string> {
   let before = '['
   for (const { bytes } of chunks)
     for (let at = 0; at < bytes.length; at += TEXT_ENTRIES * ENTRY_BYTES) {
@@ -124,54 +124,54 @@ export function* rollTexts({ chunks }: Roll, isWeighted: boolean): Iterable<stri
 }
 
 /** Returns the length of the text that {@link rollTexts} yields. All its characters are ASCII. */
-export function rollTextLength({ voters, chunks }: Roll, isWeighted: boolean): number {
+export function rollTextLength({ voters, chunks }: StoredRoll, isWeighted: boolean): number {
   const digits = 2 * CREDENTIAL_BYTES
   const separators = voters + 1
   let length = voters * (digits + 2) + separators
   if (!isWeighted) return length
   for (const { bytes } of chunks)
-    for (let place = 0; place * ENTRY_BYTES < bytes.length; place++)
-      length += 1 + String(weightIn(bytes, place)).length
+    for (let rollIndex = 0; rollIndex * ENTRY_BYTES < bytes.length; rollIndex++)
+      length += 1 + String(weightIn(bytes, rollIndex)).length
   return length
 }
 
-export function rollEntry(roll: Roll, place: number): RollEntry {
-  return entryAt(chunkOf(roll, place).bytes, place % CHUNK_ENTRIES)
+export function rollEntry(roll: StoredRoll, rollIndex: number): RollEntry {
+  return entryAt(chunkOf(roll, rollIndex).bytes, rollIndex % CHUNK_ENTRIES)
 }
 
-export function weightAt(roll: Roll, place: number): bigint {
-  return weightIn(chunkOf(roll, place).bytes, place % CHUNK_ENTRIES)
+export function weightAt(roll: StoredRoll, rollIndex: number): bigint {
+  return weightIn(chunkOf(roll, rollIndex).bytes, rollIndex % CHUNK_ENTRIES)
 }
 
-function chunkOf(roll: Roll, place: number): HashedChunk {
-  assert(place >= 0 && place < roll.voters, 'a place lies on its roll')
-  return roll.chunks[Math.floor(place / CHUNK_ENTRIES)]!
+function chunkOf(roll: StoredRoll, rollIndex: number): HashedChunk {
+  assert(rollIndex >= 0 && rollIndex < roll.voters, 'a place lies on its roll')
+  return roll.chunks[Math.floor(rollIndex / CHUNK_ENTRIES)]!
 }
 
-export function placeOf(roll: Roll, credential: Uint8Array): number | undefined {
+export function rollIndexOf(roll: StoredRoll, credential: Uint8Array): number | undefined {
   if (credential.length !== CREDENTIAL_BYTES) return undefined
-  const place = placeFor(roll, credential)
-  return place < roll.voters && compareAt(roll, place, credential) === 0 ? place : undefined
+  const rollIndex = rollLowerBound(roll, credential)
+  return rollIndex < roll.voters && compareAt(roll, rollIndex, credential) === 0 ? rollIndex : undefined
 }
 
 /** Returns the place of a ballot's voter; undefined if the credential is not on the roll. */
-export function voterOf(roll: Roll, ballot: AnyBallot): number | undefined {
-  return isEncoded(ballot) ? ballot.placeOn(roll, placeOf) : placeOf(roll, ballot.credential)
+export function voterOf(roll: StoredRoll, ballot: AnyBallot): number | undefined {
+  return isEncoded(ballot) ? ballot.placeOn(roll, rollIndexOf) : rollIndexOf(roll, ballot.credential)
 }
 
 /**
  * Compares the credential at a place on the roll with `credential`. Searches call this function very often,
  * so it avoids allocating a subarray.
  */
-function compareAt(roll: Roll, place: number, credential: Uint8Array): number {
-  return compareCredentials(chunkOf(roll, place).bytes, credential, (place % CHUNK_ENTRIES) * ENTRY_BYTES)
+function compareAt(roll: StoredRoll, rollIndex: number, credential: Uint8Array): number {
+  return compareCredentials(chunkOf(roll, rollIndex).bytes, credential, (rollIndex % CHUNK_ENTRIES) * ENTRY_BYTES)
 }
 
 /**
  * Finds the first place on the roll whose credential does not sort before `credential`. Returns the number of
  * voters if there is no such place.
  */
-export function placeFor(roll: Roll, credential: Uint8Array): number {
+export function rollLowerBound(roll: StoredRoll, credential: Uint8Array): number {
   const section = sectionOf(credential, 0, roll.sections.length - 1)
   let low = roll.sections[section]!
   let high = roll.sections[section + 1]!
@@ -219,7 +219,7 @@ export function hashedChunk(bytes: Uint8Array): HashedChunk {
  * Builds a roll from its chunks in order, without copying their bytes. All chunks but the last must be full,
  * and the entries must ascend across all chunks.
  */
-export function buildRoll(chunks: readonly HashedChunk[]): Roll {
+export function buildRoll(chunks: readonly HashedChunk[]): StoredRoll {
   assert(
     chunks.every(({ bytes }, i) => i === chunks.length - 1 || bytes.length === CHUNK_ENTRIES * ENTRY_BYTES),
     'all chunks but the last are full',
@@ -253,19 +253,19 @@ function entryRoots(bytes: Uint8Array, length: number): Uint8Array {
  */
 function writeEntryRoots(bytes: Uint8Array, leaves: Uint8Array, roots: Uint8Array): void {
   const voters = bytes.length / ENTRY_BYTES
-  for (let place = 0; place < voters; place++)
-    leaves.set(bytes.subarray(place * ENTRY_BYTES, (place + 1) * ENTRY_BYTES), place * 2 * ROOT_BYTES)
+  for (let rollIndex = 0; rollIndex < voters; rollIndex++)
+    leaves.set(bytes.subarray(rollIndex * ENTRY_BYTES, (rollIndex + 1) * ENTRY_BYTES), rollIndex * 2 * ROOT_BYTES)
   hashInto(leaves.subarray(0, voters * 2 * ROOT_BYTES), roots.subarray(0, voters * ROOT_BYTES))
 }
 
-export function rollBranch(roll: Roll, place: number): readonly Uint8Array[] {
-  const { bytes, nodes } = chunkOf(roll, place)
+export function rollBranch(roll: StoredRoll, rollIndex: number): readonly Uint8Array[] {
+  const { bytes, nodes } = chunkOf(roll, rollIndex)
   const branch: Uint8Array[] = []
   const take = (level: Uint8Array, index: number): void => {
     const at = (index ^ 1) * ROOT_BYTES
     branch.push(at < level.length ? level.slice(at, at + ROOT_BYTES) : zeroHash(branch.length).slice())
   }
-  const inChunk = place % CHUNK_ENTRIES
+  const inChunk = rollIndex % CHUNK_ENTRIES
   const group = Math.floor(inChunk / GROUP_ENTRIES)
   let level = entryRoots(
     bytes.subarray(group * GROUP_ENTRIES * ENTRY_BYTES, (group + 1) * GROUP_ENTRIES * ENTRY_BYTES),
@@ -277,7 +277,7 @@ export function rollBranch(roll: Roll, place: number): readonly Uint8Array[] {
   }
   for (let node = GROUPS + group; node > 1; node >>= 1) take(nodes, node)
   for (const [depth, top] of roll.tops.entries())
-    if (depth < roll.tops.length - 1) take(top, Math.floor(place / CHUNK_ENTRIES) >> depth)
+    if (depth < roll.tops.length - 1) take(top, Math.floor(rollIndex / CHUNK_ENTRIES) >> depth)
   return [...branch, lengthChunk(roll.voters)]
 }
 
@@ -285,10 +285,10 @@ export function rollBranch(roll: Roll, place: number): readonly Uint8Array[] {
 export function isOnRoll(
   root: Uint8Array,
   entry: RollEntry,
-  place: number,
+  rollIndex: number,
   branch: readonly Uint8Array[],
 ): boolean {
   if (entry.credential.length !== CREDENTIAL_BYTES || entry.weight < 0n || entry.weight >= 2n ** 64n)
     return false
-  return isInList(root, ROLL_DEPTH, place, entryRoots(flatEntries([entry]), 1), branch)
+  return isInList(root, ROLL_DEPTH, rollIndex, entryRoots(flatEntries([entry]), 1), branch)
 }

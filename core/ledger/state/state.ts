@@ -19,8 +19,8 @@
  * - The root of `amendments` is all zeros as long as there are no amendments. With more than 512, the
  *   list's limit is 8,192.
  */
-import { assert, changed, equalBytes, remembered } from '../../base/index.ts'
-import { BYTES32, type Codec, codecOf, listOf } from '../../base/ssz/index.ts'
+import { assert, copyWith, equalBytes, memoize } from '../../base/index.ts'
+import { BYTES32, type SszCodec, codecOf, listOf } from '../../base/ssz/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import type { AnyBallot, AnyElection } from '../../election/index.ts'
 import {
@@ -31,16 +31,16 @@ import {
   MAX_VALIDATORS,
   MAX_VOTERS,
 } from '../limits.ts'
-import type { Versioned, VersionRules } from '../protocol-version.ts'
+import type { VersionedBlock, VersionRules } from '../protocol-version.ts'
 import { type Release, rulesOf } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { recordRoot } from '../record/record.ts'
 import { hasEnded } from '../record/status.ts'
-import { type UsedPlaces, withPlacesOf } from '../record/used-places.ts'
+import { type QuotaUsage, withQuotaUsed } from '../record/used-places.ts'
 import { EMPTY_TRIE, type IdTrie, positionOf, trieRoot, withId } from '../trees/id-trie.ts'
 import { appended, type ListTree, listBranch, listRoot, withValue, zeroList } from '../trees/list-tree.ts'
 import { hashPair, isUnder } from '../trees/merkle.ts'
-import { elementAt, elementsOf, emptyVector, type Vector, withElement } from '../trees/vector.ts'
+import { elementAt, elementsOf, emptyVector, type PersistentVector, withElement } from '../trees/vector.ts'
 import type { Ceremony, ElectionRecord, Genesis } from '../types.ts'
 import { type Amendment, amendmentsRoot, genesisAt } from './amendments.ts'
 import { briefOf, type ElectionBrief } from './brief.ts'
@@ -50,12 +50,12 @@ import {
   countingBallot,
   type ElectionEntry,
   type ElectionState,
-  type Find,
+  type FindElection,
   hasLists,
 } from './election-state.ts'
 import { type Conviction, convictionsRoot } from './evidence-ssz.ts'
 import { type Governance, governanceFrom, governanceRoot, versionAt } from './governance-ssz.ts'
-import { placeOf, voterOf } from './roll.ts'
+import { rollIndexOf, voterOf } from './roll.ts'
 
 /**
  * One version of the state. Immutable; versions share their structure, so a block copies only the parts that
@@ -68,11 +68,11 @@ export interface State {
   /** The last executed block. At height 0 it is the genesis, whose id is the network id. */
   readonly head: { readonly height: number; readonly id: Uint8Array; readonly time: number }
   /** Opaque outside this folder. */
-  readonly inside: Inside
+  readonly inside: StateInternals
 }
 
-export interface Inside {
-  readonly elections: Vector<ElectionEntry>
+export interface StateInternals {
+  readonly elections: PersistentVector<ElectionEntry>
   /** The index of each election in `elections`, by the SHA-256 of its uuid. */
   readonly places: IdTrie
   readonly records: ListTree
@@ -85,7 +85,7 @@ export interface Inside {
    * The total size of each administrator's elections (used-places.ts). Derived from the records, so it is
    * neither stored nor part of the state root.
    */
-  readonly usedPlaces: UsedPlaces
+  readonly usedPlaces: QuotaUsage
   readonly keyRoots: KeyRoots
   readonly convictions: readonly Conviction[]
   readonly governance: Governance
@@ -117,7 +117,7 @@ export const GOVERNANCE_NODE = 3
  */
 export const RECORD_BRANCH_LENGTH: number = ELECTIONS_DEPTH + 1 + STATE_DEPTH
 
-const keysUpTo = (limit: number): Codec<readonly Uint8Array[]> => codecOf(listOf(BYTES32, limit), 32 * limit)
+const keysUpTo = (limit: number): SszCodec<readonly Uint8Array[]> => codecOf(listOf(BYTES32, limit), 32 * limit)
 const validatorKeys = keysUpTo(MAX_VALIDATORS)
 const partyKeys = keysUpTo(MAX_PARTIES)
 
@@ -147,7 +147,7 @@ export function firstState(genesis: Genesis, networkId: Uint8Array, release: Rel
   }
 }
 
-const keyRootsOf = remembered(({ validators, administrators, registrars }: Genesis): KeyRoots => {
+const keyRootsOf = memoize(({ validators, administrators, registrars }: Genesis): KeyRoots => {
   const keys = (parties: Genesis['registrars']): Uint8Array[] => parties.map((party) => party.publicKey)
   return {
     left: hashPair(validatorsRoot(keys(validators)), partyKeys.root(keys(administrators))),
@@ -260,7 +260,7 @@ export function findElection(state: State, uuid: string): ElectionState | undefi
 }
 
 /** Returns a function that finds the elections of this state. */
-export function finderIn(state: State): Find {
+export function finderIn(state: State): FindElection {
   return (uuid) => findEntry(state, uuid)
 }
 
@@ -278,11 +278,11 @@ export function withElection(
   const brief = isNew ? briefOf(election) : undefined
   const isLive = !hasEnded(brief ?? election.record)
   const wasLive = live.includes(index)
-  const inside = changed(state.inside, {
+  const inside = copyWith(state.inside, {
     elections: withElement(elections, index, election),
     places: brief ? withId(places, uuidKey(brief.uuid), index) : places,
     records: isNew ? appended(records, root) : withValue(records, index, root),
-    usedPlaces: brief ? withPlacesOf(usedPlaces, brief) : usedPlaces,
+    usedPlaces: brief ? withQuotaUsed(usedPlaces, brief) : usedPlaces,
     live:
       isLive === wasLive
         ? live
@@ -290,7 +290,7 @@ export function withElection(
           ? [...live, index].sort((a, b) => a - b)
           : live.filter((other) => other !== index),
   })
-  return changed(state, { inside })
+  return copyWith(state, { inside })
 }
 
 export function withConvicted(state: State, conviction: Conviction): State {
@@ -328,15 +328,15 @@ export function electionCeremony(state: State, uuid: string): Ceremony | undefin
 export function voterNumber(state: State, ballot: AnyBallot): number | undefined {
   const election = findEntry(state, ballot.uuid)
   if (election === undefined || !hasLists(election)) return undefined
-  const place = election.roll && voterOf(election.roll, ballot)
-  return place === undefined ? undefined : election.index * MAX_VOTERS + place
+  const rollIndex = election.roll && voterOf(election.roll, ballot)
+  return rollIndex === undefined ? undefined : election.index * MAX_VOTERS + rollIndex
 }
 
 /** Returns the id of a credential's ballot; undefined if it has none, or is struck off or revoked. */
 export function ballotThatCounts(state: State, uuid: string, credential: Uint8Array): Uint8Array | undefined {
   const election = findElection(state, uuid)
-  const place = election?.roll && placeOf(election.roll, credential)
-  return election === undefined || place === undefined ? undefined : countingBallot(election, place)
+  const rollIndex = election?.roll && rollIndexOf(election.roll, credential)
+  return election === undefined || rollIndex === undefined ? undefined : countingBallot(election, rollIndex)
 }
 
 /** Whether a ballot is on an election's board, even if a later ballot replaced it. */
@@ -369,6 +369,6 @@ export function nextRules(state: State): VersionRules | undefined {
 }
 
 /** Returns the next block, for questions to `applies`. */
-export function nextBlock(state: State): Versioned {
+export function nextBlock(state: State): VersionedBlock {
   return { versionRules: nextRules(state) }
 }

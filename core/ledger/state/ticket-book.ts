@@ -8,7 +8,7 @@ import { sha256 } from '../../crypto/index.ts'
 import { MAX_REGISTRARS, ROLL_DEPTH } from '../limits.ts'
 import { EMPTY_TRIE, type IdTrie, positionOf, withId } from '../trees/id-trie.ts'
 import { appended, type ListTree, withValue, zeroList } from '../trees/list-tree.ts'
-import { elementAt, emptyVector, type Vector, withElement } from '../trees/vector.ts'
+import { elementAt, emptyVector, type PersistentVector, withElement } from '../trees/vector.ts'
 import type { WaitingStrike } from '../types.ts'
 
 /**
@@ -18,13 +18,13 @@ import type { WaitingStrike } from '../types.ts'
  * - `absent`: the ticket has no ballot on the board of its exchange.
  * - `opened`: the ticket has been put into a batch, which might not be finished yet.
  */
-export type TicketStanding = 'named' | 'waiting' | 'absent' | 'opened'
+export type TicketStatus = 'named' | 'waiting' | 'absent' | 'opened'
 
 export interface NamedTicket {
   readonly ticket: Uint8Array
   /** The number of the ticket's exchange among the election's exchanges. */
   readonly exchange: number
-  readonly standing: TicketStanding
+  readonly standing: TicketStatus
   /**
    * The registrars that named the ticket, at most `registrarThreshold` of them. `registrar` is the
    * registrar's index in the draft, and `list` is the id of the transaction that named the ticket.
@@ -35,7 +35,7 @@ export interface NamedTicket {
 }
 
 export interface TicketBook {
-  readonly entries: Vector<NamedTicket>
+  readonly entries: PersistentVector<NamedTicket>
   readonly positions: IdTrie
   /** The SHA-256 of each encoded entry. */
   readonly hashes: ListTree
@@ -47,20 +47,20 @@ export function emptyBook(): TicketBook {
   return { entries: emptyVector(), positions: EMPTY_TRIE, hashes: zeroList(ROLL_DEPTH), waiting: [] }
 }
 
-const STANDINGS: readonly TicketStanding[] = ['named', 'waiting', 'absent', 'opened']
-let codecs: Readonly<Record<'short' | 'long', ssz.Codec<NamedTicket>>> | undefined
+const STATUSES: readonly TicketStatus[] = ['named', 'waiting', 'absent', 'opened']
+let codecs: Readonly<Record<'short' | 'long', ssz.SszCodec<NamedTicket>>> | undefined
 
 /** An entry has the offset of `by` at this byte. It tells the long form, with `waiting`, from the short one. */
 const OFFSET_AT = 37
 const SHORT_OFFSET = 41
 
 /** Returns a codec, which is created on first use so that bundlers can leave it out of the web pages. */
-function codec(isLong: boolean): ssz.Codec<NamedTicket> {
+function codec(isLong: boolean): ssz.SszCodec<NamedTicket> {
   if (codecs === undefined) {
-    const fields: ssz.Fields<Omit<NamedTicket, 'waiting'>> = {
+    const fields: ssz.SszFields<Omit<NamedTicket, 'waiting'>> = {
       ticket: ssz.BYTES32,
       exchange: ssz.UINT32,
-      standing: ssz.oneOf('standing of a ticket', STANDINGS),
+      standing: ssz.oneOf('standing of a ticket', STATUSES),
       by: ssz.listOf(ssz.container({ registrar: ssz.UINT8, list: ssz.BYTES32 }), MAX_REGISTRARS),
     }
     const waiting = ssz.container<WaitingStrike>({
@@ -68,20 +68,20 @@ function codec(isLong: boolean): ssz.Codec<NamedTicket> {
       lapsesAt: ssz.UINT64,
       successions: ssz.UINT8,
     })
-    const most = 64 + 33 * MAX_REGISTRARS
+    const max = 64 + 33 * MAX_REGISTRARS
     codecs = {
-      short: ssz.codecOf(ssz.container<Omit<NamedTicket, 'waiting'>>(fields), most),
+      short: ssz.codecOf(ssz.container<Omit<NamedTicket, 'waiting'>>(fields), max),
       long: ssz.codecOf(
-        ssz.container<Required<NamedTicket>>({ ...fields, waiting }) as ssz.Schema<NamedTicket>,
-        most,
+        ssz.container<Required<NamedTicket>>({ ...fields, waiting }) as ssz.SszSchema<NamedTicket>,
+        max,
       ),
     }
   }
   return isLong ? codecs.long : codecs.short
 }
-export const encodeNamedTicket: ssz.Encode<NamedTicket> = (entry) =>
+export const encodeNamedTicket: ssz.SszEncode<NamedTicket> = (entry) =>
   codec(entry.waiting !== undefined).encode(entry)
-export const decodeNamedTicket: ssz.Decode<NamedTicket> = (bytes) =>
+export const decodeNamedTicket: ssz.SszDecode<NamedTicket> = (bytes) =>
   codec(bytes[OFFSET_AT] !== SHORT_OFFSET).decode(bytes)
 
 export function ticketPosition({ positions }: TicketBook, ticket: Uint8Array): number | undefined {

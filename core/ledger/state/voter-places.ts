@@ -7,9 +7,9 @@ import { BOARD_DEPTH } from '../limits.ts'
 import { type ListTree, listFrom, viewAt, withValuesFrom, zeroList } from '../trees/list-tree.ts'
 import { ROOT_BYTES } from '../trees/merkle.ts'
 
-const PLACES = 8
-const PLACES_DEPTH = 3
-const PLACE_BYTES: number = ROOT_BYTES / PLACES
+const INDEXES = 8
+const INDEXES_DEPTH = 3
+const INDEX_BYTES: number = ROOT_BYTES / INDEXES
 
 /**
  * Reusable buffer for building one list value. Creating a `DataView` on each new array instead would make V8
@@ -18,32 +18,32 @@ const PLACE_BYTES: number = ROOT_BYTES / PLACES
 const VALUE: Uint8Array = new Uint8Array(ROOT_BYTES)
 const VALUE_VIEW: DataView = new DataView(VALUE.buffer)
 
-export const NO_VOTERS: ListTree = zeroList(BOARD_DEPTH - PLACES_DEPTH)
+export const NO_VOTERS: ListTree = zeroList(BOARD_DEPTH - INDEXES_DEPTH)
 
 export function voterAt(voters: ListTree, position: number): number {
-  const { buffer, byteOffset } = viewAt(voters, Math.floor(position / PLACES))
-  return new DataView(buffer, byteOffset).getUint32((position % PLACES) * PLACE_BYTES)
+  const { buffer, byteOffset } = viewAt(voters, Math.floor(position / INDEXES))
+  return new DataView(buffer, byteOffset).getUint32((position % INDEXES) * INDEX_BYTES)
 }
 
-export function withVoters(voters: ListTree, position: number, places: readonly number[]): ListTree {
-  const length = position + places.length
-  const first = Math.floor(position / PLACES)
-  const place = (at: number): number => (at < position ? voterAt(voters, at) : places[at - position]!)
-  const values = Array.from({ length: Math.ceil(length / PLACES) - first }, (_, i) =>
-    eightPlaces(first + i, length, place),
+export function withVoters(voters: ListTree, position: number, rollIndexes: readonly number[]): ListTree {
+  const length = position + rollIndexes.length
+  const first = Math.floor(position / INDEXES)
+  const rollIndex = (at: number): number => (at < position ? voterAt(voters, at) : rollIndexes[at - position]!)
+  const values = Array.from({ length: Math.ceil(length / INDEXES) - first }, (_, i) =>
+    eightIndexes(first + i, length, rollIndex),
   )
   return withValuesFrom(voters, first, values)
 }
 
-export function votersFrom(length: number, place: (position: number) => number): ListTree {
-  return listFrom(BOARD_DEPTH - PLACES_DEPTH, Math.ceil(length / PLACES), (index) =>
-    eightPlaces(index, length, place),
+export function votersFrom(length: number, rollIndex: (position: number) => number): ListTree {
+  return listFrom(BOARD_DEPTH - INDEXES_DEPTH, Math.ceil(length / INDEXES), (index) =>
+    eightIndexes(index, length, rollIndex),
   )
 }
 
-function eightPlaces(index: number, length: number, place: (position: number) => number): Uint8Array {
+function eightIndexes(index: number, length: number, rollIndex: (position: number) => number): Uint8Array {
   VALUE.fill(0)
-  for (let at = 0; at < PLACES && index * PLACES + at < length; at++)
-    VALUE_VIEW.setUint32(at * PLACE_BYTES, place(index * PLACES + at))
+  for (let at = 0; at < INDEXES && index * INDEXES + at < length; at++)
+    VALUE_VIEW.setUint32(at * INDEX_BYTES, rollIndex(index * INDEXES + at))
   return VALUE.slice()
 }

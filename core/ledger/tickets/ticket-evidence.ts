@@ -3,7 +3,7 @@
  * trustees. So trustees and auditors rely on the signatures in these transactions, and need not trust the
  * validators.
  */
-import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
+import { equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../base/index.ts'
 import { type AnyBallot, type AnyElection, isNumbersAnswer, verifyAnyBallots } from '../../election/index.ts'
 import { exchangeIn, sortedRow } from '../../election/internal.ts'
 import { applies } from '../protocol-version.ts'
@@ -38,9 +38,9 @@ export interface BatchPlace {
   readonly exchange: { readonly record: ElectionRecord; readonly ceremony: Ceremony }
 }
 
-type Proven<T> = Result<T, Refusal<'unproven'>>
+type Proven<T> = Result<T, CodedError<'unproven'>>
 
-const unproven = (detail: string): { readonly ok: false; readonly error: Refusal<'unproven'> } =>
+const unproven = (detail: string): { readonly ok: false; readonly error: CodedError<'unproven'> } =>
   refuse('unproven', detail)
 
 /**
@@ -49,11 +49,11 @@ const unproven = (detail: string): { readonly ok: false; readonly error: Refusal
  */
 export function provenCiphertexts(place: BatchPlace, evidence: BatchEvidence): Proven<Uint8Array> {
   const { election, exchange } = place
-  const fault = exchangeFault(exchange.record, election)
+  const error = exchangeFault(exchange.record, election)
   const belenios = electionOf(exchange.record)
-  if (fault !== undefined || belenios === undefined)
-    return unproven(`the exchange is wrong: ${fault ?? 'it has no key'}`)
-  const wrong = listFault(place, evidence) ?? ballotFault(belenios, evidence)
+  if (error !== undefined || belenios === undefined)
+    return unproven(`the exchange is wrong: ${error ?? 'it has no key'}`)
+  const wrong = listError(place, evidence) ?? ballotError(belenios, evidence)
   if (wrong !== undefined) return unproven(wrong)
   const row = evidence.ballots.flatMap(({ answers }) =>
     answers.flatMap((answer) => (isNumbersAnswer(answer) ? [answer.choices] : [])),
@@ -61,7 +61,7 @@ export function provenCiphertexts(place: BatchPlace, evidence: BatchEvidence): P
   return afterShuffles(place, belenios, ticketBytes(sortedRow(row)), evidence.shuffles)
 }
 
-function listFault(
+function listError(
   { networkId, election }: BatchPlace,
   { tickets, lists }: BatchEvidence,
 ): string | undefined {
@@ -93,7 +93,7 @@ export function ticketsNamedBy(
   return act?.kind === 'ticketStrike' ? act.voters : undefined
 }
 
-function ballotFault(belenios: AnyElection, { tickets, ballots }: BatchEvidence): string | undefined {
+function ballotError(belenios: AnyElection, { tickets, ballots }: BatchEvidence): string | undefined {
   const isOwn = (ballot: AnyBallot, i: number): boolean =>
     ballot.uuid === belenios.uuid &&
     equalBytes(ballot.electionHash, belenios.hash) &&

@@ -14,7 +14,7 @@ import {
   concat,
   concatAll,
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   toHex,
@@ -38,7 +38,7 @@ import {
   encodeLongDecryption,
   encodeShuffle,
   exchangedCredentials,
-  shuffleProblem,
+  questionShuffleError,
 } from '../../election/internal.ts'
 import { trusteesOf } from '../record/trustees.ts'
 import type { Ceremony, ElectionRecord, TicketBatch } from '../types.ts'
@@ -49,7 +49,7 @@ export interface TicketExchange {
   readonly ceremony: Ceremony
 }
 
-type Proved = Result<Uint8Array, Refusal<'shuffle-invalid' | 'decryption-invalid'>>
+type Proved = Result<Uint8Array, CodedError<'shuffle-invalid' | 'decryption-invalid'>>
 
 /** Size of a ciphertext: two points. */
 const CIPHERTEXT_BYTES = 64
@@ -88,8 +88,8 @@ export function verifyTicketShuffle(
   const decoded = decodeShuffle(shuffle, 1, before.length)
   if (!decoded.ok) return refuse('shuffle-invalid', decoded.error.detail)
   const { ciphertexts: after, proofs } = decoded.value
-  const problem = shuffleProblem(exchange, before, after[0]!, proofs[0]!)
-  return problem === undefined ? ok(ticketBytes(after[0]!)) : refuse('shuffle-invalid', problem)
+  const error = questionShuffleError(exchange, before, after[0]!, proofs[0]!)
+  return error === undefined ? ok(ticketBytes(after[0]!)) : refuse('shuffle-invalid', error)
 }
 
 /** Reads the ciphertexts from a verified shuffle of `count` tickets. */

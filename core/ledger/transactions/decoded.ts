@@ -5,7 +5,7 @@
  * part of handling a ballot. So a node decodes each transaction only once, when it arrives, and passes the
  * result on to the pool, blocks and storage.
  */
-import { ok, type Refusal, type Result, toHex } from '../../base/index.ts'
+import { ok, type CodedError, type Result, toHex } from '../../base/index.ts'
 import { type AnyElection, ballotId, ballotIdOf, EncodedBallot } from '../../election/index.ts'
 import type { Transaction } from './transaction.ts'
 import {
@@ -43,7 +43,7 @@ const FINDS_NONE: FindBelenios = () => undefined
 export function decodeWithId(
   bytes: Uint8Array,
   electionBy?: FindBelenios,
-): Result<Decoded, Refusal<'malformed'>> {
+): Result<Decoded, CodedError<'malformed'>> {
   const transaction = decodeTransaction(bytes)
   return transaction.ok ? ok(carried(transaction.value, bytes, electionBy)) : transaction
 }
@@ -55,7 +55,7 @@ export function decodeWithId(
 export function decodeSparing(
   bytes: Uint8Array,
   electionBy: FindBelenios,
-): Result<Transaction, Refusal<'malformed'>> {
+): Result<Transaction, CodedError<'malformed'>> {
   const ballot = isEncodedBallot(bytes) ? EncodedBallot.read(bytes, ballotAt(bytes), electionBy) : undefined
   return ballot === undefined ? decodeTransaction(bytes) : ok(ballotTransaction(bytes, ballot))
 }
@@ -64,7 +64,7 @@ export function decodeSparing(
 export function decodeSparingWithId(
   bytes: Uint8Array,
   electionBy: FindBelenios = FINDS_NONE,
-): Result<Decoded, Refusal<'malformed'>> {
+): Result<Decoded, CodedError<'malformed'>> {
   const transaction = decodeSparing(bytes, electionBy)
   return transaction.ok ? ok(carried(transaction.value, bytes)) : transaction
 }

@@ -34,15 +34,15 @@ import type { Checked, TransactionOf } from './transaction.ts'
 import type { Unsigned } from './transaction-ssz.ts'
 
 /** A transaction that belongs to an election and names a step (a sequence number against replays). */
-export type Stepped = Unsigned<TransactionOf<'rollChunk' | 'rollSignature' | 'mixingPart'>>
+export type SteppedTransaction = Unsigned<TransactionOf<'rollChunk' | 'rollSignature' | 'mixingPart'>>
 
 /** The fields of an election's record that determine the expected steps. */
-interface Standing extends Pick<ElectionRecord, 'draft' | 'safeguards'> {
+interface StepState extends Pick<ElectionRecord, 'draft' | 'safeguards'> {
   readonly rolls: readonly Pick<RollProgress, 'registrar' | 'hash'>[]
 }
 
 /** Returns the step (sequence number) that a transaction must name now; 0 before protocol version 4. */
-export function stepOf(record: Standing, body: Stepped): number {
+export function stepOf(record: StepState, body: SteppedTransaction): number {
   if (!applies('steps', record)) return 0
   const { draft, rolls } = record
   const safeguards = record.safeguards!
@@ -63,12 +63,12 @@ export function stepOf(record: Standing, body: Stepped): number {
  * Sets a transaction's step to the step that the ledger expects. Call it before signing, with the election's
  * newest record.
  */
-export function withStep<T extends Stepped>(record: ElectionRecord, body: T): T {
+export function withStep<T extends SteppedTransaction>(record: ElectionRecord, body: T): T {
   return atStep(body, stepOf(record, body))
 }
 
 /** Sets a transaction's step (sequence number). For step 0, removes the property instead. */
-export function atStep<T extends Stepped | Unsigned<TransactionOf<'motion'>>>(body: T, step: number): T {
+export function atStep<T extends SteppedTransaction | Unsigned<TransactionOf<'motion'>>>(body: T, step: number): T {
   const { step: _, ...rest } = body
   return (step === 0 ? rest : { ...rest, step }) as T
 }

@@ -109,7 +109,7 @@ const KIND_BY_NUMBER = new Map(FORMS.map(([kind, number]) => [number, kind as Tr
 assert(KIND_BY_NUMBER.size === FORMS.length, 'no two forms begin with the same byte')
 
 type Body<K extends TransactionKind> = Omit<TransactionOf<K>, 'kind' | 'signature'>
-const bodyOf = <T extends object>(fields: ssz.Fields<NoInfer<T>>): ssz.Codec<T> =>
+const bodyOf = <T extends object>(fields: ssz.SszFields<NoInfer<T>>): ssz.SszCodec<T> =>
   ssz.codecOf(ssz.container<T>(fields), limits.MAX_TRANSACTION_BYTES - 1 - SIGNATURE_BYTES)
 
 const UUID = ssz.textUpTo(limits.MAX_UUID_LENGTH)
@@ -125,11 +125,11 @@ const ACT = { uuid: UUID, trustee: ssz.BYTES32, attempt: ssz.UINT16 }
  * The same bytes as `List[{credential: Bytes32, weight: uint64}, CHUNK_ENTRIES]`. The library is several
  * times slower at encoding and decoding such a list.
  */
-const ROLL_ENTRIES: ssz.Schema<readonly RollEntry[]> = ssz.converted(
+const ROLL_ENTRIES: ssz.SszSchema<readonly RollEntry[]> = ssz.converted(
   ssz.bytesUpTo(limits.CHUNK_ENTRIES * ENTRY_BYTES),
   flatEntries,
   (bytes) => {
-    if (bytes.length % ENTRY_BYTES !== 0) throw new ssz.Unreadable('a roll entry is cut short')
+    if (bytes.length % ENTRY_BYTES !== 0) throw new ssz.SszDecodeError('a roll entry is cut short')
     return entriesIn(bytes)
   },
 )
@@ -150,7 +150,7 @@ const MIXING_PART = {
   index: ssz.UINT16,
   content: ssz.bytesUpTo(limits.MAX_MIXING_PART_BYTES),
 }
-const MIXING_PIECE: ssz.Codec<Body<'mixingPiece'>> = bodyOf({
+const MIXING_PIECE: ssz.SszCodec<Body<'mixingPiece'>> = bodyOf({
   uuid: UUID,
   owner: ssz.UINT16,
   step: ssz.UINT32,
@@ -164,7 +164,7 @@ const PARTIAL_DECRYPTION = {
 }
 
 /** The schema of a step. A transaction without the property `step` is encoded with step 0. */
-const STEP: ssz.Schema<number | undefined> = ssz.converted<number | undefined, number>(
+const STEP: ssz.SszSchema<number | undefined> = ssz.converted<number | undefined, number>(
   ssz.UINT32,
   (step) => step ?? 0,
   (step) => (step === 0 ? undefined : step),
@@ -178,11 +178,11 @@ const ANY_SPARES = ssz.converted<readonly number[] | undefined, readonly number[
 )
 
 /** Declares an optional property that a longer form always has. */
-function required<V>(schema: ssz.Schema<V>): ssz.Schema<V | undefined> {
-  return schema as ssz.Schema<V | undefined>
+function required<V>(schema: ssz.SszSchema<V>): ssz.SszSchema<V | undefined> {
+  return schema as ssz.SszSchema<V | undefined>
 }
 
-const LONGER_BODIES: { readonly [K in LongerKind]: ssz.Codec<Omit<Body<K>, 'fingerprint'>> } = {
+const LONGER_BODIES: { readonly [K in LongerKind]: ssz.SszCodec<Omit<Body<K>, 'fingerprint'>> } = {
   rollChunk: bodyOf({ ...ROLL_CHUNK, step: STEP }),
   rollSignature: bodyOf({ ...ROLL_SIGNATURE, step: STEP, spares: ANY_SPARES }),
   motion: bodyOf({ ...MOTION, step: STEP }),
@@ -200,7 +200,7 @@ const LONGER_BODIES: { readonly [K in LongerKind]: ssz.Codec<Omit<Body<K>, 'fing
   }),
 }
 
-const SEALED_SIGNATURE: ssz.Codec<Body<'rollSignature'>> = bodyOf({
+const SEALED_SIGNATURE: ssz.SszCodec<Body<'rollSignature'>> = bodyOf({
   ...ROLL_SIGNATURE,
   step: STEP,
   spares: ANY_SPARES,
@@ -211,7 +211,7 @@ type ShortBody<K extends TransactionKind> = K extends LongerKind
   ? Omit<Body<K>, 'step' | 'factorProof' | 'companion' | 'spares' | 'fingerprint'>
   : Body<K>
 
-const BODIES: { readonly [K in AuthoredTransaction['kind']]: ssz.Codec<ShortBody<K>> } = {
+const BODIES: { readonly [K in AuthoredTransaction['kind']]: ssz.SszCodec<ShortBody<K>> } = {
   draft: bodyOf({ draft: DRAFT, administrator: ssz.BYTES32 }),
   rollChunk: bodyOf(ROLL_CHUNK),
   rollSignature: bodyOf(ROLL_SIGNATURE),
@@ -343,7 +343,7 @@ export function ballotTransaction(bytes: Uint8Array, ballot: AnyBallot): Transac
   return { kind: 'ballot', ballot, replacement: { replaced, signature } }
 }
 
-export const decodeTransaction: ssz.Decode<Transaction> = (bytes) => {
+export const decodeTransaction: ssz.SszDecode<Transaction> = (bytes) => {
   if (bytes.length > limits.MAX_TRANSACTION_BYTES)
     return refuse('malformed', `${bytes.length} bytes, at most ${limits.MAX_TRANSACTION_BYTES}`)
   const kind = KIND_BY_NUMBER.get(bytes[0] ?? 0)

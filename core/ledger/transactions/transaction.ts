@@ -2,8 +2,8 @@
  * Defines the transactions and their rejection codes. Only transactions and the passing of time change the
  * replicated state.
  */
-import type { Refusal, Result } from '../../base/index.ts'
-import type { AnyBallot, Replacement, RollEntry } from '../../election/index.ts'
+import type { CodedError, Result } from '../../base/index.ts'
+import type { AnyBallot, BallotReplacement, RollEntry } from '../../election/index.ts'
 import type { ReturnKey } from '../../election/return-codes/index.ts'
 import type { Equivocation } from '../state/evidence-ssz.ts'
 import type { Measure } from '../state/measure.ts'
@@ -137,7 +137,7 @@ export type Transaction =
    * signed, and that signature covers the election's hash. From protocol version 5 on, a further ballot needs
    * a `replacement`; see ballots/further.ts.
    */
-  | { readonly kind: 'ballot'; readonly ballot: AnyBallot; readonly replacement?: Replacement }
+  | { readonly kind: 'ballot'; readonly ballot: AnyBallot; readonly replacement?: BallotReplacement }
   | {
       readonly kind: 'partialDecryption'
       readonly uuid: string
@@ -351,6 +351,6 @@ export type RejectionCode =
   | 'unknown-motion'
   | 'already-approved'
   | 'wrong-version'
-export type Rejection = Refusal<RejectionCode>
+export type Rejection = CodedError<RejectionCode>
 /** The outcome of a check: nothing, or the reason why the ledger refuses the transaction. */
 export type Checked = Result<void, Rejection>

@@ -9,18 +9,18 @@ import { assert } from '../../base/index.ts'
 import { ROOT_BYTES } from './merkle.ts'
 
 /** The 32 bytes of an id, then the four bytes of its position, little-endian. */
-export type Entry = string
+export type BucketEntry = string
 /** Entries in ascending order, one after the other. */
-export type Bucket = string
+export type IdBucket = string
 
-export const EMPTY_BUCKET: Bucket = ''
+export const EMPTY_BUCKET: IdBucket = ''
 
 const POSITION_BYTES = 4
 const ENTRY_BYTES: number = ROOT_BYTES + POSITION_BYTES
 /** Space for the bytes of a new entry. `String.fromCharCode` reads a plain array faster than a typed one. */
 const CODES: number[] = Array.from({ length: ENTRY_BYTES }, () => 0)
 
-export function entryOf(id: Uint8Array, position: number): Entry {
+export function entryOf(id: Uint8Array, position: number): BucketEntry {
   assert(id.length === ROOT_BYTES, 'an id has 32 bytes')
   assert(position >= 0 && position < 2 ** (8 * POSITION_BYTES), 'a position has four bytes')
   for (let i = 0; i < ROOT_BYTES; i++) CODES[i] = id[i]!
@@ -28,18 +28,18 @@ export function entryOf(id: Uint8Array, position: number): Entry {
   return String.fromCharCode(...CODES)
 }
 
-export function sizeOf(bucket: Bucket): number {
+export function sizeOf(bucket: IdBucket): number {
   return bucket.length / ENTRY_BYTES
 }
 
-export function entriesOf(bucket: Bucket): readonly Entry[] {
+export function entriesOf(bucket: IdBucket): readonly BucketEntry[] {
   return Array.from({ length: sizeOf(bucket) }, (_, i) =>
     bucket.slice(i * ENTRY_BYTES, (i + 1) * ENTRY_BYTES),
   )
 }
 
 /** Inserts an entry whose id is not in the bucket. */
-export function withEntry(bucket: Bucket, entry: Entry): Bucket {
+export function withEntry(bucket: IdBucket, entry: BucketEntry): IdBucket {
   let at = 0
   while (at < bucket.length && isLess(bucket, at, entry)) at += ENTRY_BYTES
   // `join` copies the parts, whereas the result of `+` would keep them all in memory. It does not copy
@@ -48,7 +48,7 @@ export function withEntry(bucket: Bucket, entry: Entry): Bucket {
 }
 
 /** Whether the id at the character `at` of a bucket comes before the id of `entry`. */
-function isLess(bucket: Bucket, at: number, entry: Entry): boolean {
+function isLess(bucket: IdBucket, at: number, entry: BucketEntry): boolean {
   for (let i = 0; i < ROOT_BYTES; i++) {
     const difference = bucket.charCodeAt(at + i) - entry.charCodeAt(i)
     if (difference !== 0) return difference < 0
@@ -56,7 +56,7 @@ function isLess(bucket: Bucket, at: number, entry: Entry): boolean {
   return false
 }
 
-export function positionIn(bucket: Bucket, id: Uint8Array): number | undefined {
+export function positionIn(bucket: IdBucket, id: Uint8Array): number | undefined {
   for (let at = 0; at < bucket.length; at += ENTRY_BYTES) {
     if (!hasIdAt(bucket, at, id)) continue
     let position = 0
@@ -67,20 +67,20 @@ export function positionIn(bucket: Bucket, id: Uint8Array): number | undefined {
 }
 
 /** Compares from the end, because the ids of a bucket begin alike. */
-function hasIdAt(bucket: Bucket, at: number, id: Uint8Array): boolean {
+function hasIdAt(bucket: IdBucket, at: number, id: Uint8Array): boolean {
   for (let i = ROOT_BYTES - 1; i >= 0; i--) if (bucket.charCodeAt(at + i) !== id[i]) return false
   return true
 }
 
 /** Copies the bucket's ids to the byte `to` of `target`, and returns where they end. */
-export function writeIds(bucket: Bucket, target: Uint8Array, to: number): number {
+export function writeIds(bucket: IdBucket, target: Uint8Array, to: number): number {
   let end = to
   for (let at = 0; at < bucket.length; at += ENTRY_BYTES)
     for (let i = 0; i < ROOT_BYTES; i++) target[end++] = bucket.charCodeAt(at + i)
   return end
 }
 
-export function idsOf(bucket: Bucket): readonly Uint8Array[] {
+export function idsOf(bucket: IdBucket): readonly Uint8Array[] {
   return entriesOf(bucket).map((entry) => {
     const id = new Uint8Array(ROOT_BYTES)
     writeIds(entry, id, 0)

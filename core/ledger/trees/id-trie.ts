@@ -15,9 +15,9 @@
 import { assert, concat, equalBytes, utf8, writeSha256 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import {
-  type Bucket,
+  type IdBucket,
   EMPTY_BUCKET,
-  type Entry,
+  type BucketEntry,
   entriesOf,
   entryOf,
   idsOf,
@@ -57,7 +57,7 @@ interface Branch {
   isShared: boolean
 }
 
-type TrieNode = Bucket | Branch
+type TrieNode = IdBucket | Branch
 
 /** One version of the map. Immutable, except that hashes are filled in when they are needed. */
 export interface IdTrie {
@@ -91,7 +91,7 @@ function halfOf(byte: number, level: number): number {
   return level % 2 === 0 ? byte >> 4 : byte & 15
 }
 
-function isBucket(node: TrieNode): node is Bucket {
+function isBucket(node: TrieNode): node is IdBucket {
   return typeof node === 'string'
 }
 
@@ -120,7 +120,7 @@ export function withIds(trie: IdTrie, ids: readonly Uint8Array[], first: number)
  * Returns a new version of `node` that also contains the entries in `more`. `level` is the node's depth below
  * the root. Consecutive entries for the same child are added together.
  */
-function grown(node: TrieNode | undefined, level: number, more: readonly Entry[]): TrieNode {
+function grown(node: TrieNode | undefined, level: number, more: readonly BucketEntry[]): TrieNode {
   let branch = node ?? EMPTY_BUCKET
   let below = more
   if (isBucket(branch)) {
@@ -135,7 +135,7 @@ function grown(node: TrieNode | undefined, level: number, more: readonly Entry[]
     }
   }
   assert(level < NIBBLES, 'two ids differ somewhere')
-  const childOf = (place: number): number => halfOf(below[place]!.charCodeAt(level >> 1), level)
+  const childOf = (slot: number): number => halfOf(below[slot]!.charCodeAt(level >> 1), level)
   const children = branch.children.slice()
   let { stale, hasBranches } = branch
   for (let from = 0, to = 0; from < below.length; from = to) {
@@ -180,7 +180,7 @@ function contentOf(branch: Branch): Uint8Array {
   const content = kept ?? concat(BRANCH_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
   for (let at = 0, stale = branch.stale; stale !== 0; at++, stale >>= 1) {
     const child = (stale & 1) === 1 ? branch.children[at] : undefined
-    if (child !== undefined) writeSha256(content, hashPlace(at), hashedOf(child))
+    if (child !== undefined) writeSha256(content, hashSlot(at), hashedOf(child))
   }
   branch.content = content
   branch.stale = 0
@@ -188,7 +188,7 @@ function contentOf(branch: Branch): Uint8Array {
   return content
 }
 
-function hashPlace(at: number): number {
+function hashSlot(at: number): number {
   return BRANCH_TAG.length + at * ROOT_BYTES
 }
 
@@ -202,7 +202,7 @@ export function proveAbsence(trie: IdTrie, id: Uint8Array): AbsenceProof {
     const content = contentOf(node)
     const own = nibble(id, level)
     for (let at = 0; at < WIDTH; at++)
-      if (at !== own) siblings.push(content.slice(hashPlace(at), hashPlace(at + 1)))
+      if (at !== own) siblings.push(content.slice(hashSlot(at), hashSlot(at + 1)))
     node = node.children[own]
   }
   return { siblings, bucket: idsOf(node ?? EMPTY_BUCKET) }

@@ -7,11 +7,11 @@ import { ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
  * which values are set.
  */
 export const PAGE_DEPTH = 5
-const PAGE_PLACES: number = 2 ** PAGE_DEPTH
+const PAGE_SLOTS: number = 2 ** PAGE_DEPTH
 /** The bit mask of all places in a page. */
-const ALL_PLACES = -1
+const ALL_SLOTS = -1
 /** Maximum number of values in a packed page. Each change copies such a page. */
-const MAX_PACKED: number = PAGE_PLACES / 2
+const MAX_PACKED: number = PAGE_SLOTS / 2
 /** Buffer for hashing many nodes in one call, which lets the hash library use SIMD instructions. */
 export const HASHED: Uint8Array = new Uint8Array(1024 * ROOT_BYTES)
 const HASHED_WORDS: Int32Array = new Int32Array(HASHED.buffer)
@@ -35,9 +35,9 @@ class Rooted {
   #w6 = 0
   #w7 = 0
 
-  /** Copies this node's root from the buffer `HASHED`. `place` is an offset in units of 32 bytes. */
-  readRoot(place: number): void {
-    const at = place * ROOT_WORDS
+  /** Copies this node's root from the buffer `HASHED`. `slot` is an offset in units of 32 bytes. */
+  readRoot(slot: number): void {
+    const at = slot * ROOT_WORDS
     this.#w0 = HASHED_WORDS[at]!
     this.#w1 = HASHED_WORDS[at + 1]!
     this.#w2 = HASHED_WORDS[at + 2]!
@@ -49,8 +49,8 @@ class Rooted {
     this.hasRoot = true
   }
 
-  writeRoot(place: number): void {
-    const at = place * ROOT_WORDS
+  writeRoot(slot: number): void {
+    const at = slot * ROOT_WORDS
     HASHED_WORDS[at] = this.#w0
     HASHED_WORDS[at + 1] = this.#w1
     HASHED_WORDS[at + 2] = this.#w2
@@ -71,7 +71,7 @@ class Rooted {
  * first ballot. Sharing is safe because a filled place is never overwritten, and each version knows which
  * places are filled in that version.
  */
-export class Page extends Rooted {
+export class ListPage extends Rooted {
   /** The bytes of the values, as words, because copying words is faster than making a view of each value. */
   readonly #words: Int32Array
   /**
@@ -86,44 +86,44 @@ export class Page extends Rooted {
   constructor(filled: number, shared?: Int32Array) {
     super()
     const count = bitsIn(filled)
-    this.#words = shared ?? new Int32Array(ROOT_WORDS * (count <= MAX_PACKED ? count : PAGE_PLACES))
+    this.#words = shared ?? new Int32Array(ROOT_WORDS * (count <= MAX_PACKED ? count : PAGE_SLOTS))
     this.#filled = filled
   }
 
   /**
-   * Creates the next version of this page. `places` is a bit mask of the values that the caller will then
+   * Creates the next version of this page. `slots` is a bit mask of the values that the caller will then
    * set.
    */
-  next(places: number): Page {
-    const canShare = !this.#isPacked() && !this.#isHandedOn && (this.#filled & places) === 0
+  next(slots: number): ListPage {
+    const canShare = !this.#isPacked() && !this.#isHandedOn && (this.#filled & slots) === 0
     this.#isHandedOn ||= canShare
-    if (canShare) return new Page(this.#filled | places, this.#words)
-    const page = new Page(this.#filled | places)
-    this.#copyValues(page.#words, 0, page.#isPacked() ? page.#filled : ALL_PLACES)
+    if (canShare) return new ListPage(this.#filled | slots, this.#words)
+    const page = new ListPage(this.#filled | slots)
+    this.#copyValues(page.#words, 0, page.#isPacked() ? page.#filled : ALL_SLOTS)
     return page
   }
 
   /** Sets a value. Call this only on a page that was just made with this place. */
-  set(place: number, value: Uint8Array): void {
+  set(slot: number, value: Uint8Array): void {
     assert(value.length === ROOT_BYTES, 'a value has 32 bytes')
     VALUE.set(value)
-    this.#words.set(VALUE_WORDS, this.#offsetOf(place))
+    this.#words.set(VALUE_WORDS, this.#offsetOf(slot))
   }
 
-  view(place: number): Uint8Array {
-    if (!this.#has(place)) return ZERO_ROOT
-    return new Uint8Array(this.#words.buffer, 4 * this.#offsetOf(place), ROOT_BYTES)
+  view(slot: number): Uint8Array {
+    if (!this.#has(slot)) return ZERO_ROOT
+    return new Uint8Array(this.#words.buffer, 4 * this.#offsetOf(slot), ROOT_BYTES)
   }
 
-  /** Copies the values of the first `count` places to `HASHED`. `place` is an offset in units of 32 bytes. */
-  writeValues(place: number, count: number): void {
-    const at = place * ROOT_WORDS
-    if (count === PAGE_PLACES && !this.#isPacked() && !this.#isHandedOn) {
+  /** Copies the values of the first `count` places to `HASHED`. `slot` is an offset in units of 32 bytes. */
+  writeValues(slot: number, count: number): void {
+    const at = slot * ROOT_WORDS
+    if (count === PAGE_SLOTS && !this.#isPacked() && !this.#isHandedOn) {
       HASHED_WORDS.set(this.#words, at)
       return
     }
     HASHED_WORDS.fill(0, at, at + count * ROOT_WORDS)
-    this.#copyValues(HASHED_WORDS, at, ALL_PLACES)
+    this.#copyValues(HASHED_WORDS, at, ALL_SLOTS)
   }
 
   /**
@@ -132,24 +132,24 @@ export class Page extends Rooted {
   #copyValues(target: Int32Array, at: number, layout: number): void {
     const own = this.#words
     const isPacked = this.#isPacked()
-    for (let place = 0, from = 0, to = at; place < PAGE_PLACES; place++) {
-      const isFilled = this.#has(place)
+    for (let slot = 0, from = 0, to = at; slot < PAGE_SLOTS; slot++) {
+      const isFilled = this.#has(slot)
       if (isFilled) for (let i = 0; i < ROOT_WORDS; i++) target[to + i] = own[from + i]!
       if (isFilled || !isPacked) from += ROOT_WORDS
-      if (((layout >>> place) & 1) === 1) to += ROOT_WORDS
+      if (((layout >>> slot) & 1) === 1) to += ROOT_WORDS
     }
   }
 
-  #has(place: number): boolean {
-    return ((this.#filled >>> place) & 1) === 1
+  #has(slot: number): boolean {
+    return ((this.#filled >>> slot) & 1) === 1
   }
 
   #isPacked(): boolean {
-    return this.#words.length < PAGE_PLACES * ROOT_WORDS
+    return this.#words.length < PAGE_SLOTS * ROOT_WORDS
   }
 
-  #offsetOf(place: number): number {
-    return ROOT_WORDS * (this.#isPacked() ? bitsIn(this.#filled & ~(-1 << place)) : place)
+  #offsetOf(slot: number): number {
+    return ROOT_WORDS * (this.#isPacked() ? bitsIn(this.#filled & ~(-1 << slot)) : slot)
   }
 }
 
@@ -159,11 +159,11 @@ function bitsIn(mask: number): number {
   return count
 }
 
-export class Branch extends Rooted {
-  readonly left: Tree
-  readonly right: Tree
+export class ListBranch extends Rooted {
+  readonly left: ListSubtree
+  readonly right: ListSubtree
 
-  constructor(left: Tree, right: Tree) {
+  constructor(left: ListSubtree, right: ListSubtree) {
     super()
     this.left = left
     this.right = right
@@ -171,4 +171,4 @@ export class Branch extends Rooted {
 }
 
 /** A subtree; undefined if all its values are zero. */
-export type Tree = Page | Branch | undefined
+export type ListSubtree = ListPage | ListBranch | undefined

@@ -9,7 +9,7 @@
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert } from '../../base/index.ts'
-import { Branch, HASHED, PAGE_DEPTH, Page, type Tree } from './list-nodes.ts'
+import { ListBranch, HASHED, PAGE_DEPTH, ListPage, type ListSubtree } from './list-nodes.ts'
 import { hashPair, lengthChunk, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
 
 /** Maximum depth of a list. The limit exists because the code uses 32-bit operations on indexes. */
@@ -18,11 +18,11 @@ const MAX_DEPTH = 31
 export interface ListTree {
   readonly depth: number
   readonly length: number
-  readonly tree: Tree
+  readonly tree: ListSubtree
 }
 
 /** Pairs of an index and its new value, ascending by index. */
-export type Changes = readonly (readonly [index: number, value: Uint8Array])[]
+export type ListChanges = readonly (readonly [index: number, value: Uint8Array])[]
 
 /** Makes a list of `length` zeros with room for 2^depth values. */
 export function zeroList(depth: number, length = 0): ListTree {
@@ -40,12 +40,12 @@ export function listFrom(
   value: (index: number) => Uint8Array | undefined,
 ): ListTree {
   assert(depth <= MAX_DEPTH && length <= 2 ** depth, 'a list is not longer than its limit')
-  const built = (level: number, start: number): Tree => {
+  const built = (level: number, start: number): ListSubtree => {
     if (start >= length) return undefined
     if (level > PAGE_DEPTH) {
       const left = built(level - 1, start)
       const right = built(level - 1, start + 2 ** (level - 1))
-      return left === undefined && right === undefined ? undefined : new Branch(left, right)
+      return left === undefined && right === undefined ? undefined : new ListBranch(left, right)
     }
     const found: [number, Uint8Array][] = []
     for (let index = start; index < Math.min(length, start + 2 ** level); index++) {
@@ -70,22 +70,22 @@ export function valueAt(list: ListTree, index: number): Uint8Array {
  * it either, because it keeps its whole page in memory.
  */
 export function viewAt(list: ListTree, index: number): Uint8Array {
-  return pageOf(list, index)?.view(placeIn(PAGE_DEPTH, index)) ?? ZERO_ROOT
+  return pageOf(list, index)?.view(slotIn(PAGE_DEPTH, index)) ?? ZERO_ROOT
 }
 
-function pageOf(list: ListTree, index: number): Page | undefined {
+function pageOf(list: ListTree, index: number): ListPage | undefined {
   assert(index >= 0 && index < list.length, 'an index lies inside its list')
   let { tree, depth: level } = list
-  while (level > PAGE_DEPTH && tree !== undefined) tree = childOf(tree as Branch, index, --level)
-  return tree as Page | undefined
+  while (level > PAGE_DEPTH && tree !== undefined) tree = childOf(tree as ListBranch, index, --level)
+  return tree as ListPage | undefined
 }
 
 /** Returns the offset of a list index within its page. The page holds 2^level values. */
-function placeIn(level: number, index: number): number {
+function slotIn(level: number, index: number): number {
   return index & ((1 << level) - 1)
 }
 
-function childOf(branch: Branch, index: number, level: number): Tree {
+function childOf(branch: ListBranch, index: number, level: number): ListSubtree {
   return isRight(index, level) ? branch.right : branch.left
 }
 
@@ -101,7 +101,7 @@ export function withValue(list: ListTree, index: number, value: Uint8Array): Lis
  * Replaces the values at several indexes, which must be different and ascending. A node above several changed
  * values is copied only once.
  */
-export function withValues(list: ListTree, changes: Changes): ListTree {
+export function withValues(list: ListTree, changes: ListChanges): ListTree {
   const [first, last] = [changes[0], changes.at(-1)]
   if (first === undefined || last === undefined) return list
   assert(first[0] >= 0 && last[0] < list.length, 'an index lies inside its list')
@@ -110,19 +110,19 @@ export function withValues(list: ListTree, changes: Changes): ListTree {
 }
 
 /** Returns the subtree with some changes applied: those from index `from` up to, but not including, `to`. */
-function replaced(tree: Tree, level: number, changes: Changes, from: number, to: number): Tree {
+function replaced(tree: ListSubtree, level: number, changes: ListChanges, from: number, to: number): ListSubtree {
   if (from === to) return tree
   if (level <= PAGE_DEPTH) {
-    let places = 0
-    for (let i = from; i < to; i++) places |= 1 << placeIn(level, changes[i]![0])
-    const page = (tree as Page | undefined)?.next(places) ?? new Page(places)
-    for (let i = from; i < to; i++) page.set(placeIn(level, changes[i]![0]), changes[i]![1])
+    let slots = 0
+    for (let i = from; i < to; i++) slots |= 1 << slotIn(level, changes[i]![0])
+    const page = (tree as ListPage | undefined)?.next(slots) ?? new ListPage(slots)
+    for (let i = from; i < to; i++) page.set(slotIn(level, changes[i]![0]), changes[i]![1])
     return page
   }
-  const branch = tree as Branch | undefined
+  const branch = tree as ListBranch | undefined
   let split = from
   while (split < to && !isRight(changes[split]![0], level - 1)) split++
-  return new Branch(
+  return new ListBranch(
     replaced(branch?.left, level - 1, changes, from, split),
     replaced(branch?.right, level - 1, changes, split, to),
   )
@@ -153,7 +153,7 @@ export function listRoot(list: ListTree): Uint8Array {
   return hashPair(rootOf(list.tree, list.depth), lengthChunk(list.length))
 }
 
-function rootOf(tree: Tree, level: number): Uint8Array {
+function rootOf(tree: ListSubtree, level: number): Uint8Array {
   if (tree === undefined) return zeroHash(level)
   if (!tree.hasRoot) addRoots([tree], level)
   tree.writeRoot(0)
@@ -163,35 +163,35 @@ function rootOf(tree: Tree, level: number): Uint8Array {
 /**
  * Computes the roots of these nodes, which are all on one level. First computes any missing roots below them.
  */
-function addRoots(nodes: readonly (Page | Branch)[], level: number): void {
+function addRoots(nodes: readonly (ListPage | ListBranch)[], level: number): void {
   if (level <= PAGE_DEPTH) {
-    hashEach(nodes as readonly Page[], level, (page, place) => page.writeValues(place, 1 << level))
+    hashEach(nodes as readonly ListPage[], level, (page, slot) => page.writeValues(slot, 1 << level))
     return
   }
-  const below: (Page | Branch)[] = []
-  for (const { left, right } of nodes as readonly Branch[]) {
+  const below: (ListPage | ListBranch)[] = []
+  for (const { left, right } of nodes as readonly ListBranch[]) {
     if (left !== undefined && !left.hasRoot) below.push(left)
     if (right !== undefined && !right.hasRoot) below.push(right)
   }
   if (below.length > 0) addRoots(below, level - 1)
-  hashEach(nodes as readonly Branch[], 1, ({ left, right }, place) => {
-    writeRootOf(left, level - 1, place)
-    writeRootOf(right, level - 1, place + 1)
+  hashEach(nodes as readonly ListBranch[], 1, ({ left, right }, slot) => {
+    writeRootOf(left, level - 1, slot)
+    writeRootOf(right, level - 1, slot + 1)
   })
 }
 
-function writeRootOf(tree: Tree, level: number, place: number): void {
-  if (tree === undefined) HASHED.set(zeroHash(level), place * ROOT_BYTES)
-  else tree.writeRoot(place)
+function writeRootOf(tree: ListSubtree, level: number, slot: number): void {
+  if (tree === undefined) HASHED.set(zeroHash(level), slot * ROOT_BYTES)
+  else tree.writeRoot(slot)
 }
 
 /**
- * Computes each node's root from its 2^levels leaves. `write` copies a node's leaves to `place` in `HASHED`.
+ * Computes each node's root from its 2^levels leaves. `write` copies a node's leaves to `slot` in `HASHED`.
  */
-function hashEach<N extends Page | Branch>(
+function hashEach<N extends ListPage | ListBranch>(
   nodes: readonly N[],
   levels: number,
-  write: (node: N, place: number) => void,
+  write: (node: N, slot: number) => void,
 ): void {
   const width = ROOT_BYTES << levels
   for (let first = 0; first < nodes.length; first += HASHED.length / width) {
@@ -213,20 +213,20 @@ export function listBranch(list: ListTree, index: number): readonly Uint8Array[]
   let { tree, depth: level } = list
   while (level > PAGE_DEPTH) {
     level -= 1
-    const branch = tree as Branch | undefined
+    const branch = tree as ListBranch | undefined
     above.push(rootOf(isRight(index, level) ? branch?.left : branch?.right, level).slice())
     tree = branch && childOf(branch, index, level)
   }
-  const page = tree as Page | undefined
-  return [...pageBranch(page, placeIn(level, index), level), ...above.reverse(), lengthChunk(list.length)]
+  const page = tree as ListPage | undefined
+  return [...pageBranch(page, slotIn(level, index), level), ...above.reverse(), lengthChunk(list.length)]
 }
 
-function pageBranch(page: Page | undefined, place: number, level: number): readonly Uint8Array[] {
+function pageBranch(page: ListPage | undefined, slot: number, level: number): readonly Uint8Array[] {
   const siblings: Uint8Array[] = []
   if (page === undefined) HASHED.fill(0, 0, ROOT_BYTES << level)
   else page.writeValues(0, 1 << level)
   let nodes = HASHED.slice(0, ROOT_BYTES << level)
-  for (let index = place; siblings.length < level; index >>= 1) {
+  for (let index = slot; siblings.length < level; index >>= 1) {
     const at = (index ^ 1) * ROOT_BYTES
     siblings.push(nodes.slice(at, at + ROOT_BYTES))
     const parents = new Uint8Array(nodes.length / 2)

@@ -3,12 +3,12 @@
  * lists the siblings from the leaf upwards, and each pair of nodes is hashed with SHA-256.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
-import { concat, equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
+import { concat, equalBytes, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 
-export type Verified<T = void> = Result<T, Refusal<'bad-proof'>>
+export type ProofResult<T = void> = Result<T, CodedError<'bad-proof'>>
 
-export function verdict(isProved: boolean, otherwise: string): Verified {
+export function proofResult(isProved: boolean, otherwise: string): ProofResult {
   return isProved ? ok(undefined) : refuse('bad-proof', otherwise)
 }
 
@@ -44,10 +44,10 @@ export function lengthChunk(length: number): Uint8Array {
  */
 export function rootOfBranch(leaf: Uint8Array, index: number, branch: readonly Uint8Array[]): Uint8Array {
   let node = leaf
-  let place = index
+  let slot = index
   for (const sibling of branch) {
-    node = place % 2 === 1 ? hashPair(sibling, node) : hashPair(node, sibling)
-    place = Math.floor(place / 2)
+    node = slot % 2 === 1 ? hashPair(sibling, node) : hashPair(node, sibling)
+    slot = Math.floor(slot / 2)
   }
   return node
 }

@@ -9,18 +9,18 @@ const WIDTH: number = 1 << BITS
 
 type Branch<T> = readonly (Branch<T> | T)[]
 
-export interface Vector<T> {
+export interface PersistentVector<T> {
   readonly length: number
   /** Levels of branches above the elements. */
   readonly levels: number
   readonly root: Branch<T>
 }
 
-export function emptyVector<T>(): Vector<T> {
+export function emptyVector<T>(): PersistentVector<T> {
   return { length: 0, levels: 1, root: [] }
 }
 
-export function elementAt<T>(vector: Vector<T>, index: number): T {
+export function elementAt<T>(vector: PersistentVector<T>, index: number): T {
   assert(index >= 0 && index < vector.length, 'an index lies inside its vector')
   let branch = vector.root
   for (let level = vector.levels - 1; level > 0; level--)
@@ -29,7 +29,7 @@ export function elementAt<T>(vector: Vector<T>, index: number): T {
 }
 
 /** Replaces the element at `index`, or appends the element if `index` equals the vector's length. */
-export function withElement<T>(vector: Vector<T>, index: number, element: T): Vector<T> {
+export function withElement<T>(vector: PersistentVector<T>, index: number, element: T): PersistentVector<T> {
   assert(index >= 0 && index <= vector.length, 'an index lies inside its vector or just behind it')
   const isFull = index === WIDTH ** vector.levels
   const levels = isFull ? vector.levels + 1 : vector.levels
@@ -48,7 +48,7 @@ function replaced<T>(branch: Branch<T>, level: number, index: number, element: T
   return copy
 }
 
-export function* elementsOf<T>(vector: Vector<T>): IterableIterator<T> {
+export function* elementsOf<T>(vector: PersistentVector<T>): IterableIterator<T> {
   for (let index = 0; index < vector.length; index++) yield elementAt(vector, index)
 }
 
@@ -56,7 +56,7 @@ export function* elementsOf<T>(vector: Vector<T>): IterableIterator<T> {
  * Returns the indexes at which `after` has another element than its earlier version `before`, or a new one.
  * Skips the branches that both share, so the cost does not depend on the vector's length.
  */
-export function changedIndexes<T>(before: Vector<T>, after: Vector<T>): number[] {
+export function changedIndexes<T>(before: PersistentVector<T>, after: PersistentVector<T>): number[] {
   const indexes: number[] = []
   const compare = (old: Branch<T> | undefined, branch: Branch<T>, level: number, first: number): void => {
     if (old === branch) return

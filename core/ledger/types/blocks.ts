@@ -1,5 +1,5 @@
 /** The types of blocks and their execution. */
-import type { Refusal } from '../../base/index.ts'
+import type { CodedError } from '../../base/index.ts'
 import type { AnyBallot } from '../../election/index.ts'
 
 export interface BlockHeader {
@@ -37,7 +37,7 @@ export type BlockRejectionCode =
   | 'wrong-state-root'
   | 'wrong-validators-root'
   | 'rejected-transaction'
-export type BlockRejection = Refusal<BlockRejectionCode>
+export type BlockRejection = CodedError<BlockRejectionCode>
 
 /**
  * What executing a block needs in addition to the state. The execution code is pure and cannot read from

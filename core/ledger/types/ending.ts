@@ -4,7 +4,7 @@ import type { Withdrawal } from './changes.ts'
 import type { Lot } from './requests.ts'
 
 /** Why the count of a closed election has not begun. */
-export type Awaited =
+export type CountAwaits =
   /** Another member of its poll or series can still get ballots. */
   | 'voting'
   /** Fewer ballots count than the draft's minimum. At the deadline they are sealed, or the count fails. */
@@ -23,17 +23,17 @@ export type Awaited =
   | 'others'
 
 /** An act that registrars made: when, and with the signatures of which seats. */
-export interface Agreed {
+export interface MadeAct {
   readonly time: number
   readonly signers: readonly number[]
 }
 
-export interface MadeUnstrike extends Agreed {
+export interface MadeUnstrike extends MadeAct {
   /** The `requestId` of the request, which names the voters and the reason. */
   readonly id: Uint8Array
 }
 
-export interface Declaration extends Agreed {
+export interface Declaration extends MadeAct {
   readonly lots: readonly Lot[]
   /** A public remark, such as an explanation of the paper ballots. May be empty. */
   readonly reason: string
@@ -46,17 +46,17 @@ export interface Ending {
   /** Counts the acts that void a release. A release names it. */
   readonly revision: number
   /** Set while the election is closed. `countDeadlineOf` then gives its deadline. */
-  readonly awaits?: Awaited
+  readonly awaits?: CountAwaits
   /** The time until which the count waits because of a standstill. */
   readonly calmAt?: number
   /** Dropped when `revision` changes, or when another member is cancelled. */
-  readonly release?: Agreed
+  readonly release?: MadeAct
   /** Set when the count begins. `failsAt` moves if the network stalls. */
   readonly count?: { readonly begunAt: number; readonly failsAt: number }
   /** The number of strikes that were missing when the deadline began the count. Their voters may count twice. */
   readonly unfinishedStrikes?: number
   /** The act that made the present paper totals. */
-  readonly totals?: Agreed
+  readonly totals?: MadeAct
   readonly declaration?: Declaration
   /** The phase in which the count failed. `open` means that it never began. */
   readonly failedIn?: 'open' | 'sorting' | 'decrypting'

@@ -8,10 +8,10 @@ import { reasonOf } from '../../../core/base/index.ts'
 import { FAMILY_ATTEMPT_MS } from '../../../network/index.ts'
 import type { AcmeSettings } from '../settings.ts'
 import { AcmeError } from './error.ts'
-import { ATTEMPT_MS, AUTHORITY_SILENCE_MS, HOUR_MS, MAX_ANSWER_BYTES, MAX_DEMANDED_MS } from './limits.ts'
+import { ATTEMPT_MS, AUTHORITY_SILENCE_MS, HOUR_MS, MAX_RESPONSE_BYTES, MAX_DEMANDED_MS } from './limits.ts'
 import { type AcmeStore, newKey, type OpenOrder } from './store.ts'
 
-export interface Order {
+export interface AcmeOrder {
   readonly acme: AcmeSettings
   readonly name: string
   readonly store: AcmeStore
@@ -43,7 +43,7 @@ const TOO_MANY_REQUESTS = 429
 const BAD_NONCE = 'urn:ietf:params:acme:error:badNonce'
 
 /** Returns a chain of certificates and its private key, in PEM. A thread runs one order at a time. */
-export async function orderCertificate(order: Order): Promise<Buffer> {
+export async function orderCertificate(order: AcmeOrder): Promise<Buffer> {
   const { acme, name, store, now, roots } = order
   const heard = limitRequests(roots)
   const accountKey = await store.accountKey()
@@ -89,7 +89,7 @@ function unlessTemporary(error: unknown): undefined {
   throw error
 }
 
-async function placeOrder(client: Client, { name, store, now, answers }: Order): Promise<Buffer> {
+async function placeOrder(client: Client, { name, store, now, answers }: AcmeOrder): Promise<Buffer> {
   const [key, csr] = await crypto.createCsr({ altNames: [name] }, newKey())
   // `auto` has no callback for the new order, which must be on disk before a certificate is issued.
   const create = client.createOrder.bind(client)
@@ -116,7 +116,7 @@ function limitRequests(roots: Buffer | undefined): Readonly<Heard> {
     httpsAgent: new Agent({ ca: roots, autoSelectFamilyAttemptTimeout: FAMILY_ATTEMPT_MS }),
     proxy: false,
     maxRedirects: 0,
-    maxContentLength: MAX_ANSWER_BYTES,
+    maxContentLength: MAX_RESPONSE_BYTES,
     timeout: AUTHORITY_SILENCE_MS,
   })
   // The library's interceptors repeat requests without telling anybody, and lose a network error's cause.

@@ -9,7 +9,7 @@ import { get } from 'node:https'
 import * as z from 'zod'
 import { fromJson } from '../../../core/base/index.ts'
 import { FAMILY_ATTEMPT_MS } from '../../../network/index.ts'
-import { AUTHORITY_SILENCE_MS, MAX_ANSWER_BYTES } from './limits.ts'
+import { AUTHORITY_SILENCE_MS, MAX_RESPONSE_BYTES } from './limits.ts'
 
 const DIRECTORY = z.object({ renewalInfo: z.string() })
 const TIME = z.string().transform(Date.parse)
@@ -70,7 +70,7 @@ async function getJson(url: string, ca: Buffer | undefined): Promise<unknown> {
   let body = Buffer.alloc(0)
   for await (const piece of answer) {
     body = Buffer.concat([body, piece])
-    if (body.length > MAX_ANSWER_BYTES) return undefined
+    if (body.length > MAX_RESPONSE_BYTES) return undefined
   }
   return answer.statusCode === 200 ? fromJson(body) : undefined
 }

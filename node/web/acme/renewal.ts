@@ -6,40 +6,40 @@ import { reasonOf } from '../../../core/base/index.ts'
 import { type Clock, sleep } from '../../clock.ts'
 import { type CertificateState, loadRoots } from '../certificate.ts'
 import { CERTIFICATE_LOOK_MS, MAX_CHALLENGE_CONNECTIONS, PORT_RETRY_MS } from '../limits.ts'
-import { type Listener, listen } from '../listener.ts'
-import type { Log, ThreadOptions } from '../messages.ts'
+import { type WebListener, listen } from '../listener.ts'
+import type { ThreadLog, WebThreadOptions } from '../messages.ts'
 import { PortOpener } from '../port-opener.ts'
-import { type AcmeSettings, challengePlace, hostOf, type PagesSettings } from '../settings.ts'
+import { type AcmeSettings, challengeAddress, hostOf, type PagesSettings } from '../settings.ts'
 import { challengeHandler } from './challenges.ts'
 import { AcmeError } from './error.ts'
 import { MAX_HOURLY_FAILURES, REISSUE_MS, RENEWAL_INFO_MS } from './limits.ts'
 import { nextAttemptAt } from './pauses.ts'
 import { suggestedRenewal } from './renewal-info.ts'
-import { AcmeStore, type Failure, type IssuedCertificate, issuedFor } from './store.ts'
+import { AcmeStore, type FailedAttempt, type IssuedCertificate, issuedFor } from './store.ts'
 
-export interface RenewalOptions extends PagesSettings, Pick<ThreadOptions, 'socketShare'> {
+export interface RenewalOptions extends PagesSettings, Pick<WebThreadOptions, 'socketShare'> {
   readonly home: string
   readonly address: string
   readonly acme: AcmeSettings
 }
 
-export class Renewal {
+export class CertificateRenewal {
   readonly #options: RenewalOptions
   readonly #name: string
   readonly #store: AcmeStore
   readonly #clock: Clock
-  readonly #log: Log
+  readonly #log: ThreadLog
   readonly #opener: PortOpener
   readonly #answers = new Map<string, string>()
-  #challenges: Listener | undefined
+  #challenges: WebListener | undefined
   #current: IssuedCertificate | undefined
-  #failures: readonly Failure[] = []
+  #failures: readonly FailedAttempt[] = []
   #failuresSinceStart = 0
   /** When to ask for the renewal time again, by the monotonic clock. */
   #askAt = 0
   #report = (_: CertificateState): void => undefined
 
-  constructor(options: RenewalOptions, { clock, log }: { readonly clock: Clock; readonly log: Log }) {
+  constructor(options: RenewalOptions, { clock, log }: { readonly clock: Clock; readonly log: ThreadLog }) {
     this.#options = options
     this.#name = hostOf(options.address)
     this.#store = new AcmeStore(options.home, this.#name, options.acme)
@@ -78,7 +78,7 @@ export class Renewal {
     this.#report({
       closedPorts: this.#opener.closed(),
       current: this.#current,
-      problem: last && problemOf(last),
+      problem: last && errorText(last),
       failures: Math.max(this.#failures.length, this.#failuresSinceStart),
     })
   }
@@ -157,11 +157,11 @@ export class Renewal {
   }
 
   async #serveChallenges(): Promise<void> {
-    const place = challengePlace(this.#options)!
+    const address = challengeAddress(this.#options)!
     const handler = challengeHandler(this.#options.address, this.#answers)
     const maxConnections = Math.ceil((this.#options.socketShare ?? 1) * MAX_CHALLENGE_CONNECTIONS)
-    await this.#opener.open('pages.acme.listen', place, async () => {
-      this.#challenges = await listen(place, undefined, handler, { maxConnections })
+    await this.#opener.open('pages.acme.listen', address, async () => {
+      this.#challenges = await listen(address, undefined, handler, { maxConnections })
     })
   }
 
@@ -181,14 +181,14 @@ export class Renewal {
 
   #logFailure(): void {
     this.#log('error', 'getting a certificate for the pages failed', {
-      ...problemOf(this.#failures.at(-1)!),
+      ...errorText(this.#failures.at(-1)!),
       nextAttempt: new Date(this.#nextAt()),
       ...(this.#current && { expires: new Date(this.#current.expiresAt) }),
     })
   }
 }
 
-function problemOf({ reason, advice }: Failure): NonNullable<CertificateState['problem']> {
+function errorText({ reason, advice }: FailedAttempt): NonNullable<CertificateState['problem']> {
   return {
     reason: reason ?? 'the node stopped during the attempt',
     advice: advice ?? 'wait for the next one',

@@ -26,7 +26,7 @@ export interface IssuedCertificate extends DatedCertificate {
 }
 
 /** An attempt that brought no certificate. */
-export interface Failure {
+export interface FailedAttempt {
   readonly at: number
   readonly pauseMs: number
   /** The cause, and what to do. Both are absent if the attempt has not ended. */
@@ -97,12 +97,12 @@ export class AcmeStore {
   }
 
   /** Returns the latest failures since the last success, the oldest first. */
-  async loadFailures(): Promise<readonly Failure[]> {
+  async loadFailures(): Promise<readonly FailedAttempt[]> {
     const bytes = await this.#load('failures.json')
     return FAILURES.safeParse(bytes && fromJson(bytes)).data ?? []
   }
 
-  saveFailures(failures: readonly Failure[]): Promise<void> {
+  saveFailures(failures: readonly FailedAttempt[]): Promise<void> {
     return this.#save('failures.json', Buffer.from(JSON.stringify(failures.slice(-MAX_HOURLY_FAILURES))))
   }
 

@@ -8,14 +8,14 @@ import { gzip } from 'node:zlib'
 import { asResult, noBoardText } from '../../../client/index.ts'
 import { POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/records/index.ts'
 import { csvLine, utf8 } from '../../../core/base/index.ts'
-import { ANSWER_HEADERS } from '../headers.ts'
+import { DATA_HEADERS } from '../headers.ts'
 import { API_QUEUES, API_SECONDS, MAX_API_BYTES, RETRY_AFTER_S } from '../limits.ts'
 import { RequestQueue } from '../request-queue.ts'
-import { SharedAnswers } from '../shared-answers.ts'
+import { ResponseCache } from '../shared-answers.ts'
 import type { ReadyFile } from '../static.ts'
-import { ballotAnswer, blockAnswer, headAnswer, validatorsAnswer } from './chain.ts'
-import { ApiError, type Reading } from './reading.ts'
-import type { ApiAnswers, ApiErrorCode, ApiFailure, ArchiveDownload, Table } from './types.ts'
+import { ballotResponse, blockResponse, headResponse, validatorsResponse } from './chain.ts'
+import { ApiError, type ApiReader } from './reading.ts'
+import type { ApiResponses, ApiErrorCode, ApiFailure, ArchiveDownload, CsvRows } from './types.ts'
 import {
   companionView,
   ELECTIONS_HEADING,
@@ -28,7 +28,7 @@ import {
 } from './views.ts'
 
 /** An answer with its HTTP status. */
-export interface ApiAnswer {
+export interface ApiResponse {
   readonly status: number
   readonly file: ReadyFile
   /** Set for an error. */
@@ -36,12 +36,12 @@ export interface ApiAnswer {
 }
 
 /** A value to write as JSON, a table, or the finished text of a JSON file. */
-type Content = object | Table | string
+type Content = object | CsvRows | string
 
 /** Creates the content for a URL. `id` is the part of the URL that names an election, a poll or a height. */
-type Make<T> = (read: Reading, id: string, tracker: string) => Promise<T | string>
+type Make<T> = (read: ApiReader, id: string, tracker: string) => Promise<T | string>
 
-const ADDRESSES: { readonly [Path in keyof ApiAnswers]: Make<ApiAnswers[Path]> } = {
+const ADDRESSES: { readonly [Path in keyof ApiResponses]: Make<ApiResponses[Path]> } = {
   'elections.json': async (read) => electionsView(await read((client) => asResult(client.elections()))),
   'elections.csv': async (read) => {
     const { value } = await read((client) => asResult(client.elections()))
@@ -64,19 +64,19 @@ const ADDRESSES: { readonly [Path in keyof ApiAnswers]: Make<ApiAnswers[Path]> }
     if (record.board === undefined) throw new ApiError('no-archive', noBoardText(record))
     return { archive: uuid }
   },
-  'elections/{uuid}/ballots/{tracker}.json': ballotAnswer,
+  'elections/{uuid}/ballots/{tracker}.json': ballotResponse,
   'polls/{id}.json': async (read, id) => pollView(await read((client) => asResult(client.poll(id)))),
   'polls/{id}.csv': async (read, id) => {
     const poll = (await read((client) => asResult(client.poll(id)))).value
     const questions = poll.electorates[0]?.read.record.draft.questions ?? []
     return [resultHeading(questions, POLL_HEADING), ...pollRows(poll)]
   },
-  'head.json': headAnswer,
-  'blocks/{height}.json': blockAnswer,
-  'validators/{height}.json': validatorsAnswer,
+  'head.json': headResponse,
+  'blocks/{height}.json': blockResponse,
+  'validators/{height}.json': validatorsResponse,
 }
 
-type Path = keyof ApiAnswers
+type Path = keyof ApiResponses
 type QueueName = keyof typeof API_QUEUES
 
 /** The addresses of which a visitor can name endlessly many, and whose answers need the node's disk. */
@@ -117,10 +117,10 @@ const STATUS: Readonly<Record<ApiErrorCode, number>> = {
  * than GET and HEAD, and `host` is a pseudonym of the client's address. Errors are JSON with a code and a
  * message.
  */
-export type Api = (address: string, isRead: boolean, host?: string) => Promise<ApiAnswer | ArchiveDownload>
+export type Api = (address: string, isRead: boolean, host?: string) => Promise<ApiResponse | ArchiveDownload>
 
 /** Creates the API, which gets its data through `reading`. */
-export function createApi(reading: Reading): Api {
+export function createApi(reading: ApiReader): Api {
   // Blocks have a cache of their own, so that they never take the room of a result.
   const [shared, sharedBlocks] = [createCache(), createCache()]
   const queues = {
@@ -128,7 +128,7 @@ export function createApi(reading: Reading): Api {
     ballots: new RequestQueue(API_QUEUES.ballots),
   }
   return async (address, isRead, host = '') => {
-    if (!isRead) return errorAnswer('read-only', 'these addresses can only be read: use GET')
+    if (!isRead) return errorResponse('read-only', 'these addresses can only be read: use GET')
     const route = ROUTES.find(({ pattern }) => pattern.test(address))
     const load = (): ReturnType<Api> => answerAt(address, route, reading)
     if (route?.queue === undefined) return (await shared.get(address, load))!
@@ -142,12 +142,12 @@ export function createApi(reading: Reading): Api {
 }
 
 /** Returns the answer of a node that is busy or has failed. */
-export function unavailable(): Promise<ApiAnswer> {
-  return errorAnswer('unavailable', UNAVAILABLE)
+export function unavailable(): Promise<ApiResponse> {
+  return errorResponse('unavailable', UNAVAILABLE)
 }
 
-function createCache(): SharedAnswers<ApiAnswer | ArchiveDownload> {
-  return new SharedAnswers(API_SECONDS * 1000, MAX_API_BYTES, (answer) => {
+function createCache(): ResponseCache<ApiResponse | ArchiveDownload> {
+  return new ResponseCache(API_SECONDS * 1000, MAX_API_BYTES, (answer) => {
     if ('archive' in answer) return 0
     // Never cache a 503. Otherwise an attacker could provoke one, and all clients would get it. Never cache
     // a missing block either, because the head may name it a moment later.
@@ -159,34 +159,34 @@ function createCache(): SharedAnswers<ApiAnswer | ArchiveDownload> {
 async function answerAt(
   address: string,
   route: (typeof ROUTES)[number] | undefined,
-  reading: Reading,
+  reading: ApiReader,
 ): ReturnType<Api> {
   if (route === undefined)
-    return errorAnswer('unknown-address', 'there is no such address; begin with api/elections.json')
+    return errorResponse('unknown-address', 'there is no such address; begin with api/elections.json')
   try {
     const [, id = '', tracker = ''] = route.pattern.exec(address)!
     const content = await route.make(reading, id, tracker)
     if (typeof content === 'object' && 'archive' in content) return content
     // No cache keeps a ballot, because programs ask again until it is final.
-    return await answerOf(200, content, route.queue !== 'ballots')
+    return await responseOf(200, content, route.queue !== 'ballots')
   } catch (error) {
     if (!(error instanceof ApiError)) throw error
-    return error.code in STATUS ? errorAnswer(error.code as ApiErrorCode, error.message) : unavailable()
+    return error.code in STATUS ? errorResponse(error.code as ApiErrorCode, error.message) : unavailable()
   }
 }
 
-async function errorAnswer(code: ApiErrorCode, message: string): Promise<ApiAnswer> {
-  return { ...(await answerOf(STATUS[code], { error: { code, message } } satisfies ApiFailure)), code }
+async function errorResponse(code: ApiErrorCode, message: string): Promise<ApiResponse> {
+  return { ...(await responseOf(STATUS[code], { error: { code, message } } satisfies ApiFailure)), code }
 }
 
-async function answerOf(status: number, value: Content, mayCache = false): Promise<ApiAnswer> {
+async function responseOf(status: number, value: Content, mayCache = false): Promise<ApiResponse> {
   // The CSV starts with a byte order mark. Without it, Excel would decode the text with the local code page.
   const [type, text] = Array.isArray(value)
     ? ['text/csv', `\ufeff${value.map((cells) => `${csvLine(cells)}\n`).join('')}`]
     : ['application/json', typeof value === 'string' ? value : `${JSON.stringify(value)}\n`]
   const content = utf8(text)
   const headers = {
-    ...ANSWER_HEADERS,
+    ...DATA_HEADERS,
     'cache-control': mayCache ? `public, max-age=${API_SECONDS}` : 'no-cache',
     'content-type': `${type}; charset=utf-8`,
     ...(status === 503 && { 'retry-after': String(RETRY_AFTER_S) }),

@@ -11,7 +11,7 @@ export interface HeaderCertificate {
 }
 
 /** Proves an answer, so that you need not trust the server. */
-export interface Certificate extends HeaderCertificate {
+export interface ApiCertificate extends HeaderCertificate {
   /** The proof that the election or the ballot is in the state of that block, in Base64. */
   readonly proof: string
 }
@@ -97,5 +97,5 @@ export interface BallotDetails
   /** The time of that block. */
   readonly time: string
   /** The proof that the ballot is on the board, or that it is not. */
-  readonly certificate: Certificate
+  readonly certificate: ApiCertificate
 }

@@ -7,7 +7,7 @@ import {
   asResult,
   ballotIdOf,
   certifiedHead,
-  isEnd,
+  changesValidatorSet,
   type SignedHead,
   type Standing,
   signedHead,
@@ -22,36 +22,36 @@ import {
   type Transaction,
   transactionId,
 } from '../../../core/ledger/index.ts'
-import { type CertifiedHead, decodeCertifiedAnswer, encodeIds } from '../../../network/index.ts'
+import { type CertifiedHead, decodeCertifiedResponse, encodeIds } from '../../../network/index.ts'
 import { TRANSACTIONS_PER_SLICE } from '../limits.ts'
 import type {
   BallotDetails,
   BlockDetails,
   BlockTransaction,
-  Certificate,
+  ApiCertificate,
   HeaderCertificate,
   HeaderDetails,
   ListedValidator,
   ValidatorList,
 } from './chain-types.ts'
-import { ApiError, type Read, type Reading } from './reading.ts'
+import { ApiError, type ProvenValue, type ApiReader } from './reading.ts'
 
 /** Describes the newest block's header. */
-export async function headAnswer(read: Reading): Promise<HeaderDetails> {
+export async function headResponse(read: ApiReader): Promise<HeaderDetails> {
   // The proof of the validators is the smallest answer under the newest header, and needs no disk.
   const { answerTo } = await read((client) => asResult(client.validators()))
-  const { head } = unwrap(decodeCertifiedAnswer(answerTo('validators')[0]!))
+  const { head } = unwrap(decodeCertifiedResponse(answerTo('validators')[0]!))
   return headerView(unwrap(signedHead(head)))
 }
 
 /** Describes the block at the height that an address names. */
-export async function blockAnswer(read: Reading, given: string): Promise<BlockDetails> {
+export async function blockResponse(read: ApiReader, given: string): Promise<BlockDetails> {
   const height = await finalHeight(read, given)
   return blockView((await read((client) => asResult(client.block(height)))).value)
 }
 
 /** Lists the validators of the height that an address names. */
-export async function validatorsAnswer(read: Reading, given: string): Promise<ValidatorList> {
+export async function validatorsResponse(read: ApiReader, given: string): Promise<ValidatorList> {
   const height = await finalHeight(read, given)
   const { value: block } = await read((client) => asResult(client.header(height)))
   const { value: offices } = await read((client) => asResult(client.genesis()))
@@ -61,12 +61,12 @@ export async function validatorsAnswer(read: Reading, given: string): Promise<Va
     ...headerView(block),
     quorum: quorum(block.validators.length),
     validators: listed(block.validators, height),
-    ...(isEnd(block) && { nextValidators: listed(block.nextValidators, height + 1) }),
+    ...(changesValidatorSet(block) && { nextValidators: listed(block.nextValidators, height + 1) }),
   }
 }
 
 /** Says whether the ballot that an address names is on the board, and whether it counts. */
-export async function ballotAnswer(read: Reading, uuid: string, given: string): Promise<BallotDetails> {
+export async function ballotResponse(read: ApiReader, uuid: string, given: string): Promise<BallotDetails> {
   const id = parseTracker(given)
   const tracker = trackerOf(id)
   // Look at the board first, because the node would also find a ballot that only waits in its pool.
@@ -90,7 +90,7 @@ export async function ballotAnswer(read: Reading, uuid: string, given: string): 
   }
 }
 
-function castFields({ value, answerTo }: Read<Standing>, id: Uint8Array): Partial<BallotDetails> {
+function castFields({ value, answerTo }: ProvenValue<Standing>, id: Uint8Array): Partial<BallotDetails> {
   const { isSealed, isStruckOff, whyInvalid, replacedBy } = value
   const bytes = answerTo('transactions', encodeIds([id]))[0]!
   const transaction = unwrap(decodeTransaction(bytes))
@@ -110,8 +110,8 @@ export async function blockView(block: VerifiedBlock): Promise<BlockDetails> {
 }
 
 /** Returns the bytes of a certified answer as JSON. */
-export function certificateIn(chunk: Uint8Array): Certificate {
-  const { head, proof } = unwrap(decodeCertifiedAnswer(chunk))
+export function certificateIn(chunk: Uint8Array): ApiCertificate {
+  const { head, proof } = unwrap(decodeCertifiedResponse(chunk))
   return { ...headerCertificate(head), proof: toBase64(proof) }
 }
 
@@ -156,7 +156,7 @@ function electionsNamedBy(transaction: Transaction): readonly string[] {
 }
 
 /** Returns the height that an address names. Fails unless the node has that block. */
-async function finalHeight(read: Reading, given: string): Promise<number> {
+async function finalHeight(read: ApiReader, given: string): Promise<number> {
   if (!/^[1-9]\d{0,14}$/.test(given))
     throw new ApiError('invalid-parameter', 'a height is a whole number from 1; api/head.json has the newest')
   const { height: newest } = (await read((client) => asResult(client.validators()))).value

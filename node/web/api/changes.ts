@@ -2,7 +2,7 @@
 import { signingKeys } from '../../../client/changes/index.ts'
 import { isoTime, present, toHex } from '../../../core/base/index.ts'
 import {
-  type Agreed,
+  type MadeAct,
   closingOf,
   companionOf,
   countDeadlineOf,
@@ -15,7 +15,7 @@ import {
   type PlanChange,
   successionsOf,
 } from '../../../core/ledger/index.ts'
-import type { AgreedAct, ChangeFields, CourseFields, EndingFields, PlanFields } from './types.ts'
+import type { ApiAgreedAct, ChangeFields, CourseFields, EndingFields, PlanFields } from './types.ts'
 
 /** Returns the times that now apply, and the fields that qualify the status. */
 export function courseView(
@@ -61,7 +61,7 @@ export function plansView(record: ElectionRecord): PlanFields {
   }
 }
 
-function agreedView(record: ElectionRecord, act: Agreed): AgreedAct {
+function agreedView(record: ElectionRecord, act: MadeAct): ApiAgreedAct {
   return { time: isoTime(act.time), registrars: signingKeys(record, act).map(toHex) }
 }
 

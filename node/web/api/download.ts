@@ -7,27 +7,27 @@
  */
 import { finished } from 'node:stream/promises'
 import { constants, createGzip } from 'node:zlib'
-import { fewAtOnce } from '../../../client/index.ts'
+import { createSemaphore } from '../../../client/index.ts'
 import { assert } from '../../../core/base/index.ts'
 import { encodeUuid, NetworkError } from '../../../network/index.ts'
 import type { HttpCall } from '../connections/call.ts'
-import { ANSWER_HEADERS } from '../headers.ts'
+import { DATA_HEADERS } from '../headers.ts'
 import { MAX_COMPRESSED_CHUNKS } from '../limits.ts'
-import type { Outcome, Questions } from '../questions.ts'
+import type { RpcOutcome, WebRpc } from '../questions.ts'
 import { sendFile } from '../static.ts'
 import { unavailable } from './addresses.ts'
 
-const limited = fewAtOnce()
+const limited = createSemaphore()
 
 /** Sends the archive of an election that has a board. Rejects if the download breaks off. */
 export async function sendArchive(
   uuid: string,
   host: string,
   call: HttpCall,
-  questions: Pick<Questions, 'serveLong'>,
-): Promise<Outcome> {
+  questions: Pick<WebRpc, 'serveLong'>,
+): Promise<RpcOutcome> {
   const headers = {
-    ...ANSWER_HEADERS,
+    ...DATA_HEADERS,
     'cache-control': 'no-store, no-transform',
     'content-disposition': `attachment; filename="${uuid}.bel.gz"`,
     'content-type': 'application/gzip',

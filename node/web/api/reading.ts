@@ -4,13 +4,13 @@
  * for any other node. The node's raw answers are kept, because the API passes them on as proofs.
  */
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { type Client, type ClientError, clientOf, connect } from '../../../client/index.ts'
+import { type Client, type ClientError, wrapReader, connect } from '../../../client/index.ts'
 import { type Result, toHex, unwrap } from '../../../core/base/index.ts'
 import { parseGenesis } from '../../../core/ledger/index.ts'
-import { type Answerer, NetworkError, type Protocol, type Transport } from '../../../network/index.ts'
+import { type HttpResponder, NetworkError, type Protocol, type Transport } from '../../../network/index.ts'
 
 /** A value that the client library read, with the node's raw answers that prove the value. */
-export interface Read<T> {
+export interface ProvenValue<T> {
   readonly value: T
   /**
    * Returns the chunks of the node's answer to a request, or else to the last request of a protocol. Empty if
@@ -20,7 +20,7 @@ export interface Read<T> {
 }
 
 /** Runs one query with the client. Fails with an {@link ApiError}. */
-export type Reading = <T>(ask: (client: Client) => Promise<Result<T, ClientError>>) => Promise<Read<T>>
+export type ApiReader = <T>(ask: (client: Client) => Promise<Result<T, ClientError>>) => Promise<ProvenValue<T>>
 
 /** An error from the HTTP API (`api/`), with a machine-readable code. */
 export class ApiError extends Error {
@@ -36,16 +36,16 @@ export class ApiError extends Error {
 type Kept = Map<string, Uint8Array[]>
 
 /** Opens a client whose only peer is this node. */
-export async function openReading(
+export async function openApiReader(
   options: { readonly genesis: Uint8Array; readonly networkId: Uint8Array },
-  ask: Answerer,
-): Promise<Reading> {
+  ask: HttpResponder,
+): Promise<ApiReader> {
   const keeping = new AsyncLocalStorage<Kept>()
   const trust = { genesis: unwrap(parseGenesis(options.genesis)), networkId: options.networkId }
   const createTransport = async (): Promise<Transport> => ownTransport(ask, () => keeping.getStore())
   // A busy node is not asked again, because the repeated request would keep its slot for minutes.
   const { reader } = await connect({ trust, peers: [NODE] }, { createTransport, inLineMs: 0 })
-  const client = clientOf(reader)
+  const client = wrapReader(reader)
   return async (question) => {
     const kept: Kept = new Map()
     const answer = await keeping.run(kept, () => question(client))
@@ -61,7 +61,7 @@ function keyOf(protocol: Protocol, request?: Uint8Array): string {
 }
 
 /** Creates a transport whose only peer is this node. */
-function ownTransport(ask: Answerer, keptNow: () => Kept | undefined): Transport {
+function ownTransport(ask: HttpResponder, keptNow: () => Kept | undefined): Transport {
   const unused = async (): Promise<never> => {
     throw new NetworkError('refused', 'the pages take no part in gossip')
   }

@@ -5,9 +5,9 @@
 import type { CountJson } from '../../../client/counting/index.ts'
 import type { DecisionField } from '../../../client/verdict/index.ts'
 import type { AnyQuestion, proofsJson } from '../../../core/election/index.ts'
-import type { Companion, Provisions, Rules } from '../../../core/election/rules/index.ts'
+import type { Companion, Provisions, ElectionRules } from '../../../core/election/rules/index.ts'
 import type {
-  Awaited,
+  CountAwaits,
   Cause,
   ElectionOffice,
   ElectionStatus,
@@ -18,14 +18,14 @@ import type {
 import type {
   BallotDetails,
   BlockDetails,
-  Certificate,
+  ApiCertificate,
   HeaderCertificate,
   HeaderDetails,
   ValidatorList,
 } from './chain-types.ts'
 
 /** The rows of a CSV table. */
-export type Table = readonly (readonly string[])[]
+export type CsvRows = readonly (readonly string[])[]
 
 /** An archive, which is sent while the node makes it. */
 export type ArchiveDownload = {
@@ -34,17 +34,17 @@ export type ArchiveDownload = {
 }
 
 /** The answer at each address below `api/`. */
-export interface ApiAnswers {
+export interface ApiResponses {
   /** All elections, in the order in which their drafts were submitted. */
-  readonly 'elections.json': ElectionList
+  readonly 'elections.json': ApiElectionList
   /** A table with a row for each election. Its columns are the main fields of `elections.json`. */
-  readonly 'elections.csv': Table
+  readonly 'elections.csv': CsvRows
   /** One election, without its result. */
   readonly 'elections/{uuid}.json': ElectionDetails
   /** The votes and the verdict of a tallied election. */
-  readonly 'elections/{uuid}/result.json': ElectionResult
+  readonly 'elections/{uuid}/result.json': ApiElectionResult
   /** The result as a table, as `psephos election result --save` writes it. */
-  readonly 'elections/{uuid}/result.csv': Table
+  readonly 'elections/{uuid}/result.csv': CsvRows
   /** The proofs that the trustees' decryption factors are correct, for `psephos audit --proofs`. */
   readonly 'elections/{uuid}/proofs.json': ReturnType<typeof proofsJson>
   /** The election's companion, byte for byte. Save it as NAME.companion beside the archive NAME.bel. */
@@ -62,7 +62,7 @@ export interface ApiAnswers {
    * A poll as a table. It ends with a row `not in the sum` for each missing part, and a row `warning` for
    * each other description. It gives the uuid for a name without a visible character.
    */
-  readonly 'polls/{id}.csv': Table
+  readonly 'polls/{id}.csv': CsvRows
   /** The header of this node's newest block. A network that rests makes no block for minutes. */
   readonly 'head.json': HeaderDetails
   /** A block with its transactions. */
@@ -117,7 +117,7 @@ interface AtBlock {
   readonly time: string
 }
 
-interface Standing {
+interface StatusFields {
   /** The id of the election. */
   readonly uuid: string
   /**
@@ -134,7 +134,7 @@ interface Named {
   readonly name: string
 }
 
-export interface Turnout {
+export interface ApiTurnout {
   /** The people who may vote, after all changes. */
   readonly voters: number
   /** The voters with an electronic ballot that counts. */
@@ -157,7 +157,7 @@ export interface CourseFields {
   /** The deadline of a count that waits. Missing if only a release can begin it. */
   readonly heldUntil?: string
   /** Why the count of a `closed` election waits. */
-  readonly awaits?: Awaited
+  readonly awaits?: CountAwaits
   /** When the result was declared. Until then, a result of protocol version 5 is provisional. */
   readonly declaredAt?: string
   /** The code of the reason why there is no result. */
@@ -169,7 +169,7 @@ export interface CourseFields {
 }
 
 /** An act on which the registrars have agreed. */
-export interface AgreedAct {
+export interface ApiAgreedAct {
   /** When the act was made. */
   readonly time: string
   /** The public keys of the registrars who signed it, in hexadecimal. */
@@ -191,21 +191,21 @@ export interface ChangeFields {
   readonly candidate?: number
 }
 
-interface MadeChange extends ChangeFields, AgreedAct {
+interface MadeChange extends ChangeFields, ApiAgreedAct {
   /** The registrars' public reason. */
   readonly reason: string
   /** The change took a ballot out of the count. */
   readonly hadBallot?: true
 }
 
-interface MadeDeclaration extends AgreedAct {
+interface MadeDeclaration extends ApiAgreedAct {
   /** The lots that settle ties. */
   readonly lots: readonly Lot[]
   /** The registrars' remark, which may be empty. */
   readonly remark: string
 }
 
-interface MadeSuccession extends AgreedAct {
+interface MadeSuccession extends ApiAgreedAct {
   /** The office that changed hands. */
   readonly office: ElectionOffice
   /** The key that left, in hexadecimal. */
@@ -218,7 +218,7 @@ interface MadeSuccession extends AgreedAct {
 
 export interface EndingFields {
   /** The registrars' release of the count. */
-  readonly release?: AgreedAct
+  readonly release?: ApiAgreedAct
   /** The number of strikes that were missing when the deadline began the count. */
   readonly unfinishedStrikes?: number
   /** The act that made the result final. */
@@ -244,16 +244,16 @@ export interface PlanFields extends CourseFields, EndingFields {
   readonly unlistedStandstills?: number
 }
 
-export interface ElectionList extends AtBlock {
+export interface ApiElectionList extends AtBlock {
   /** The elections. Above 12,288, these are only the live ones and the newest 256. */
-  readonly elections: readonly ListedElection[]
+  readonly elections: readonly ApiListedElection[]
   /** A certificate for each page of the list. Empty if elections are omitted. */
   readonly certificates: readonly ListCertificate[]
   /** The number of elections that the list leaves out. */
   readonly omitted?: number
 }
 
-export interface ListedElection extends Standing, Named, CourseFields, Omit<Turnout, 'votedOnPaper'> {
+export interface ApiListedElection extends StatusFields, Named, CourseFields, Omit<ApiTurnout, 'votedOnPaper'> {
   /** The id of its poll. This is only the beginning of the uuid, which any administrator can choose. */
   readonly poll?: string
   /** The id of its ballot papers or meeting. This, too, is only the beginning of the uuid. */
@@ -266,9 +266,9 @@ export interface ListedElection extends Standing, Named, CourseFields, Omit<Turn
   readonly totalOnRoll: number
 }
 
-interface Certified extends Standing, PlanFields, Turnout, AtBlock {
+interface Certified extends StatusFields, PlanFields, ApiTurnout, AtBlock {
   /** The proof of this election. */
-  readonly certificate: Certificate | undefined
+  readonly certificate: ApiCertificate | undefined
 }
 
 export interface ElectionDetails extends Named, Certified {
@@ -283,19 +283,19 @@ export interface ElectionDetails extends Named, Certified {
   /** The questions, in the order of the draft. */
   readonly questions: readonly AnyQuestion[]
   /** The rules that turn the votes into a verdict. */
-  readonly rules?: Rules
+  readonly rules?: ElectionRules
   /** The voters' time zone. */
   readonly timeZone?: string
 }
 
-export interface ElectionResult extends Named, Certified {
+export interface ApiElectionResult extends Named, Certified {
   /** The votes on each question. */
   readonly questions: readonly QuestionVotes[]
   /** The verdict. An exchange of credentials has none. */
   readonly decision?: DecisionField['decision']
 }
 
-export interface Votes {
+export interface ApiVotes {
   /** The electronic votes. */
   readonly electronic: number
   /** The votes on paper, if the registrars have stated them. */
@@ -304,7 +304,7 @@ export interface Votes {
   readonly sum: number
 }
 
-interface AnswerVotes extends Partial<Votes> {
+interface AnswerVotes extends Partial<ApiVotes> {
   /** The name of the answer, list or candidate. */
   readonly answer: string
 }
@@ -315,7 +315,7 @@ export interface QuestionVotes {
   /** The answers in the order of the draft. Ranked and graded ones have no votes here. */
   readonly answers: readonly AnswerVotes[]
   /** The blank votes, if the question allows them. */
-  readonly blank?: Votes
+  readonly blank?: ApiVotes
   /** The count of a ranked or graded question. */
   readonly count?: CountJson
 }
@@ -346,7 +346,7 @@ export interface PollResult extends Named {
    * Proves that no electorate is missing. It is the certificate for the uuid that the next electorate would
    * have: either no such election exists, or it is an unrelated one.
    */
-  readonly end: Certificate | undefined
+  readonly end: ApiCertificate | undefined
 }
 
 interface Electorate extends Certified {

@@ -1,7 +1,7 @@
 /** Builds the JSON responses of the HTTP API (`api/`). `types.ts` describes their fields. */
 
 import {
-  type Amounts,
+  type VoteAmounts,
   type CertifiedElection,
   type CertifiedPoll,
   factorProofsOf,
@@ -12,7 +12,7 @@ import {
   turnoutOf,
   waitingText,
 } from '../../../client/index.ts'
-import { countJson, type Decision, decide, decisionField } from '../../../client/verdict/index.ts'
+import { countJson, type DecidedElection, decide, decisionField } from '../../../client/verdict/index.ts'
 import { isoTime, toBase64 } from '../../../core/base/index.ts'
 import { type Counts, proofsJson } from '../../../core/election/index.ts'
 import { exchangesAmong } from '../../../core/election/internal.ts'
@@ -29,31 +29,31 @@ import {
 } from '../../../core/ledger/index.ts'
 import { encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
 import { certificateIn } from './chain.ts'
-import type { Certificate } from './chain-types.ts'
+import type { ApiCertificate } from './chain-types.ts'
 import { courseView, plansView } from './changes.ts'
-import { ApiError, type Read } from './reading.ts'
+import { ApiError, type ProvenValue } from './reading.ts'
 import type {
   ElectionDetails,
-  ElectionList,
-  ElectionResult,
+  ApiElectionList,
+  ApiElectionResult,
   ListCertificate,
-  ListedElection,
+  ApiListedElection,
   PollResult,
   QuestionVotes,
-  Turnout,
-  Votes,
+  ApiTurnout,
+  ApiVotes,
 } from './types.ts'
 
 /** Lists all elections, in the order in which their drafts were submitted. */
 export function electionsView(
-  read: Read<{
+  read: ProvenValue<{
     readonly elections: readonly ElectionSummary[]
     readonly administrators?: readonly string[]
     readonly omitted?: number
     readonly height: number
     readonly time: number
   }>,
-): ElectionList {
+): ApiElectionList {
   const { elections, administrators, omitted = 0, height, time } = read.value
   return {
     elections: summaryViews(elections, administrators),
@@ -72,7 +72,7 @@ export function electionsView(
 function summaryViews(
   elections: readonly ElectionSummary[],
   administrators?: readonly string[],
-): readonly ListedElection[] {
+): readonly ApiListedElection[] {
   const exchanges = exchangesAmong(
     elections.map(({ uuid }) => uuid),
     administrators,
@@ -101,7 +101,7 @@ function summaryViews(
 }
 
 /** The columns of the CSV table of elections. */
-export const ELECTIONS_HEADING: readonly (keyof ListedElection)[] = [
+export const ELECTIONS_HEADING: readonly (keyof ApiListedElection)[] = [
   'uuid',
   'name',
   'phase',
@@ -122,7 +122,7 @@ export function electionRows(elections: readonly ElectionSummary[]): readonly (r
 }
 
 /** Describes one election, without its result. */
-export function electionView(read: Read<CertifiedElection>): ElectionDetails {
+export function electionView(read: ProvenValue<CertifiedElection>): ElectionDetails {
   const { record, height, time } = read.value
   const { uuid, name, description, questions } = record.draft
   const { rules, timeZone } = companionOf(record)
@@ -148,7 +148,7 @@ export function electionView(read: Read<CertifiedElection>): ElectionDetails {
 }
 
 /** Describes the result of an election. */
-export function resultView(read: Read<CertifiedElection & { readonly result: Counts }>): ElectionResult {
+export function resultView(read: ProvenValue<CertifiedElection & { readonly result: Counts }>): ApiElectionResult {
   const { record, height, time } = read.value
   const { uuid, name } = record.draft
   const decision = decide(recordFigures(record))
@@ -188,7 +188,7 @@ export function companionView({ companion }: ElectionRecord): string {
 }
 
 /** Describes a poll (elections with the same questions): each electorate, and the sum of their results. */
-export function pollView(read: Read<CertifiedPoll>): PollResult {
+export function pollView(read: ProvenValue<CertifiedPoll>): PollResult {
   const { id, name, electorates, isComplete, otherDescriptions, otherQuestions } = read.value
   const tallied = pollFigures(read.value)
   const figures = publishedPollFigures(read.value)
@@ -226,7 +226,7 @@ export function pollView(read: Read<CertifiedPoll>): PollResult {
 }
 
 /** Describes the turnout. Drops the result, because the record may lack the votes of a large count. */
-function turnoutView({ result: _, ...record }: ElectionRecord): Turnout {
+function turnoutView({ result: _, ...record }: ElectionRecord): ApiTurnout {
   const { roll = 0, voters, cast } = turnoutOf(recordFigures(record))
   const { electronic, paper = 0n } = voters
   return { voters: roll, voted: Number(electronic), votedOnPaper: Number(paper), ballots: cast }
@@ -236,7 +236,7 @@ function turnoutView({ result: _, ...record }: ElectionRecord): Turnout {
  * Returns the votes for each answer. Rankings and grades are counted by the method that their question
  * specifies.
  */
-function votesView({ questions }: Decision): readonly QuestionVotes[] {
+function votesView({ questions }: DecidedElection): readonly QuestionVotes[] {
   return questions.map((one) => {
     const { question } = one.question
     if (one.kind === 'numbers') {
@@ -251,7 +251,7 @@ function votesView({ questions }: Decision): readonly QuestionVotes[] {
   })
 }
 
-function amountsView({ electronic, paper, sum }: Amounts): Votes {
+function amountsView({ electronic, paper, sum }: VoteAmounts): ApiVotes {
   return {
     electronic: Number(electronic),
     ...(paper !== undefined && { paper: Number(paper) }),
@@ -259,7 +259,7 @@ function amountsView({ electronic, paper, sum }: Amounts): Votes {
   }
 }
 
-function electionCertificate(read: Read<unknown>, uuid: string): Certificate | undefined {
+function electionCertificate(read: ProvenValue<unknown>, uuid: string): ApiCertificate | undefined {
   const [chunk] = read.answerTo('election', encodeUuid(uuid))
   return chunk && certificateIn(chunk)
 }
@@ -268,7 +268,7 @@ function electionCertificate(read: Read<unknown>, uuid: string): Certificate | u
  * Returns a certificate for each page of the list of elections, because each page is proved against its own
  * block header.
  */
-function listCertificates(read: Read<unknown>, length: number): readonly ListCertificate[] {
+function listCertificates(read: ProvenValue<unknown>, length: number): readonly ListCertificate[] {
   const found: ListCertificate[] = []
   let from = 0
   while (from < length) {

@@ -13,7 +13,7 @@ import {
   type ServerHttp2Stream,
 } from 'node:http2'
 import type { TLSSocket } from 'node:tls'
-import { createPieceLimit } from '../../../network/index.ts'
+import { createChunkLimit } from '../../../network/index.ts'
 import {
   type ConnectionLimits,
   MAX_CONTROL_FRAMES,
@@ -132,7 +132,7 @@ export class Http2Control implements ConnectionControl {
 
   /** Limits a body's time and pieces. It also drops the pieces that no handler reads. */
   #limitBody(stream: ServerHttp2Stream, call: HttpCall): void {
-    const allows = createPieceLimit()
+    const allows = createChunkLimit()
     const end = (): void => void this.#uploads.delete(call)
     this.#uploads.set(call, performance.now() + this.#limits.requestMs)
     call.onClose(end)

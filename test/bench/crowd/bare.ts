@@ -2,20 +2,20 @@
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
-import type { Crowd } from '../../../apps/cli/load/crowd.ts'
-import { Device } from '../../../apps/cli/load/device.ts'
-import type { Reply } from '../../../apps/cli/load/http.ts'
+import type { CrowdOptions } from '../../../apps/cli/load/crowd.ts'
+import { SimulatedBrowser } from '../../../apps/cli/load/device.ts'
+import type { DeviceResponse } from '../../../apps/cli/load/http.ts'
 import type { BarePlan } from './bare-server.ts'
-import type { PageRequest } from './browser.ts'
+import type { CrowdRequest } from './browser.ts'
 import { deviceOf, TLS_FILES } from './devices.ts'
 import type { Servers } from './served.ts'
 
 /** A device that notes its requests, and the last answer for each path. */
-export class NotingDevice extends Device {
-  readonly noted: PageRequest[] = []
+export class NotingDevice extends SimulatedBrowser {
+  readonly noted: CrowdRequest[] = []
   readonly answers: Map<string, Uint8Array> = new Map()
 
-  override async send(node: URL, path: string, body?: Uint8Array, contentType?: string): Promise<Reply> {
+  override async send(node: URL, path: string, body?: Uint8Array, contentType?: string): Promise<DeviceResponse> {
     this.noted.push({ node: node.origin, path, body })
     const reply = await super.send(node, path, body, contentType)
     if (reply.status === 200) this.answers.set(path, reply.body)
@@ -26,7 +26,7 @@ export class NotingDevice extends Device {
 export type WithBareServer = <T>(use: (bare: Servers) => Promise<T>) => Promise<T>
 
 /** Lets one voter vote, and returns a function that runs a bare server with the answers. */
-export async function recordAnswers(servers: Servers, vote: Crowd['vote']): Promise<WithBareServer> {
+export async function recordResponses(servers: Servers, vote: CrowdOptions['vote']): Promise<WithBareServer> {
   const device = new NotingDevice({ ...deviceOf(0), keepsFiles: true })
   const ballot = servers.take(1)[0]!
   const code = await vote(device, servers, ballot).finally(() => device.close())

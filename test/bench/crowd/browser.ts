@@ -13,7 +13,7 @@ import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { TLS_FILES } from './devices.ts'
 
 /** A request of the page. `node` is the origin, and `path` has no slash at its beginning. */
-export interface PageRequest {
+export interface CrowdRequest {
   readonly node: string
   readonly path: string
   /** Undefined for a file. */
@@ -28,7 +28,7 @@ export function startTrustingChromium(): Promise<Browser> {
 }
 
 /** Returns the ballot that a page has cast. */
-export function ballotIn(requests: readonly PageRequest[]): ReadyBallot {
+export function ballotIn(requests: readonly CrowdRequest[]): ReadyBallot {
   return unwrap(decodeCastRequest(decodeForm(requests.find(({ path }) => path.includes('/cast/'))!.body!)!))
 }
 
@@ -39,13 +39,13 @@ export async function requestsOfVote(
   uuid: string,
   code: string,
   language: Language = 'en',
-): Promise<readonly PageRequest[]> {
+): Promise<readonly CrowdRequest[]> {
   const context = await browser.newContext({ locale: language })
   const texts = await loadTexts(language)
   try {
     const page = await context.newPage()
     page.setDefaultTimeout(MAX_WAIT_MS)
-    const requests: PageRequest[] = []
+    const requests: CrowdRequest[] = []
     page.on('request', (request) => {
       const { origin, pathname, protocol } = new URL(request.url())
       const body = request.method() === 'POST' ? (request.postDataBuffer() ?? new Uint8Array()) : undefined

@@ -2,14 +2,14 @@
 import { appendFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { BallotList } from '../../../apps/cli/load/ballot-file.ts'
-import { type Crowd, type CrowdOutcome, readyBallot, runCrowd } from '../../../apps/cli/load/crowd.ts'
-import type { ReadyBallot, Site } from '../../../apps/cli/load/page-visit.ts'
+import { type CrowdOptions, type CrowdOutcome, readyBallot, runCrowd } from '../../../apps/cli/load/crowd.ts'
+import type { ReadyBallot, LoadSite } from '../../../apps/cli/load/page-visit.ts'
 import { ballotsNeeded } from '../../../apps/cli/load/run.ts'
 import { freePorts } from '../../../apps/cli/ports.ts'
 import { electionOf, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { wholeRelease } from '../../support/releases/released.ts'
-import { costsOf, type Daemons, PSEPHOS, withDaemons } from '../daemons.ts'
-import { withKeptNetwork } from '../kept-network.ts'
+import { costsOf, type BenchDaemons, PSEPHOS, withDaemons } from '../daemons.ts'
+import { withCachedNetwork } from '../kept-network.ts'
 import type { MadeNetwork } from '../made-network.ts'
 import { progress } from '../report.ts'
 import { deviceOf, TLS_FILES } from './devices.ts'
@@ -21,7 +21,7 @@ const RELEASED_VERSION = 5
 const SETTLE_S = 600
 
 /** Processes that answer voters. */
-export interface Servers extends Site {
+export interface Servers extends LoadSite {
   readonly pids: readonly number[]
   /** Returns the next ballots that are not cast yet. */
   readonly take: (count: number) => readonly ReadyBallot[]
@@ -37,7 +37,7 @@ export async function withServedPages<T>(
   network: MadeNetwork,
   ballots: BallotList,
   { hasTls = false, program = PSEPHOS }: Serving,
-  use: (servers: Servers, daemons: Daemons) => Promise<T>,
+  use: (servers: Servers, daemons: BenchDaemons) => Promise<T>,
 ): Promise<T> {
   const ports = await freePorts(network.nodes.length)
   const addresses = ports.map((port) => `${hasTls ? 'https' : 'http'}://127.0.0.1:${port}/`)
@@ -47,7 +47,7 @@ export async function withServedPages<T>(
     const pages = { listen: `127.0.0.1:${ports[i]}`, hosts, ...tls }
     await appendFile(join(home, 'node.yaml'), `\npages: ${JSON.stringify(pages)}\n`)
   }
-  const withElection = async (daemons: Daemons): Promise<T> => {
+  const withElection = async (daemons: BenchDaemons): Promise<T> => {
     const election = electionOf((await daemons.client.election(network.uuid)).record)!
     let used = 0
     const take = (count: number): readonly ReadyBallot[] =>
@@ -62,10 +62,10 @@ export async function withServedPages<T>(
 export function onNewDaemons<T>(
   ballots: number,
   { build, hasTls = false }: { readonly build: 'own' | 'released'; readonly hasTls?: boolean },
-  use: (servers: Servers, daemons: Daemons) => Promise<T>,
+  use: (servers: Servers, daemons: BenchDaemons) => Promise<T>,
 ): Promise<T> {
   const program = build === 'own' ? PSEPHOS : [process.execPath, wholeRelease(RELEASE)]
-  return withKeptNetwork(
+  return withCachedNetwork(
     ballots,
     (network, all) =>
       withServedPages(network, all, { hasTls, program }, (servers, daemons) =>
@@ -84,8 +84,8 @@ export interface CostedCrowd extends CrowdOutcome {
 /** Lets a crowd vote, and measures the processor time until its last voter is done. */
 export async function costedCrowd(
   servers: Servers,
-  vote: Crowd['vote'],
-  due: Pick<Crowd, 'rate' | 'seconds' | 'warmUp'>,
+  vote: CrowdOptions['vote'],
+  due: Pick<CrowdOptions, 'rate' | 'seconds' | 'warmUp'>,
 ): Promise<CostedCrowd> {
   progress(`${due.rate} voters a second for ${due.warmUp + due.seconds} s`)
   const ballots = servers.take(ballotsNeeded(due))

@@ -4,13 +4,13 @@
  */
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { Device } from '../../../apps/cli/load/device.ts'
-import type { ReadyBallot, Site } from '../../../apps/cli/load/page-visit.ts'
+import { SimulatedBrowser } from '../../../apps/cli/load/device.ts'
+import type { ReadyBallot, LoadSite } from '../../../apps/cli/load/page-visit.ts'
 import { deviceOf } from './devices.ts'
 import { type VisitScript, wholeVisit } from './whole-visit.ts'
 
 export interface VotersPlan extends Omit<VisitScript, 'onStep'> {
-  readonly site: Omit<Site, 'nodes'>
+  readonly site: Omit<LoadSite, 'nodes'>
   readonly nodes: readonly string[]
   /** Each voter's number, time of arrival since the epoch, and ballot. */
   readonly voters: readonly { readonly voter: number; readonly dueAt: number; readonly ballot: ReadyBallot }[]
@@ -21,7 +21,7 @@ export interface VisitLog {
   readonly dueAt: number
   opened?: number
   cast?: number
-  end?: Pick<Device, 'requests' | 'connections' | 'bytes'> & { readonly at: number; readonly code: string }
+  end?: Pick<SimulatedBrowser, 'requests' | 'connections' | 'bytes'> & { readonly at: number; readonly code: string }
 }
 
 export interface VotersLog {
@@ -37,10 +37,10 @@ const [plan] = (await once(process, 'message')) as [VotersPlan]
 const nodes = plan.nodes.map((address) => new URL(address))
 const sites = nodes.map((_, i) => ({ ...plan.site, nodes: [...nodes.slice(i), ...nodes.slice(0, i)] }))
 const visits: VisitLog[] = []
-const open = new Set<Device>()
+const open = new Set<SimulatedBrowser>()
 
 async function visit({ voter, dueAt, ballot }: VotersPlan['voters'][number]): Promise<void> {
-  const device = new Device(deviceOf(voter))
+  const device = new SimulatedBrowser(deviceOf(voter))
   const log: VisitLog = { dueAt }
   visits.push(log)
   const onStep: VisitScript['onStep'] = (step) => {

@@ -3,9 +3,9 @@
  * `test/browser/vote/visit.test.ts` compares its connections and requests with those of Chromium.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Device } from '../../../apps/cli/load/device.ts'
-import { PageVisit, type ReadyBallot, type Site } from '../../../apps/cli/load/page-visit.ts'
-import type { PageRequest } from './browser.ts'
+import type { SimulatedBrowser } from '../../../apps/cli/load/device.ts'
+import { PageSession, type ReadyBallot, type LoadSite } from '../../../apps/cli/load/page-visit.ts'
+import type { CrowdRequest } from './browser.ts'
 
 /** The screens that a voter reads: start, code, question, review and receipt. */
 export const SCREENS = 5
@@ -26,16 +26,16 @@ export interface VisitScript {
 }
 
 /** Finds the files among a browser's requests. */
-export function filesIn(requests: readonly PageRequest[]): PageFiles {
+export function filesIn(requests: readonly CrowdRequest[]): PageFiles {
   const code = requests.findIndex(({ path }) => path.includes('/voter/'))
-  const files = (some: readonly PageRequest[]) => some.flatMap(({ path, body }) => (body ? [] : [path]))
+  const files = (some: readonly CrowdRequest[]) => some.flatMap(({ path, body }) => (body ? [] : [path]))
   return { first: files(requests.slice(0, code)), later: files(requests.slice(code)) }
 }
 
 /** Visits the page until it shows the receipt. Returns `final`, or the code of what went wrong. */
 export async function wholeVisit(
-  device: Device,
-  site: Site,
+  device: SimulatedBrowser,
+  site: LoadSite,
   ballot: ReadyBallot,
   { files, readingMs, onStep }: VisitScript,
 ): Promise<string> {
@@ -44,7 +44,7 @@ export async function wholeVisit(
       left.length === 0 || ((await device.send(site.nodes[0]!, left.shift()!)).status === 200 && loadRest())
     return (await Promise.all(Array.from({ length: FILES_AT_ONCE }, loadRest))).every(Boolean)
   }
-  const page = new PageVisit(device, site)
+  const page = new PageSession(device, site)
   if (!(await load(files.first.slice(0, 1))) || !(await load(files.first.slice(1)))) return 'file-missing'
   if (!(await page.readElection(ballot))) return 'no-peer'
   onStep?.('opened')

@@ -9,7 +9,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import { privateKeyOf } from '../../support/basics/parties.ts'
 import { costsOf, cpuMsOf, prepareHome, residentMemory, withDaemons } from '../daemons.ts'
-import { fillingCredentials, type MadeNetwork, type Plan, withNetwork } from '../made-network.ts'
+import { fillingCredentials, type MadeNetwork, type MadeNetworkPlan, withNetwork } from '../made-network.ts'
 import { type Measured, measured } from '../measured.ts'
 import type { Note } from './note.ts'
 
@@ -20,7 +20,7 @@ const IDLE_MS = 5000
  * Makes a chain and runs each command on it: first those for a node that is stopped, then those that ask a
  * running one.
  */
-export async function holdChain(plan: Omit<Plan, 'validators'>, note: Note): Promise<void> {
+export async function holdChain(plan: Omit<MadeNetworkPlan, 'validators'>, note: Note): Promise<void> {
   await withNetwork({ validators: 1, ...plan }, async (network) => {
     const step = async (name: string, ...args: readonly string[]): Promise<Measured> => {
       const ran = await measured(args)

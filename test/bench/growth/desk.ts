@@ -11,9 +11,9 @@ import { createInterface } from 'node:readline'
 import { saveOfficeKey } from '../../../apps/office/keys.ts'
 import { checkTransaction, genesisFile } from '../../../core/ledger/index.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
-import { type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
-import { aBrowser, type Browser, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
+import { aBrowser, type DeskBrowser, PASSPHRASE, type DeskReply } from '../../support/desk/desk.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import {
   aChain,
@@ -73,7 +73,7 @@ export async function holdDesk(voters: number, directory: string, note: Note): P
  * A network that puts each transaction into a block of its own, because a block has room for few parts of a
  * roll.
  */
-function taking(chain: TestChain): NonNullable<Lies['submit']> {
+function taking(chain: TestChain): NonNullable<PeerLies['submit']> {
   return (batch) =>
     batch.map((one) => {
       const checked = checkTransaction(chain.state, one, chain.state.head.time + 1)
@@ -99,13 +99,13 @@ export async function makeFolder(
   return folder
 }
 
-type Step = (name: string, work: () => Promise<Reply>) => Promise<Reply>
+type Step = (name: string, work: () => Promise<DeskReply>) => Promise<DeskReply>
 
 /** Runs a desk, and notes what it uses for each step. */
 export async function atTheDesk(
   folder: string,
   note: Note,
-  use: (browser: Browser, step: Step) => Promise<void>,
+  use: (browser: DeskBrowser, step: Step) => Promise<void>,
 ): Promise<void> {
   const [command = '', ...args] = PSEPHOS
   const child = spawn(command, [...args, 'desk', folder, '--json'], { stdio: ['ignore', 'pipe', 'inherit'] })
@@ -127,7 +127,7 @@ export async function atTheDesk(
   }
 }
 
-async function visit(browser: Browser, election: string, step: Step): Promise<void> {
+async function visit(browser: DeskBrowser, election: string, step: Step): Promise<void> {
   const address = { language: 'en', page: 'http://127.0.0.1/vote/', contact: 'Town hall' }
   await step('elections', () => browser.open('elections'))
   await step('tasks', () => browser.open(`election?election=${election}`))

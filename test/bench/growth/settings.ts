@@ -9,7 +9,7 @@ import { holdLists } from './lists.ts'
 import type { Note } from './note.ts'
 import { holdBlocks } from './validators.ts'
 
-export interface Setting {
+export interface GrowthSetting {
   readonly what: string
   readonly unit: string
   /** The smallest possible job, and a small one. The large one is ten times the small one. */
@@ -17,7 +17,7 @@ export interface Setting {
   readonly hold: (size: number, directory: string, note: Note) => Promise<void>
 }
 
-export const SETTINGS: Readonly<Record<string, Setting>> = {
+export const SETTINGS: Readonly<Record<string, GrowthSetting>> = {
   lists: {
     what: "a registrar's lists of voters: credentials, letters, entries, rolls",
     // Above 10,000 voters, credentials are no longer written into a file each.

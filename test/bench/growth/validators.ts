@@ -1,6 +1,6 @@
 /** What each daemon of a network uses for its blocks, if the network has many validators. */
 import { setTimeout as wait } from 'node:timers/promises'
-import { costsOf, type Daemons, residentMemory, withDaemons } from '../daemons.ts'
+import { costsOf, type BenchDaemons, residentMemory, withDaemons } from '../daemons.ts'
 import { withNetwork } from '../made-network.ts'
 import type { Note } from './note.ts'
 
@@ -26,6 +26,6 @@ export async function holdBlocks(validators: number, note: Note): Promise<void> 
   )
 }
 
-async function heightOf({ client }: Daemons): Promise<number> {
+async function heightOf({ client }: BenchDaemons): Promise<number> {
   return (await client.elections()).height
 }

@@ -4,13 +4,13 @@
  */
 import { readFile } from 'node:fs/promises'
 import { decodeBallotFile, type PreparedBallots } from '../../../apps/cli/load/ballot-file.ts'
-import { type Connection, withClient } from '../../../apps/office/network.ts'
+import { type NetworkConnection, withClient } from '../../../apps/office/network.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { readHome } from '../../../node/home/home.ts'
 import { hashNatively } from '../../../node/native-hasher.ts'
 import { progress } from '../report.ts'
 
-export interface Place {
+export interface NodeLocation {
   readonly home: string
   readonly address: string
   /** The file with the prepared ballots. */
@@ -23,8 +23,8 @@ export const TELLING: { readonly signal: () => AbortSignal; readonly warn: (line
 }
 
 /** Runs the body with the options from the command line, which are JSON, and prints what it returns. */
-export async function atNode<T extends Place>(
-  body: (options: T, connection: Connection, prepared: PreparedBallots) => Promise<unknown>,
+export async function atNode<T extends NodeLocation>(
+  body: (options: T, connection: NetworkConnection, prepared: PreparedBallots) => Promise<unknown>,
 ): Promise<void> {
   const options = JSON.parse(process.argv[2] ?? '') as T
   await hashNatively()

@@ -8,9 +8,9 @@ import { createUuid } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/index.ts'
 import { privateKeyOf } from '../../support/basics/parties.ts'
 import { PSEPHOS } from '../daemons.ts'
-import { progress, type Report } from '../report.ts'
+import { progress, type BenchReporter } from '../report.ts'
 import { runWell } from './run.ts'
-import type { Site } from './site.ts'
+import type { WanSite } from './site.ts'
 
 const VOTERS = ['Ada', 'Ben', 'Cleo'] as const
 const LOOK_MS = 200
@@ -20,8 +20,8 @@ const LOOK_MS = 200
  * deadline.
  */
 export async function measureElection(
-  report: Report,
-  { hosts, network, voters }: Site,
+  report: BenchReporter,
+  { hosts, network, voters }: WanSite,
   [opens = 0, closes = 0]: readonly number[],
 ): Promise<void> {
   progress(`an election that opens after ${opens} s and closes after ${closes} s`)

@@ -18,7 +18,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { run } from './run.ts'
 
 /** The way between two hosts. Times are in milliseconds one way. */
-export interface Way {
+export interface WanLink {
   readonly delay: number
   /** The nearest and the farthest pair of hosts differ from `delay` by nearly this much. */
   readonly spread: number
@@ -92,7 +92,7 @@ export class Hosts {
   }
 
   /** Sets the delays, also while there is traffic. Each end of a way has half of its delay. */
-  async setWay({ delay, spread, jitter }: Way): Promise<void> {
+  async setWay({ delay, spread, jitter }: WanLink): Promise<void> {
     for (const [i, link] of this.#links.entries()) {
       const place = this.count === 1 ? 0 : (2 * i) / (this.count - 1) - 1
       const half = Math.max(0, (delay + place * spread) / 2)

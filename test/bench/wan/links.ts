@@ -3,8 +3,8 @@
  * says.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import { progress, type Report } from '../report.ts'
-import { blocksAt, psephos, type Site } from './site.ts'
+import { progress, type BenchReporter } from '../report.ts'
+import { blocksAt, psephos, type WanSite } from './site.ts'
 
 /** Ballots a second: enough to see whether blocks come, and too few to delay them. */
 const RATE = 3
@@ -21,8 +21,8 @@ const LINES = 4
  * time.
  */
 export async function measureCut(
-  report: Report,
-  site: Site,
+  report: BenchReporter,
+  site: WanSite,
   groups: readonly (readonly number[])[],
   { seconds, skip }: { readonly seconds: number; readonly skip: number },
 ): Promise<void> {
@@ -52,8 +52,8 @@ export async function measureCut(
 
 /** Changes a link, and reports the blocks of all validators from then on. */
 export async function measureChange(
-  report: Report,
-  site: Site,
+  report: BenchReporter,
+  site: WanSite,
   name: 'dials-only' | 'new-address',
   host: number,
 ): Promise<void> {
@@ -71,7 +71,7 @@ export async function measureChange(
   }
 }
 
-async function tellStatus(site: Site, when: string): Promise<void> {
+async function tellStatus(site: WanSite, when: string): Promise<void> {
   await Promise.all(
     site.network.nodes.map(async ({ name, home }, i) => {
       const { stdout, stderr } = await psephos(site, i + 1, 'status', '--home', home)
@@ -82,7 +82,7 @@ async function tellStatus(site: Site, when: string): Promise<void> {
 
 /** Runs `psephos load run` on the voters' host. */
 async function castFromAfar(
-  site: Site,
+  site: WanSite,
   seconds: number,
   skip: number,
 ): Promise<{ readonly offered: number; readonly finalised: number; readonly lost: number }> {

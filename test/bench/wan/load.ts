@@ -3,13 +3,13 @@
  * host alone.
  */
 import { steadyClock } from '../../../apps/cli/load/load.ts'
-import { reachTakers } from '../../../apps/cli/load/offer.ts'
-import { ballotsNeeded, type Load, type LoadOutcome, runLoad } from '../../../apps/cli/load/run.ts'
+import { reachTargets } from '../../../apps/cli/load/offer.ts'
+import { ballotsNeeded, type LoadSettings, type LoadOutcome, runLoad } from '../../../apps/cli/load/run.ts'
 import { progress } from '../report.ts'
-import { atNode, type Place, TELLING } from './at-node.ts'
+import { atNode, type NodeLocation, TELLING } from './at-node.ts'
 import { HTTP } from './site.ts'
 
-export interface LoadOptions extends Place, Omit<Load, 'ballots'> {
+export interface WanLoadOptions extends NodeLocation, Omit<LoadSettings, 'ballots'> {
   readonly skip: number
   /** The addresses of all validators. */
   readonly addresses: readonly string[]
@@ -20,11 +20,11 @@ export interface LoadFigures extends Pick<LoadOutcome, 'fates' | 'window' | 'sha
   readonly gossip: Readonly<Record<string, number>>
 }
 
-await atNode<LoadOptions>(
+await atNode<WanLoadOptions>(
   async (options, { client, transport, trust }, { ballots, uuid }): Promise<LoadFigures> => {
     const { skip, addresses } = options
     const { height } = await client.election(uuid)
-    const takers = await reachTakers(transport, addresses, TELLING)
+    const takers = await reachTargets(transport, addresses, TELLING)
     const before = await gossipBytes()
     const { fates, window, shares } = await runLoad(
       { ...options, ballots: ballots.slice(skip, skip + ballotsNeeded(options)) },

@@ -5,21 +5,21 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { follow } from '../../../apps/cli/load/follow.ts'
 import { steadyClock } from '../../../apps/cli/load/load.ts'
-import { reachTakers, type Taker } from '../../../apps/cli/load/offer.ts'
-import type { Connection } from '../../../apps/office/network.ts'
+import { reachTargets, type SubmitTarget } from '../../../apps/cli/load/offer.ts'
+import type { NetworkConnection } from '../../../apps/office/network.ts'
 import { assert, equalBytes } from '../../../core/base/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { arrayOf } from '../../support/programs/ballot-list.ts'
-import { atNode, type Place, TELLING } from './at-node.ts'
+import { atNode, type NodeLocation, TELLING } from './at-node.ts'
 
-export interface LoneOptions extends Place {
+export interface LoneOptions extends NodeLocation {
   /** How many ballots to cast, and how many of the file to skip. */
   readonly count: number
   readonly skip: number
 }
 
 /** The way of one ballot. Times are in milliseconds since 1970. */
-export interface Passage {
+export interface BallotTimeline {
   readonly submitted: number
   /** The time of the block, by its proposer's clock. */
   readonly proposed: number
@@ -33,8 +33,8 @@ const PAUSE_MS = { least: 700, most: 1700 }
 const FINAL_TIMEOUT_MS = 60_000
 
 await atNode<LoneOptions>(async ({ address, count, skip }, { client, transport }, { ballots, uuid }) => {
-  const [taker] = await reachTakers(transport, [address], TELLING)
-  const passages: Passage[] = []
+  const [taker] = await reachTargets(transport, [address], TELLING)
+  const passages: BallotTimeline[] = []
   for (const ballot of arrayOf(ballots.slice(skip, skip + count))) {
     await wait(PAUSE_MS.least + Math.random() * (PAUSE_MS.most - PAUSE_MS.least))
     passages.push(await castOne(client, taker!, ballot, uuid))
@@ -43,15 +43,15 @@ await atNode<LoneOptions>(async ({ address, count, skip }, { client, transport }
 })
 
 async function castOne(
-  client: Connection['client'],
-  taker: Taker,
+  client: NetworkConnection['client'],
+  taker: SubmitTarget,
   ballot: OfferedTransaction,
   uuid: string,
-): Promise<Passage> {
+): Promise<BallotTimeline> {
   const { height } = await client.election(uuid)
   const found = new AbortController()
   const signal = AbortSignal.any([AbortSignal.timeout(FINAL_TIMEOUT_MS), found.signal])
-  let passage: Omit<Passage, 'submitted'> | undefined
+  let passage: Omit<BallotTimeline, 'submitted'> | undefined
   const submitted = steadyClock.now()
   const submission = taker.submit([ballot]).then(([outcome]) => {
     assert(outcome?.code === 'accepted', `the ballot is good: ${outcome?.code}`)

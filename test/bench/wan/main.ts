@@ -7,13 +7,13 @@
 import { resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { withNetwork } from '../made-network.ts'
-import { createReport, progress, type Report } from '../report.ts'
+import { createReport, progress, type BenchReporter } from '../report.ts'
 import { measureElection } from './election.ts'
 import { Hosts, missingForHosts } from './hosts.ts'
 import { ballotsOfCut, measureChange, measureCut } from './links.ts'
 import { measureLone, measureRate, measureTransfer, measureVotes } from './measure.ts'
 import { parseWanOptions, type WanOptions } from './options.ts'
-import { HTTP, PORT, type Site, withSite } from './site.ts'
+import { HTTP, PORT, type WanSite, withSite } from './site.ts'
 
 /** Until the validators have found each other. */
 const START_MS = 5000
@@ -58,7 +58,7 @@ function fail(why: string): void {
   process.exitCode = 2
 }
 
-async function measure(report: Report, site: Site, options: WanOptions): Promise<void> {
+async function measure(report: BenchReporter, site: WanSite, options: WanOptions): Promise<void> {
   const { lone, votes, rates, seconds, warmUp, election, cut, cutSeconds, delay } = options
   let skip = lone
   if (options.transfer > 0) await measureTransfer(report, site, options.transfer)

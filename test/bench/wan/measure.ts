@@ -5,12 +5,12 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { percentile } from '../../../apps/cli/load/book.ts'
 import { costsOf, PSEPHOS } from '../daemons.ts'
-import { median, progress, type Report } from '../report.ts'
-import type { Place } from './at-node.ts'
-import type { LoadFigures, LoadOptions } from './load.ts'
-import type { LoneOptions, Passage } from './lone.ts'
+import { median, progress, type BenchReporter } from '../report.ts'
+import type { NodeLocation } from './at-node.ts'
+import type { LoadFigures, WanLoadOptions } from './load.ts'
+import type { LoneOptions, BallotTimeline } from './lone.ts'
 import { runWell } from './run.ts'
-import { blocksAt, type Site } from './site.ts'
+import { blocksAt, type WanSite } from './site.ts'
 
 /** Ballots that are not final so long after the last one was due are lost. */
 const SETTLE_S = 60
@@ -22,8 +22,8 @@ const KEPT_UP = { share: 0.95, behindS: 2.5 }
 
 /** Sends over one TCP connection from the voters' host to that of validator 1. */
 export async function measureTransfer(
-  report: Report,
-  { hosts, voters }: Site,
+  report: BenchReporter,
+  { hosts, voters }: WanSite,
   seconds: number,
 ): Promise<void> {
   progress(`one TCP connection for ${seconds} s`)
@@ -42,11 +42,11 @@ export async function measureTransfer(
  * Casts ballots one after the other. Reports how long each took, in total and in agreement, and what an idle
  * network sends.
  */
-export async function measureLone(report: Report, site: Site, count: number, delay: number): Promise<void> {
+export async function measureLone(report: BenchReporter, site: WanSite, count: number, delay: number): Promise<void> {
   progress(`${count} ballots one after the other`)
   const all = Array.from({ length: site.hosts.count }, (_, i) => i + 1)
   const before = { at: Date.now(), bytes: site.hosts.bytes(all) }
-  const passages = await onFirstHost<LoneOptions, readonly Passage[]>(site, 'lone.ts', { count, skip: 0 })
+  const passages = await onFirstHost<LoneOptions, readonly BallotTimeline[]>(site, 'lone.ts', { count, skip: 0 })
   const seconds = (Date.now() - before.at) / 1000
   const times = passages.map(({ submitted, read }) => read - submitted)
   const against = delay > 0 ? { against: ['one way', delay] as const } : {}
@@ -59,8 +59,8 @@ export async function measureLone(report: Report, site: Site, count: number, del
 
 /** Casts ballots at a rate. Returns whether the network kept up with it. */
 export async function measureRate(
-  report: Report,
-  site: Site,
+  report: BenchReporter,
+  site: WanSite,
   load: { readonly rate: number; readonly seconds: number; readonly warmUp: number; readonly skip: number },
 ): Promise<boolean> {
   const { rate, seconds, warmUp } = load
@@ -71,7 +71,7 @@ export async function measureRate(
   const before = { at: Date.now(), bytes: hosts.bytes(validators) }
   let figures: LoadFigures | undefined
   const { cpuMs } = await costsOf(pids, async () => {
-    figures = await onFirstHost<LoadOptions, LoadFigures>(site, 'load.ts', {
+    figures = await onFirstHost<WanLoadOptions, LoadFigures>(site, 'load.ts', {
       ...load,
       addresses,
       settle: SETTLE_S,
@@ -107,7 +107,7 @@ export async function measureRate(
 }
 
 /** Runs `psephos vote` on the voters' host, which knows the network from its genesis file. */
-export async function measureVotes(report: Report, site: Site, count: number, delay: number): Promise<void> {
+export async function measureVotes(report: BenchReporter, site: WanSite, count: number, delay: number): Promise<void> {
   progress(`${count} times psephos vote`)
   const { network, hosts, voters } = site
   const credential = join(network.directory, 'credential.txt')
@@ -132,13 +132,13 @@ export async function measureVotes(report: Report, site: Site, count: number, de
 }
 
 /** Runs a program of this folder on the host of validator 1, and returns what it prints. */
-async function onFirstHost<Options extends Place, Result>(
-  { hosts, network, ballots }: Site,
+async function onFirstHost<Options extends NodeLocation, Result>(
+  { hosts, network, ballots }: WanSite,
   program: string,
-  options: Omit<Options, keyof Place>,
+  options: Omit<Options, keyof NodeLocation>,
 ): Promise<Result> {
   const { home, address } = network.nodes[0]!
-  const place: Place = { home, address, ballots }
+  const place: NodeLocation = { home, address, ballots }
   const command = [process.execPath, '--import', 'tsx/esm', join(import.meta.dirname, program)]
   return JSON.parse(await runWell([...hosts.on(1), ...command, JSON.stringify({ ...place, ...options })]))
 }

@@ -1,8 +1,8 @@
 /** The options of `npm run bench -- wan`. */
 import { Command, InvalidArgumentError, Option } from 'commander'
-import type { Way } from './hosts.ts'
+import type { WanLink } from './hosts.ts'
 
-export interface WanOptions extends Way {
+export interface WanOptions extends WanLink {
   readonly validators: number
   readonly loss: number
   readonly sysctl: readonly string[]

@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 
-export interface Outcome {
+export interface WanCommandResult {
   readonly code: number
   readonly stdout: string
   readonly stderr: string
@@ -14,12 +14,12 @@ const OUTPUT_BYTES_MAX = 64 * 1024 * 1024
 export async function run(
   [program = '', ...args]: readonly string[],
   timeoutMs: number = 600_000,
-): Promise<Outcome> {
+): Promise<WanCommandResult> {
   try {
     const limits = { timeout: timeoutMs, maxBuffer: OUTPUT_BYTES_MAX }
     return { code: 0, ...(await promisify(execFile)(program, args, limits)) }
   } catch (error) {
-    const { code, stdout = '', stderr = String(error) } = error as Partial<Outcome>
+    const { code, stdout = '', stderr = String(error) } = error as Partial<WanCommandResult>
     return { code: typeof code === 'number' ? code : 1, stdout, stderr }
   }
 }

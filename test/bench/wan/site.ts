@@ -3,19 +3,19 @@ import { createWriteStream, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { type Daemons, startDaemons } from '../../../apps/cli/daemons.ts'
+import { type RunningDaemons, startDaemons } from '../../../apps/cli/daemons.ts'
 import { encodeBallotFile } from '../../../apps/cli/load/ballot-file.ts'
 import { PSEPHOS, prepareHome } from '../daemons.ts'
 import type { MadeNetwork } from '../made-network.ts'
 import { progress } from '../report.ts'
 import type { Hosts } from './hosts.ts'
-import { type Outcome, run } from './run.ts'
+import { type WanCommandResult, run } from './run.ts'
 
 /** Where every validator listens, and where its host can ask it for metrics. */
 export const PORT = 7000
 export const HTTP = '127.0.0.1:9700'
 
-export interface Site {
+export interface WanSite {
   readonly hosts: Hosts
   readonly network: MadeNetwork
   readonly pids: readonly number[]
@@ -36,7 +36,7 @@ export interface LoggedBlock {
 export async function withSite(
   hosts: Hosts,
   network: MadeNetwork,
-  use: (site: Site) => Promise<void>,
+  use: (site: WanSite) => Promise<void>,
 ): Promise<void> {
   const { nodes, directory, trust, uuid, electionHash, spare } = network
   for (const node of nodes) await prepareHome(network, node)
@@ -53,7 +53,7 @@ export async function withSite(
   const daemons = started.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []))
   try {
     for (const one of started) if (one.status === 'rejected') throw one.reason
-    const pids = daemons.flatMap((one: Daemons) => one.pids)
+    const pids = daemons.flatMap((one: RunningDaemons) => one.pids)
     await use({ hosts, network, pids, voters: hosts.count, ballots })
   } finally {
     await Promise.all(daemons.map((one) => one.stop()))
@@ -62,16 +62,16 @@ export async function withSite(
 
 /** Runs a command of the program on a host. */
 export function psephos(
-  { hosts }: Pick<Site, 'hosts'>,
+  { hosts }: Pick<WanSite, 'hosts'>,
   host: number,
   ...args: readonly string[]
-): Promise<Outcome> {
+): Promise<WanCommandResult> {
   return run([...hosts.on(host), ...PSEPHOS, ...args])
 }
 
 /** Returns the blocks that became final at a validator between two times. */
 export function blocksAt(
-  { network }: Site,
+  { network }: WanSite,
   validator: number,
   from: number,
   to: number = Date.now(),

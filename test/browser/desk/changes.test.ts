@@ -5,14 +5,14 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { letterLink } from '../../../client/index.ts'
 import { awaitsCount, closingOf, hasResult, madeChanges } from '../../../core/ledger/index.ts'
-import { officialRefusals } from '../../e2e/official-tool.ts'
+import { officialRejections } from '../../e2e/official-tool.ts'
 import { psephosJson, requireBuild } from '../../e2e/processes.ts'
 import { skipToClosing, skipToOpening } from '../../e2e/town.ts'
 import { codesIn } from '../../rehearsals/steps.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { requireBeleniosTool } from '../../support/programs/belenios-tool.ts'
 import { requireChromium } from '../chromium.ts'
-import { answerOnPaper, type Clerk } from './clerk.ts'
+import { answerOnPaper, type BrowserClerk } from './clerk.ts'
 import { aPlainElection, CANDIDATES, VOTERS } from './plain-election.ts'
 import {
   agreeOn,
@@ -21,7 +21,7 @@ import {
   leaveAt,
   press,
   recordOnce,
-  type Scene,
+  type TownScene,
   scan,
   withScene,
 } from './scene.ts'
@@ -59,13 +59,13 @@ describe('changes of plans by clicks', () => {
     }))
 })
 
-async function allowReopening(clerk: Clerk): Promise<void> {
+async function allowReopening(clerk: BrowserClerk): Promise<void> {
   await answerOnPaper(clerk, false)
   await clerk.unfold('More options')
   await clerk.page.getByLabel('how long may registrars take to reopen').selectOption('24h')
 }
 
-async function replaceStolen(scene: Scene, stolenLink: string): Promise<void> {
+async function replaceStolen(scene: TownScene, stolenLink: string): Promise<void> {
   const { pat, sam } = scene
   await pat.click('All tasks of this election')
   await resume(pat, 'Replace a code')
@@ -83,12 +83,12 @@ async function replaceStolen(scene: Scene, stolenLink: string): Promise<void> {
   await leaveAt(scene, thief, 'The office has replaced this voting code')
 }
 
-async function moveEnd(scene: Scene, time: string, reason: string): Promise<void> {
+async function moveEnd(scene: TownScene, time: string, reason: string): Promise<void> {
   await scene.pat.page.getByRole('group', { name: 'New end of voting' }).getByLabel('Time').fill(time)
   await agreeOn(scene, reason)
 }
 
-async function reopenAfterStandstill(scene: Scene, uuid: string): Promise<void> {
+async function reopenAfterStandstill(scene: TownScene, uuid: string): Promise<void> {
   const { town, pat, skipTo } = scene
   const closing = closingOf((await town.client.election(uuid)).record)
   await town.kill(0)
@@ -101,7 +101,7 @@ async function reopenAfterStandstill(scene: Scene, uuid: string): Promise<void> 
   await recordOnce(scene, uuid, (record) => closingOf(record) === closing + 5 * HOUR_MS)
 }
 
-async function addVoter({ pat, sam }: Scene): Promise<void> {
+async function addVoter({ pat, sam }: TownScene): Promise<void> {
   await sam.click('Replace a code')
   await sam.unfold('Add a voter')
   for (const clerk of [sam, pat]) {
@@ -113,7 +113,7 @@ async function addVoter({ pat, sam }: Scene): Promise<void> {
   await pat.sees(/Give spare letter 2 to \W?Dora/)
 }
 
-async function count(scene: Scene, uuid: string): Promise<void> {
+async function count(scene: TownScene, uuid: string): Promise<void> {
   const { town, pat, skipTo } = scene
   await skipToClosing(town, uuid, skipTo)
   await recordOnce(scene, uuid, awaitsCount)
@@ -129,5 +129,5 @@ async function count(scene: Scene, uuid: string): Promise<void> {
   )
   const file = join(town.directory, `${uuid}.bel`)
   await psephosJson(['export', uuid, '--out', file, '--home', town.homes[0]!])
-  assert.deepEqual(officialRefusals(readFileSync(file), uuid), [])
+  assert.deepEqual(officialRejections(readFileSync(file), uuid), [])
 }

@@ -6,16 +6,16 @@ import { createInterface } from 'node:readline'
 import type { Browser, BrowserContext, Locator, Page } from 'playwright-core'
 import { idText } from '../../../apps/office/text.ts'
 import { MAIN, until } from '../../e2e/processes.ts'
-import type { Browser as DeskBrowser } from '../../support/desk/desk.ts'
+import type { DeskBrowser } from '../../support/desk/desk.ts'
 import { aContext } from '../clock.ts'
 import type { PagesTown } from '../town.ts'
-import { newFaultsOf } from './kinds.ts'
+import { newViolationsOf } from './kinds.ts'
 
 export const PASSPHRASE = 'five green apples'
 export const NAME = 'The "old" <b>bridge</b>'
 
 /** A desk that runs, and the browser window in which a clerk uses it. */
-export interface Clerk {
+export interface BrowserClerk {
   readonly page: Page
   readonly complaints: string[]
   /** How much there was to do so far. */
@@ -66,7 +66,7 @@ export async function aClerk(
   url: string,
   isInHurry = false,
   inspect?: (page: Page) => Promise<void>,
-): Promise<Clerk> {
+): Promise<BrowserClerk> {
   const page = await (await aContext(browser)).newPage()
   const complaints: string[] = []
   page.on('console', (message) => {
@@ -85,7 +85,7 @@ export async function aClerk(
     await clerk.look()
     return target
   }
-  const clerk: Clerk = {
+  const clerk: BrowserClerk = {
     page,
     complaints,
     effort,
@@ -105,7 +105,7 @@ export async function aClerk(
     sees: (text) => shown(page.getByText(text)).waitFor(),
     look: async () => {
       await inspect?.(page)
-      if (!isInHurry) assert.deepEqual(await newFaultsOf(page), [], `${page.url()}: faults that axe finds`)
+      if (!isInHurry) assert.deepEqual(await newViolationsOf(page), [], `${page.url()}: faults that axe finds`)
     },
     unfold: async (title) => {
       const summary = shown(page.locator('summary', { hasText: title }))
@@ -145,7 +145,7 @@ export async function openTab(context: BrowserContext, browser: DeskBrowser, pat
 
 /** Connects an empty desk with the town, and brings the keys of offices. */
 export async function settle(
-  clerk: Clerk,
+  clerk: BrowserClerk,
   town: PagesTown,
   keys: Readonly<Record<string, string>>,
 ): Promise<void> {
@@ -163,7 +163,7 @@ export async function settle(
 }
 
 /** Imports a key. Returns false if the desk has no answer from the network yet. */
-async function importKey(clerk: Clerk, office: string, file: string): Promise<boolean> {
+async function importKey(clerk: BrowserClerk, office: string, file: string): Promise<boolean> {
   await clerk.click('My keys')
   await clerk.click(`Get a key as ${office}`)
   await clerk.page.getByLabel('Key file', { exact: true }).setInputFiles(file)
@@ -185,7 +185,7 @@ export const dayIn = (days: number): string =>
 export type FieldTime = readonly [date: string, time: string]
 
 export async function typeTime(
-  { page, effort }: Clerk,
+  { page, effort }: BrowserClerk,
   name: string,
   [date, time]: FieldTime,
 ): Promise<void> {
@@ -196,7 +196,7 @@ export async function typeTime(
 
 /** Presses "Continue" once for each of these steps of a draft, and waits for the step. */
 export async function continueTo(
-  clerk: Clerk,
+  clerk: BrowserClerk,
   ...steps: readonly ('Ballot' | 'Voters' | 'How people vote' | 'Review')[]
 ): Promise<void> {
   for (const name of steps) {
@@ -207,7 +207,7 @@ export async function continueTo(
 
 /** Begins a draft with one yes-or-no question, and stays at the step "Ballot". */
 export async function beginDraft(
-  clerk: Clerk,
+  clerk: BrowserClerk,
   name: string,
   begins: FieldTime,
   ends: FieldTime,
@@ -221,13 +221,13 @@ export async function beginDraft(
 }
 
 /** Says at the step "How people vote" whether there are paper ballots. */
-export async function answerOnPaper({ page, effort }: Clerk, hasPaper: boolean): Promise<void> {
+export async function answerOnPaper({ page, effort }: BrowserClerk, hasPaper: boolean): Promise<void> {
   effort.clicks++
   await page.getByRole('radio', { name: hasPaper ? /^Yes$/ : /^No, paper ballots/ }).check()
 }
 
 /** Goes on from the step "Ballot" without a list of voters, and publishes the draft. Ends at its tasks. */
-export async function finishDraft(clerk: Clerk, hasPaper = false): Promise<void> {
+export async function finishDraft(clerk: BrowserClerk, hasPaper = false): Promise<void> {
   await continueTo(clerk, 'How people vote')
   await answerOnPaper(clerk, hasPaper)
   await continueTo(clerk, 'Review')
@@ -236,12 +236,12 @@ export async function finishDraft(clerk: Clerk, hasPaper = false): Promise<void>
 }
 
 /** Waits until the window shows the tasks of an election. */
-export function atTasks({ page }: Clerk): Promise<void> {
+export function atTasks({ page }: BrowserClerk): Promise<void> {
   return page.waitForURL(/\/election\?/)
 }
 
 /** Writes an election and publishes it. */
-export async function publish(clerk: Clerk): Promise<void> {
+export async function publish(clerk: BrowserClerk): Promise<void> {
   await beginDraft(clerk, NAME, [dayIn(2), '09:00'], [dayIn(9), '09:00'])
   await clerk.click('Add an answer')
   await clerk.type('Answer 3', 'Later')
@@ -249,7 +249,7 @@ export async function publish(clerk: Clerk): Promise<void> {
 }
 
 /** Imports a list without weights on a page that has the field for its file. Agrees to all proposals. */
-export async function importList(clerk: Clerk, list: string, voters: number): Promise<void> {
+export async function importList(clerk: BrowserClerk, list: string, voters: number): Promise<void> {
   const { page, effort } = clerk
   const take = page.getByRole('button', { name: `Import ${voters} voters` })
   const oneVote = page.getByLabel('No, each voter has one vote')
@@ -268,7 +268,7 @@ export async function importList(clerk: Clerk, list: string, voters: number): Pr
 }
 
 /** Imports the list of a published election. Ends at the comparison if that is due, or else at the tasks. */
-export async function bringVoters(clerk: Clerk, list: string, voters = 4): Promise<void> {
+export async function bringVoters(clerk: BrowserClerk, list: string, voters = 4): Promise<void> {
   await clerk.click('Import the list of voters')
   await importList(clerk, list, voters)
 }

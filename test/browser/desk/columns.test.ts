@@ -7,7 +7,7 @@ import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { aDeskDraft } from '../../support/desk/registrar.ts'
 import { aPreparation, aRoll, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
-import { faultsOf } from '../vote/screen.ts'
+import { axeViolations } from '../vote/screen.ts'
 import { openTab } from './clerk.ts'
 
 const NAMES = [
@@ -96,7 +96,7 @@ describe('a list with 40 unknown columns, two titles and a sum', () => {
             browser,
             path,
           )
-          assert.deepEqual(await faultsOf(arabic), [])
+          assert.deepEqual(await axeViolations(arabic), [])
           for (const [column, label] of Object.entries(MEANINGS))
             await page.getByLabel(new RegExp(`FLD_${column}$`)).selectOption({ label })
           await page

@@ -8,7 +8,7 @@ import { anEditor } from '../../support/desk/draft-editor.ts'
 import { aDocument, aLogo, aPortrait } from '../../support/ledger/appearance.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { openTab } from './clerk.ts'
-import { newFaultsOf } from './kinds.ts'
+import { newViolationsOf } from './kinds.ts'
 
 const NAMES = Array.from({ length: 30 }, (_, i) => `Candidate ${i + 1}`)
 
@@ -36,7 +36,7 @@ const choose = (page: Page, id: string, ...files: ReturnType<typeof aFile>[]): P
 async function sees(page: Page, text: string): Promise<void> {
   await page.getByText(text).first().waitFor()
   await page.waitForLoadState()
-  assert.deepEqual(await newFaultsOf(page), [], text)
+  assert.deepEqual(await newViolationsOf(page), [], text)
 }
 
 describe("the desk's editor", () => {

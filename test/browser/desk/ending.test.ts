@@ -16,10 +16,10 @@ import {
 } from '../../rehearsals/steps.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { requireChromium } from '../chromium.ts'
-import { faultsOf } from '../vote/screen.ts'
+import { axeViolations } from '../vote/screen.ts'
 import { answerOnPaper } from './clerk.ts'
 import { aPlainElection, CANDIDATES, VOTERS } from './plain-election.ts'
-import { bothSign, doTask, findDue, recordOnce, type Scene, sitting, withScene } from './scene.ts'
+import { bothSign, doTask, findDue, recordOnce, type TownScene, sitting, withScene } from './scene.ts'
 
 const [VOSS, HADDAD, TANAKA] = CANDIDATES
 /** The electronic choices of the first voters. Ada also votes on paper, for Haddad. */
@@ -63,7 +63,7 @@ describe('the end of an election by clicks', () => {
 })
 
 /** The polling station's list arrives after the closing, and has Eva by mistake. */
-async function strikeLate({ pat, sam }: Scene): Promise<void> {
+async function strikeLate({ pat, sam }: TownScene): Promise<void> {
   await findDue(pat, 'Count the paper ballots')
   await pat.click('Strike off voters who vote on paper')
   for (const [i, voter] of [VOTERS[0]!, VOTERS[4]!].entries()) {
@@ -80,7 +80,7 @@ async function strikeLate({ pat, sam }: Scene): Promise<void> {
   await strikeFromFile(sam, file, 2)
 }
 
-async function takeBack({ pat, sam }: Scene): Promise<void> {
+async function takeBack({ pat, sam }: TownScene): Promise<void> {
   await doTask(pat, 'Release the count')
   await pat.sees('paper ballots: 1; voters struck off: 2')
   await pat.click('Take back an agreed strike')
@@ -93,7 +93,7 @@ async function takeBack({ pat, sam }: Scene): Promise<void> {
   await sam.sees('Next: Release the count')
 }
 
-async function declareWithLot({ pat, sam }: Scene): Promise<void> {
+async function declareWithLot({ pat, sam }: TownScene): Promise<void> {
   await doTask(pat, 'Next: Check the provisional result')
   await pat.sees('This result is provisional')
   await pat.click(/^Recount all/)
@@ -112,13 +112,13 @@ async function declareWithLot({ pat, sam }: Scene): Promise<void> {
   await signTask(sam, 'Declare the result')
 }
 
-async function print(scene: Scene): Promise<void> {
+async function print(scene: TownScene): Promise<void> {
   const { town, pat, screens } = scene
   await doTask(pat, 'Next: Print the declaration')
   const [sheet] = await Promise.all([pat.page.waitForEvent('popup'), pat.click('Open the declaration')])
   await sheet.getByText(new RegExp(`${HADDAD}\\W* is elected`)).waitFor()
   assert.match(await sheet.locator('.declared').innerText(), /Pat Lane.*Sam Reed/s)
-  screens.faults.push(...(await faultsOf(sheet)))
+  screens.faults.push(...(await axeViolations(sheet)))
   await sheet.close()
   const file = readFileSync(await saved(pat, 'Save the file'), 'utf8')
   assert.equal((await verifyDeclaration(file, town.trust)).difference, undefined)

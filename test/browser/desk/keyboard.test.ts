@@ -3,13 +3,13 @@ import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { anXlsx } from '../../support/office/workbooks.ts'
 import { startChromium } from '../chromium.ts'
 import { press, tabTo } from '../vote/keyboard.ts'
 
 /** Opens the desk in a real browser, with the cookie of the other one. */
-async function opened(page: Page, { host, place, cookie }: Browser): Promise<void> {
+async function opened(page: Page, { host, place, cookie }: DeskBrowser): Promise<void> {
   const [name = '', value = ''] = cookie.split('=')
   await page.context().addCookies([{ name, value, domain: '127.0.0.1', path: `/${place}/` }])
   await page.goto(`http://${host}/${place}/elections`)

@@ -6,9 +6,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { kindsIn } from '../../support/desk/kept-pages.ts'
-import { faultsOf } from '../vote/screen.ts'
+import { axeViolations } from '../vote/screen.ts'
 
-export interface KeptPage {
+export interface SavedPage {
   readonly name: string
   readonly length: number
   /** Its path, and its kinds of tags. */
@@ -22,7 +22,7 @@ const kindsOf = (path: string, html: string): readonly string[] => [
 ]
 
 /** Returns the English pages that the desk's unit tests have kept in a directory, the longest first. */
-export function keptIn(directory: string): readonly KeptPage[] {
+export function savedIn(directory: string): readonly SavedPage[] {
   return readdirSync(directory)
     .filter((name) => name.endsWith('.en.html'))
     .map((name) => {
@@ -38,14 +38,14 @@ let checked: Set<string> | undefined
  * Returns what axe finds in a page of the desk, unless earlier pages had all its kinds. Kept pages count as
  * earlier ones, because `pages.test.ts` checks them.
  */
-export async function newFaultsOf(page: Page): Promise<readonly string[]> {
+export async function newViolationsOf(page: Page): Promise<readonly string[]> {
   const kept = process.env.PSEPHOS_KEEP_PAGES ?? ''
-  checked ??= new Set(existsSync(kept) ? keptIn(kept).flatMap(({ kinds }) => kinds) : [])
+  checked ??= new Set(existsSync(kept) ? savedIn(kept).flatMap(({ kinds }) => kinds) : [])
   const known = checked
   const html = await page.evaluate(() => document.documentElement.outerHTML)
   const kinds = kindsOf(basename(new URL(page.url()).pathname), html)
   if (kinds.every((kind) => known.has(kind))) return []
-  const faults = await faultsOf(page)
+  const faults = await axeViolations(page)
   if (faults.length === 0) for (const kind of kinds) known.add(kind)
   return faults
 }

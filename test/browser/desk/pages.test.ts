@@ -15,8 +15,8 @@ import type { Page } from 'playwright-core'
 import { isAsset, readAsset } from '../../../apps/desk/assets.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
-import { faultsOf } from '../vote/screen.ts'
-import { type KeptPage, keptIn } from './kinds.ts'
+import { axeViolations } from '../vote/screen.ts'
+import { type SavedPage, savedIn } from './kinds.ts'
 
 const MOCHA = join(import.meta.dirname, '../../../node_modules/mocha/bin/mocha.js')
 const TESTS = 'test/unit/desk/**/*.test.ts'
@@ -40,7 +40,7 @@ async function keepPages(directory: string): Promise<void> {
 }
 
 /** Returns the pages with a kind that no page before them has. */
-function withNewKinds(pages: readonly KeptPage[]): readonly KeptPage[] {
+function withNewKinds(pages: readonly SavedPage[]): readonly SavedPage[] {
   const seen = new Set<string>()
   return pages.filter(({ kinds }) => {
     const { size } = seen
@@ -55,7 +55,7 @@ function withNewKinds(pages: readonly KeptPage[]): readonly KeptPage[] {
  */
 function chosenIn(directory: string): readonly Chosen[] {
   const names = readdirSync(directory)
-  const chosen = withNewKinds(keptIn(directory))
+  const chosen = withNewKinds(savedIn(directory))
   const forAxe = withNewKinds(chosen.toReversed())
   const longest = chosen
     .map(({ name }) => name)
@@ -95,7 +95,7 @@ async function faultsAt(page: Page, origin: string, { name, rules }: Chosen): Pr
   await page.goto(`${origin}/${name}`, { waitUntil: 'load' })
   const width = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
   const wide = width > 0 ? [`is ${width} px wider than the window`] : []
-  return [...wide, ...(rules === undefined ? [] : await faultsOf(page, rules))].map(
+  return [...wide, ...(rules === undefined ? [] : await axeViolations(page, rules))].map(
     (fault) => `${name}: ${fault}`,
   )
 }

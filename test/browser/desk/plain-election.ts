@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { compareAndSign, printLetters, saveHandover } from '../../rehearsals/steps.ts'
-import { bringVoters, type Clerk, continueTo, dayIn, importList, typeTime } from './clerk.ts'
-import { findDue, NAME, type Scene } from './scene.ts'
+import { bringVoters, type BrowserClerk, continueTo, dayIn, importList, typeTime } from './clerk.ts'
+import { findDue, NAME, type TownScene } from './scene.ts'
 
 export const CANDIDATES = ['Katherine Voss', 'Omar Haddad', 'Mei Tanaka'] as const
 export const VOTERS: readonly string[] = ['Ada Birch', 'Ben Cole', 'Cy Dunn', 'Dev Ellis', 'Eva Frost']
@@ -15,8 +15,8 @@ export interface PlainElection {
 
 /** Goes from the draft to the letters. `choose` fills in the step "How people vote". */
 export async function aPlainElection(
-  { town, pat, sam }: Scene,
-  choose: (pat: Clerk) => Promise<void>,
+  { town, pat, sam }: TownScene,
+  choose: (pat: BrowserClerk) => Promise<void>,
 ): Promise<PlainElection> {
   const list = join(town.directory, 'voters.csv')
   writeFileSync(list, ['Name', ...VOTERS].join('\n'))

@@ -15,19 +15,19 @@ import { aBrowser } from '../../support/desk/desk.ts'
 import { unpack } from '../../support/desk/unpack.ts'
 import { LINUX, skipWithout } from '../../support/programs/needs.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
-import { faultsOf } from '../vote/screen.ts'
-import { aClerk, type Clerk } from './clerk.ts'
+import { axeViolations } from '../vote/screen.ts'
+import { aClerk, type BrowserClerk } from './clerk.ts'
 
 const NOTICE = 'Practice: this is not a real election.'
 
 /** Follows a link into a new tab, which must say that it is a practice. */
-async function tabOf(clerk: Clerk, link: string): Promise<Page> {
+async function tabOf(clerk: BrowserClerk, link: string): Promise<Page> {
   const [page] = await Promise.all([clerk.page.context().waitForEvent('page'), clerk.click(link)])
   await page.getByText(NOTICE).waitFor()
   return page
 }
 
-async function vote(clerk: Clerk): Promise<void> {
+async function vote(clerk: BrowserClerk): Promise<void> {
   const page = await tabOf(clerk, 'Vote now')
   const { start, next, cast } = TEXTS
   for (const name of [start, next, /Mei Tanaka/, next, /^Yes/, next, cast]) {
@@ -36,7 +36,7 @@ async function vote(clerk: Clerk): Promise<void> {
   }
   await page.getByRole('heading', { name: 'You have voted' }).waitFor()
   assert.ok(await page.getByText(NOTICE).isVisible())
-  assert.deepEqual(await faultsOf(page), [])
+  assert.deepEqual(await axeViolations(page), [])
   assert.match(await page.evaluate(() => localStorage.getItem('psephos-receipts') ?? ''), /practice-receipt/)
   await page.close()
 }

@@ -13,8 +13,8 @@ import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
 import { startChromium } from '../chromium.ts'
 import { aContext, type SkipPagesTo, skippingPages } from '../clock.ts'
 import { type PagesTown, startWithPages } from '../town.ts'
-import { aClerk, atTasks, type Clerk } from './clerk.ts'
-import { Screens, TELEPHONE } from './screens.ts'
+import { aClerk, atTasks, type BrowserClerk } from './clerk.ts'
+import { ScreenChecker, TELEPHONE } from './screens.ts'
 import { type deskProcess, twoDesks } from './settled.ts'
 
 export const NAME = 'Millbrook town election'
@@ -27,25 +27,25 @@ export interface TownSceneOptions {
   readonly checksAccess?: boolean
 }
 
-export interface Scene {
+export interface TownScene {
   readonly town: PagesTown
   readonly browser: Browser
   /** The administrator, who is also the first registrar. */
-  readonly pat: Clerk
+  readonly pat: BrowserClerk
   /** The second registrar. */
-  readonly sam: Clerk
-  readonly screens: Screens
+  readonly sam: BrowserClerk
+  readonly screens: ScreenChecker
   readonly skipTo: SkipPagesTo
   /** The folders of Pat's and Sam's desks. */
   readonly folders: readonly string[]
   /** Deletes a clerk's whole folder, and opens an empty desk. Returns the paths of the copies of the keys. */
-  replaceDesk(clerk: Clerk): Promise<string[]>
+  replaceDesk(clerk: BrowserClerk): Promise<string[]>
 }
 
 /** Calls `use` in a running town. Fails afterwards if a screen has broken a rule. */
 export function withScene(
   { start = startDesk, out, checksAccess = false }: TownSceneOptions,
-  use: (scene: Scene) => Promise<void>,
+  use: (scene: TownScene) => Promise<void>,
 ): Promise<void> {
   return withDirectoryAndClock(async (directory, skipTo) => {
     const names = { registrarNames: ['Pat Lane', 'Sam Reed'] }
@@ -55,8 +55,8 @@ export function withScene(
     const browser = await startChromium()
     const desks = [...(await twoDesks(town, start))]
     const folders = ['first-desk', 'second-desk'].map((name) => join(town.directory, name))
-    const screens = new Screens(out)
-    const clerkAt = async (url: string): Promise<Clerk> => {
+    const screens = new ScreenChecker(out)
+    const clerkAt = async (url: string): Promise<BrowserClerk> => {
       const clerk = await aClerk(browser, url, !checksAccess, (page) => screens.atDesk(page))
       await clerk.page.waitForURL(/\/elections$/)
       screens.follow(clerk.page)
@@ -64,7 +64,7 @@ export function withScene(
     }
     try {
       const [pat, sam] = [await clerkAt(desks[0]!.url), await clerkAt(desks[1]!.url)]
-      const replaceDesk = async (clerk: Clerk): Promise<string[]> => {
+      const replaceDesk = async (clerk: BrowserClerk): Promise<string[]> => {
         const index = clerk === pat ? 0 : 1
         const folder = folders[index]!
         const stick = `${folder}-stick`
@@ -104,15 +104,15 @@ export function withScene(
 }
 
 /** Returns the sums of both clerks' counts. */
-function countsOf({ pat, sam }: Scene): Clerk['counts'] {
-  const sum = (key: keyof Clerk['counts']): number => pat.counts[key] + sam.counts[key]
+function countsOf({ pat, sam }: TownScene): BrowserClerk['counts'] {
+  const sum = (key: keyof BrowserClerk['counts']): number => pat.counts[key] + sam.counts[key]
   return { passphrases: sum('passphrases'), signatures: sum('signatures'), files: sum('files') }
 }
 
 /** Checks the effort of `work`. The keys must be locked before it, and each clerk unlocks them once. */
 export async function sitting<T>(
-  scene: Scene,
-  { signatures, files }: Omit<Clerk['counts'], 'passphrases'>,
+  scene: TownScene,
+  { signatures, files }: Omit<BrowserClerk['counts'], 'passphrases'>,
   work: () => Promise<T>,
 ): Promise<T> {
   const before = countsOf(scene)
@@ -126,7 +126,7 @@ export async function sitting<T>(
 }
 
 /** Opens the task list by the shortest way, and checks that it names `due` among the things that wait. */
-export async function findDue(clerk: Clerk, due: string | RegExp): Promise<void> {
+export async function findDue(clerk: BrowserClerk, due: string | RegExp): Promise<void> {
   const { page } = clerk
   const back = 'All tasks of this election'
   await untilFresh()
@@ -142,13 +142,13 @@ export async function findDue(clerk: Clerk, due: string | RegExp): Promise<void>
 }
 
 /** Presses the button of a task that must be waiting. */
-export async function doTask(clerk: Clerk, task: string): Promise<void> {
+export async function doTask(clerk: BrowserClerk, task: string): Promise<void> {
   await findDue(clerk, task)
   await clerk.click(task)
 }
 
 /** Pat completes the open form of a change, and both registrars sign. */
-export async function agreeOn({ pat, sam }: Scene, reason: string): Promise<void> {
+export async function agreeOn({ pat, sam }: TownScene, reason: string): Promise<void> {
   await pat.type('Reason', reason)
   await pat.click('Continue')
   await pat.sign('Sign this change')
@@ -161,7 +161,7 @@ export async function agreeOn({ pat, sam }: Scene, reason: string): Promise<void
 }
 
 /** Both registrars find a task, and sign on its page. */
-export async function bothSign({ pat, sam }: Scene, task: Parameters<typeof signTask>[1]): Promise<void> {
+export async function bothSign({ pat, sam }: TownScene, task: Parameters<typeof signTask>[1]): Promise<void> {
   for (const clerk of [pat, sam]) {
     await findDue(clerk, task)
     await signTask(clerk, task)
@@ -169,7 +169,7 @@ export async function bothSign({ pat, sam }: Scene, task: Parameters<typeof sign
 }
 
 export async function recordOnce(
-  { town }: Scene,
+  { town }: TownScene,
   uuid: string,
   isReached: (record: ElectionRecord) => boolean,
 ): Promise<ElectionRecord> {
@@ -177,14 +177,14 @@ export async function recordOnce(
 }
 
 /** Opens a letter's link on a new, small telephone. */
-export async function scan({ browser }: Scene, link: string): Promise<Page> {
+export async function scan({ browser }: TownScene, link: string): Promise<Page> {
   const page = await (await aContext(browser, { viewport: TELEPHONE, locale: 'en-GB' })).newPage()
   await page.goto(link)
   return page
 }
 
 /** Presses buttons on a telephone, and checks the screen before each. */
-export async function press({ screens }: Scene, page: Page, ...names: readonly string[]): Promise<void> {
+export async function press({ screens }: TownScene, page: Page, ...names: readonly string[]): Promise<void> {
   for (const name of names) {
     await page.getByRole('button', { name }).waitFor()
     await screens.onTelephone(page)
@@ -193,7 +193,7 @@ export async function press({ screens }: Scene, page: Page, ...names: readonly s
 }
 
 /** Waits for a text on a telephone, checks the screen, and closes its window. */
-export async function leaveAt({ screens }: Scene, page: Page, text: string | RegExp): Promise<void> {
+export async function leaveAt({ screens }: TownScene, page: Page, text: string | RegExp): Promise<void> {
   await page.locator('main').getByText(text).first().waitFor()
   await screens.onTelephone(page)
   await page.context().close()

@@ -1,7 +1,7 @@
 /** Checks the screens of a story as the browser draws them, and can save pictures of them. */
 import { basename, join } from 'node:path'
 import { errors, type Page, type Request } from 'playwright-core'
-import { faultsOf } from '../vote/screen.ts'
+import { axeViolations } from '../vote/screen.ts'
 
 const COMPUTER = { width: 1366, height: 768 }
 export const TELEPHONE = { width: 375, height: 667 }
@@ -13,7 +13,7 @@ const INTERNAL = [
   /\b(?:nonce|uuid|companion|undefined|null|NaN)\b|\[object |\{\w+[,}]/g,
 ]
 
-export class Screens {
+export class ScreenChecker {
   /** The rules that screens have broken. They are collected, so that one run shows them all. */
   readonly faults: string[] = []
   readonly #out: string | undefined
@@ -86,7 +86,7 @@ export class Screens {
   async #save(page: Page, name: string, language: string): Promise<void> {
     await page.locator(`html[lang=${language}]`).waitFor()
     const own = page.viewportSize()!
-    const faults = [...(await faultsOf(page))]
+    const faults = [...(await axeViolations(page))]
     if (language !== 'en') faults.push(...internalIn((await page.evaluate(measure)).whole))
     for (const size of [TELEPHONE, COMPUTER]) {
       await page.setViewportSize(size)

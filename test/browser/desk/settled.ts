@@ -10,8 +10,8 @@ import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 import type { PagesTown } from '../town.ts'
 import { close, openDesk, PASSPHRASE } from './clerk.ts'
 
-export type OpenDesk = Pick<RunningDesk, 'url' | 'stop'>
-type Start = (options: { readonly folder: string }) => Promise<OpenDesk>
+export type SettledDesk = Pick<RunningDesk, 'url' | 'stop'>
+type Start = (options: { readonly folder: string }) => Promise<SettledDesk>
 
 /** Starts a desk in a process of its own. */
 export const deskProcess: Start = async ({ folder }) => {
@@ -25,7 +25,7 @@ export async function aSettledDesk(
   folder: string,
   keys: readonly string[],
   start: Start = startDesk,
-): Promise<OpenDesk> {
+): Promise<SettledDesk> {
   const backups: Record<string, string> = {}
   for (const file of keys) {
     const office = file === town.administratorKey ? 'administrator' : 'registrar'
@@ -46,7 +46,7 @@ export async function aSettledDesk(
 }
 
 /** Starts the desks of both registrars. The first registrar is also the administrator. */
-export function twoDesks(town: PagesTown, start?: Start): Promise<readonly [OpenDesk, OpenDesk]> {
+export function twoDesks(town: PagesTown, start?: Start): Promise<readonly [SettledDesk, SettledDesk]> {
   return Promise.all([
     aSettledDesk(
       town,

@@ -10,7 +10,7 @@ import { aDraftAtTheDesk, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { recordOf } from '../../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { openTab } from './clerk.ts'
-import { newFaultsOf } from './kinds.ts'
+import { newViolationsOf } from './kinds.ts'
 
 const press = (page: Page, name: string | RegExp): Promise<void> =>
   page.getByRole('button', { name }).first().click()
@@ -22,7 +22,7 @@ async function sees(page: Page, text: string | RegExp): Promise<void> {
   } catch (cause) {
     throw new Error(`no ${text}. The page says:\n${await page.innerText('body')}`, { cause })
   }
-  assert.deepEqual(await newFaultsOf(page), [], String(text))
+  assert.deepEqual(await newViolationsOf(page), [], String(text))
 }
 
 async function bringList(page: Page, names: string): Promise<void> {

@@ -9,7 +9,7 @@ import { awaitsCount, hasResult, memberUuid } from '../../../core/ledger/index.t
 import { requireBuild } from '../../e2e/processes.ts'
 import { skipToClosing, skipToOpening } from '../../e2e/town.ts'
 import { requireChromium } from '../chromium.ts'
-import { recordOnce, type Scene, withScene } from './scene.ts'
+import { recordOnce, type TownScene, withScene } from './scene.ts'
 import { deskProcess } from './settled.ts'
 import { countPaper, declare, deleteCodes, observe, print, release } from './town/after.ts'
 import { backUp, correctTypo, printLetters, publish, sendMail, signRoll } from './town/before.ts'
@@ -31,11 +31,11 @@ describe("a town's election with four ballot papers", () => {
     withScene({ start: deskProcess, out: process.env.PSEPHOS_PICTURES, checksAccess: true }, hold))
 })
 
-async function hold(scene: Scene): Promise<void> {
+async function hold(scene: TownScene): Promise<void> {
   const { town, pat, sam, skipTo, folders, screens } = scene
   const secrets: string[] = []
   const clicks = (): number => pat.effort.clicks + sam.effort.clicks
-  const step = async <T>(name: string, work: (scene: Scene) => Promise<T>, max = CLICKS_MAX): Promise<T> => {
+  const step = async <T>(name: string, work: (scene: TownScene) => Promise<T>, max = CLICKS_MAX): Promise<T> => {
     const before = clicks()
     const outcome = await work(scene)
     process.stdout.write(`${String(clicks() - before).padStart(9)}  ${name}\n`)

@@ -14,11 +14,11 @@ import { loadKey } from '../../../node/keys/keys.ts'
 import { psephosJson, requireBuild, until } from '../../e2e/processes.ts'
 import { DRAFT, draft, publish } from '../../e2e/town.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
-import { anEnrolmentDesk, type TestDesk } from '../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-desk.ts'
 import {
   anIdentityProvider,
   type IdentityProvider,
-  type People,
+  type ProviderAccounts,
 } from '../../support/enrolment/identity-provider.ts'
 import { startChromium } from '../chromium.ts'
 import { type SkipPagesTo, skippingPages } from '../clock.ts'
@@ -29,7 +29,7 @@ import { aTownWithPages, freePorts, type PagesTown } from '../town.ts'
  * Names of people at the provider. `eve` is not on the list of voters, and two voters share the address of
  * `twin`.
  */
-export const PEOPLE: People = {
+export const PEOPLE: ProviderAccounts = {
   ...Object.fromEntries(
     ['ada', 'bo', 'cy', 'di', 'fay', 'gus', 'hal'].map((name) => [
       name,
@@ -72,7 +72,7 @@ export interface Enrolling {
   readonly uuid: string
   /** The address of its start. */
   readonly address: string
-  readonly desks: TestDesk[]
+  readonly desks: TestEnrolmentServer[]
   /** Opens the servers again after they were stopped. */
   openDesks(): Promise<void>
   /**
@@ -145,7 +145,7 @@ async function enrolling(
   uuid: string,
   closesAt = Date.now() + 3_600_000,
 ): Promise<Enrolling> {
-  const desks: TestDesk[] = []
+  const desks: TestEnrolmentServer[] = []
   const keys = await Promise.all(town.registrarKeys.map((path) => loadKey(path, 'registrar')))
   const { exchanges } = await until('the trustees have made the keys of the exchange', () =>
     readFacts(town.client, uuid),
@@ -157,7 +157,7 @@ async function enrolling(
   }
   const openDesks = async (): Promise<void> => {
     const opened = keys.map((registrarKey, place) =>
-      anEnrolmentDesk({
+      anEnrolmentServer({
         provider,
         registrarKey,
         exchanges,

@@ -4,13 +4,13 @@ import { genesisFile } from '../../../core/ledger/index.ts'
 import { siteFiles } from '../../../node/web/index.ts'
 import type { WebPeer } from '../../support/client/web-peers.ts'
 import type { TestChain } from '../../support/ledger/ledger-builders.ts'
-import { type Site, serve } from '../site.ts'
+import { type LoopbackSite, serve } from '../site.ts'
 
 /** Serves the built pages of the chain's network. */
 export async function servePages(
   { networkId, genesis }: TestChain,
   peers: readonly WebPeer[],
-): Promise<Site> {
+): Promise<LoopbackSite> {
   const site = { network: toHex(networkId), hosts: peers.map(({ address }) => address) }
   const files = await siteFiles({ site, genesis: genesisFile(genesis) })
   const served = [...files.values()].map(({ name, content, headers }) => {

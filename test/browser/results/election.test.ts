@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { auditArchive } from '../../../core/election/index.ts'
 import { psephosJson } from '../../e2e/processes.ts'
-import { anElectionOpenAtOnce, DRAFT, draft, type Prepared, skipToClosing } from '../../e2e/town.ts'
+import { anElectionOpenAtOnce, DRAFT, draft, type PreparedTownElection, skipToClosing } from '../../e2e/town.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
 import { startChromium } from '../chromium.ts'
@@ -33,7 +33,7 @@ describe('the observers’ pages of an election', () => {
   let town: PagesTown
   let later: string
   let poll: string
-  let short: Prepared
+  let short: PreparedTownElection
   let page: Page
 
   aroundTests((runTests) =>
@@ -91,7 +91,7 @@ describe('the observers’ pages of an election', () => {
   })
 
   /** Has two people vote at home, and strikes off two who voted on paper, one of them the same. */
-  async function vote({ uuid, credentials }: Prepared): Promise<void> {
+  async function vote({ uuid, credentials }: PreparedTownElection): Promise<void> {
     const open = await textOf(`#${uuid}`, 'Town vote', 'election-open')
     assert.match(open, /Voting is open\. There is no result before it ends\./)
     assert.match(open, /Voters on the list\s+4\s+Voters who voted\s+none/)

@@ -15,14 +15,14 @@ import {
 } from '../../support/ledger/exchanges.ts'
 import { aChain, aGenesis } from '../../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
-import type { Site } from '../site.ts'
+import type { LoopbackSite } from '../site.ts'
 import { servePages } from './chain-site.ts'
 
 describe('the pages of a network with an exchange', () => {
   const chain = aChain(aGenesis({ protocolVersion: 2 }))
   let browser: Browser
   let peers: readonly WebPeer[]
-  let site: Site
+  let site: LoopbackSite
   let page: Page
   let town: TestExchanges
 

@@ -19,7 +19,7 @@ import { aLargeArchive } from '../../support/election/large-archive.ts'
 import { aWholeElection } from '../../support/election/whole-election.ts'
 import { startChromium } from '../chromium.ts'
 import { LOCKDOWN, takeAway } from '../lockdown.ts'
-import type { Site } from '../site.ts'
+import type { LoopbackSite } from '../site.ts'
 import { assertEveryLanguage } from '../vote/screen.ts'
 import { serveOffline } from './offline-site.ts'
 
@@ -38,7 +38,7 @@ describe('the recount of a file in a page', () => {
   })
   const directory = mkdtempSync(join(tmpdir(), 'psephos-test-recount-'))
   let browser: Browser
-  let site: Site
+  let site: LoopbackSite
 
   before(async () => {
     browser = await startChromium()

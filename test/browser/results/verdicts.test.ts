@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import type { Browser, Page } from 'playwright-core'
-import { archiveOf, type View, viewOf } from '../../support/client/certified-peers.ts'
+import { archiveOf, type PeerView, viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer, type WebPeer } from '../../support/client/web-peers.ts'
 import {
   aDraftWith,
@@ -13,7 +13,7 @@ import {
 } from '../../support/ledger/companions.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
-import type { Site } from '../site.ts'
+import type { LoopbackSite } from '../site.ts'
 import { assertEveryLanguage } from '../vote/screen.ts'
 import { servePages } from './chain-site.ts'
 import { serveOffline } from './offline-site.ts'
@@ -26,11 +26,11 @@ describe('verdicts on the observers’ page', () => {
   const complaints: string[] = []
   let browser: Browser
   let peers: readonly WebPeer[] = []
-  let site: Site
-  let offline: Site
+  let site: LoopbackSite
+  let offline: LoopbackSite
   let page: Page
   let uuid: string
-  let view: View
+  let view: PeerView
 
   before(async function () {
     requireChromium(this)
@@ -57,7 +57,7 @@ describe('verdicts on the observers’ page', () => {
     await Promise.all([site?.close(), offline?.close(), ...peers.map((peer) => peer.stop())])
   })
 
-  async function open({ origin }: Site, address: string): Promise<void> {
+  async function open({ origin }: LoopbackSite, address: string): Promise<void> {
     await page.goto('about:blank')
     await page.goto(`${origin}/results.html#${address}`)
   }

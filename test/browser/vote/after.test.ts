@@ -6,12 +6,12 @@ import { verifyChallenge } from '../../../client/index.ts'
 import { Voter } from '../../../client/programs.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { assertScreen, atHeading } from './screen.ts'
-import { aBrowser, onStage, type Stage, savedWith, toCheck } from './stage.ts'
+import { aBrowser, onStage, type VoteStage, savedWith, toCheck } from './stage.ts'
 
 const CAST = { name: 'Cast my ballot' }
 
 describe("the checks of the voters' page", () => {
-  let stage: Stage
+  let stage: VoteStage
   onStage((started) => {
     stage = started
   })
@@ -88,7 +88,7 @@ async function checkText(page: Page, text: string): Promise<void> {
 }
 
 /** Casts another ballot with the same code, on another device. */
-async function voteElsewhere({ town, open }: Stage, credential: string): Promise<void> {
+async function voteElsewhere({ town, open }: VoteStage, credential: string): Promise<void> {
   const genesis = new Uint8Array(readFileSync(town.genesis))
   const voter = await Voter.open({ genesis, peers: town.pages })
   const answers = [

@@ -6,16 +6,16 @@ import { decodePicture, encodeBooklet, referenceTo } from '../../../core/electio
 import { requireBuild } from '../../e2e/processes.ts'
 import { aLogo, aPortrait } from '../../support/ledger/appearance.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
-import type { Site } from '../site.ts'
+import type { LoopbackSite } from '../site.ts'
 import { CLUB, LETTER, LONG } from './club.ts'
-import { atHeading, faultsOf, markupFaults } from './screen.ts'
+import { atHeading, axeViolations, markupErrors } from './screen.ts'
 import { aBrowser } from './stage.ts'
 import { serveTrial } from './trial-site.ts'
 
 const MARKUP = '<img src=x onerror=alert(1)><script>a</script> [a](javascript:a)'
 
 /** Serves a ranking, grades, lists and points, by an administrator who tries markup and white on white. */
-function serveClub(): Promise<Site> {
+function serveClub(): Promise<LoopbackSite> {
   const club = CLUB.elections[0]!
   const questions = [...club.questions, LONG.elections[0]!.questions[2]!].map((one) => ({
     ...one,
@@ -77,13 +77,13 @@ async function assertSound(page: Page): Promise<void> {
   for (const part of ['header', 'h1', '#document', 'details[open] li'])
     assert.ok((await page.locator(part).innerText()).includes(MARKUP), part)
   assert.equal(await page.locator('body :is(img, script, b, [href^=javascript])').count(), 0)
-  assert.deepEqual([...(await faultsOf(page)), ...(await markupFaults(page))], [])
+  assert.deepEqual([...(await axeViolations(page)), ...(await markupErrors(page))], [])
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth))
 }
 
 describe("the voters' page with pictures and statements", () => {
   let browser: Browser
-  let site: Site
+  let site: LoopbackSite
   let page: Page
 
   before(async function () {

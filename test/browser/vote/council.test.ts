@@ -14,7 +14,7 @@ import { requireChromium, startChromium } from '../chromium.ts'
 import { skippingPages } from '../clock.ts'
 import { anHourAgo, openAtPresent } from '../past.ts'
 import { aTownWithPages, type PagesTown } from '../town.ts'
-import { assertVotersScreen, atHeading, faultsOf } from './screen.ts'
+import { assertVotersScreen, atHeading, axeViolations } from './screen.ts'
 import { aBrowser, savedWith } from './stage.ts'
 
 const CANDIDATES = 30
@@ -66,7 +66,7 @@ async function assertLetterhead(page: Page): Promise<void> {
     await page.locator('header').evaluate((head) => getComputedStyle(head).borderTopColor),
     'rgb(29, 79, 145)',
   )
-  assert.deepEqual(await faultsOf(page), [])
+  assert.deepEqual(await axeViolations(page), [])
 }
 
 /** Reads about a candidate who is not in the draft's place, and chooses that one. Returns the name. */
@@ -95,7 +95,7 @@ async function choose(page: Page): Promise<string> {
   assert.equal(await profile.locator('strong').innerText(), `${Number(name.split(' ')[1]) + 1} years`)
   await profile.getByText('its server sees your visit').waitFor()
   assert.deepEqual(requests, [])
-  assert.deepEqual(await faultsOf(page), [])
+  assert.deepEqual(await axeViolations(page), [])
 
   await next.click()
   await page.getByRole('button', { name: 'Change' }).click()

@@ -9,11 +9,11 @@ import { psephos, psephosJson, requireBuild, until } from '../../e2e/processes.t
 import { draft } from '../../e2e/town.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
-import type { Liar } from '../liar.ts'
+import type { LyingProxy } from '../liar.ts'
 import { aTownWithLiar, type PagesTown } from '../town.ts'
 
 /** A voter's letter, as it is printed. */
-export interface Letter {
+export interface DigitsLetter {
   readonly code: string
   /** Opens the voters' page of the first daemon. */
   readonly link: string
@@ -22,27 +22,27 @@ export interface Letter {
 }
 
 /** An election, or a series of ballot papers. */
-export interface Vote {
+export interface DigitsVote {
   readonly id: string
   /** Returns the next unused letter. */
-  letter(): Letter
+  letter(): DigitsLetter
 }
 
 export interface DigitsTown {
   readonly town: PagesTown
-  readonly liar: Liar
-  readonly votes: readonly Vote[]
+  readonly liar: LyingProxy
+  readonly votes: readonly DigitsVote[]
 }
 
 /** The fields of a draft file, and the number of its voters. */
-export type Plan = readonly [file: object, voters: number]
+export type DigitsTownPlan = readonly [file: object, voters: number]
 
 export const ENVELOPES: RegExp = /\/envelopes\/\d+$/
 
 const HOUR_MS = 3_600_000
 
 /** Calls `use` while the daemons run. The offices work an hour ago, so that no trustee is ever late. */
-export function withDigitsTown<T>(plans: readonly Plan[], use: (town: DigitsTown) => Promise<T>): Promise<T> {
+export function withDigitsTown<T>(plans: readonly DigitsTownPlan[], use: (town: DigitsTown) => Promise<T>): Promise<T> {
   requireBuild()
   return withDirectoryAndClock(async (directory, skipTo) => {
     skipTo(Date.now() - HOUR_MS)
@@ -68,8 +68,8 @@ async function run(...args: readonly string[]): Promise<void> {
 /** Drafts a vote, publishes its rolls and keys, and prints its letters. */
 async function prepare(
   town: PagesTown,
-  [file, voters]: Plan,
-): Promise<Vote & { readonly uuids: readonly string[] }> {
+  [file, voters]: DigitsTownPlan,
+): Promise<DigitsVote & { readonly uuids: readonly string[] }> {
   const times = { opensAt: '+50m', closesAt: '+1d' }
   const id = await draft(town, { ...file, ...times, returnCodes: true, votingOnPaper: true })
   const path = (name: string): string => join(town.directory, `${id}-${name}`)
@@ -103,7 +103,7 @@ async function prepare(
   return { id, uuids, letter: () => letters.pop() ?? assert.fail('all letters are used') }
 }
 
-function lettersIn(html: string, address: string): Letter[] {
+function lettersIn(html: string, address: string): DigitsLetter[] {
   const plain = (markup: string): string => markup.replace(/<[^>]*>/g, '')
   return html
     .split('<section>')

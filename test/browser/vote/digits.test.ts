@@ -11,7 +11,7 @@ import { DRAFT } from '../../e2e/town.ts'
 import { startChromium } from '../chromium.ts'
 import { aroundTests } from '../suite.ts'
 import { CLUB, LETTER } from './club.ts'
-import { type DigitsTown, ENVELOPES, type Letter, type Plan, withDigitsTown } from './digits-town.ts'
+import { type DigitsTown, ENVELOPES, type DigitsLetter, type DigitsTownPlan, withDigitsTown } from './digits-town.ts'
 import { assertVotersScreen, atHeading } from './screen.ts'
 import { aBrowser, savedWith } from './stage.ts'
 import { serveTrial } from './trial-site.ts'
@@ -22,7 +22,7 @@ const PAPERS = [
   { name: 'The bridge', questions: DRAFT.questions },
   { name: 'Mayor', questions: [MAYOR] },
 ]
-const PLANS: readonly Plan[] = [
+const PLANS: readonly DigitsTownPlan[] = [
   [{ name: 'Town vote', questions: [...DRAFT.questions, PROJECTS] }, 12],
   [{ name: 'Voting day', papers: PAPERS }, 2],
 ]
@@ -39,7 +39,7 @@ const press = (page: Page, name: string): Promise<void> => page.getByRole('butto
 const textOf = (page: Page): Promise<string> => page.locator('main').innerText()
 
 /** Returns the sorted numbers that a letter has beside these texts, for each question. */
-function numbersIn({ lines }: Letter, labels: readonly (readonly string[])[]): readonly string[][] {
+function numbersIn({ lines }: DigitsLetter, labels: readonly (readonly string[])[]): readonly string[][] {
   return labels.map((some) => some.map((label) => new Map(lines).get(label) ?? assert.fail(label)).sort())
 }
 
@@ -48,7 +48,7 @@ async function numbersOn(page: Page): Promise<readonly string[][]> {
   return Promise.all((await page.locator('.digits').all()).map((list) => list.locator('li').allInnerTexts()))
 }
 
-async function enter(page: Page, { link }: Pick<Letter, 'link'>): Promise<void> {
+async function enter(page: Page, { link }: Pick<DigitsLetter, 'link'>): Promise<void> {
   await page.goto('about:blank')
   await page.goto(link)
   await page.locator('#start').click()
@@ -63,7 +63,7 @@ async function choose(page: Page, ...answers: readonly string[]): Promise<void> 
   await page.locator('details .exact', { hasText: /^[A-Za-z0-9+/]{43}/ }).waitFor({ state: 'attached' })
 }
 
-async function toCheck(page: Page, letter: Letter, answer = 'Yes'): Promise<void> {
+async function toCheck(page: Page, letter: DigitsLetter, answer = 'Yes'): Promise<void> {
   await enter(page, letter)
   await choose(page, answer, 'Park')
 }
@@ -157,7 +157,7 @@ describe('check numbers', () => {
     }),
   )
 
-  async function voting(vote: (page: Page, letter: Letter) => Promise<void>, place = 0): Promise<void> {
+  async function voting(vote: (page: Page, letter: DigitsLetter) => Promise<void>, place = 0): Promise<void> {
     const { page } = await aBrowser({ browser })
     const errors: Error[] = []
     page.on('pageerror', (error) => errors.push(error))
@@ -294,7 +294,7 @@ describe('check numbers', () => {
 
   describe('T39 a changed page', () => {
     /** Casts a ballot, and returns the numbers for its true answers and for the answers that the voter meant. */
-    async function cheat(page: Page, letter: Letter): Promise<readonly (readonly string[][])[]> {
+    async function cheat(page: Page, letter: DigitsLetter): Promise<readonly (readonly string[][])[]> {
       await toCheck(page, letter)
       const opening = await castWithout(page, ENVELOPES)
       await page.unrouteAll()

@@ -9,7 +9,7 @@ import { requireBuild } from '../../e2e/processes.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { CLUB, LETTER, LONG } from './club.ts'
 import { press, tabTo } from './keyboard.ts'
-import { assertScreen, assertVotersScreen, atHeading, markupFaults } from './screen.ts'
+import { assertScreen, assertVotersScreen, atHeading, markupErrors } from './screen.ts'
 import { aBrowser } from './stage.ts'
 import { serveTrial } from './trial-site.ts'
 
@@ -54,7 +54,7 @@ describe("the voters' page of an election with rankings, grades and lists", () =
       assert.deepEqual(await orderOf(page), ['Red', 'Green', 'Blue with <b>white</b> windows'])
       assert.equal(await heard(page), 'Blue with <b>white</b> windows: now number 3 of 3')
       await assertScreen(page, COLOUR, 'ranked')
-      assert.deepEqual(await markupFaults(page), [])
+      assert.deepEqual(await markupErrors(page), [])
       await page.getByRole('checkbox', { name: 'Red' }).tap()
       assert.equal(await heard(page), 'Red: no longer in your order')
       assert.deepEqual(await orderOf(page), ['Green', 'Blue with <b>white</b> windows'])
@@ -136,7 +136,7 @@ describe("the voters' page of an election with rankings, grades and lists", () =
         await press(page, 'Space')
         await page.keyboard.press('Enter')
         await assertScreen(page, CHECK, 'check-of-ranking')
-        assert.deepEqual(await markupFaults(page), [])
+        assert.deepEqual(await markupErrors(page), [])
         await page.getByText('Test this device').click()
         await page.getByRole('button', { name: 'Open this ballot as a test' }).click()
         await assertScreen(page, 'That was a test. You have not voted yet.', 'tested-ranking')

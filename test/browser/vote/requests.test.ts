@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { PageVisit } from '../../../apps/cli/load/page-visit.ts'
+import { PageSession } from '../../../apps/cli/load/page-visit.ts'
 import { letterLink } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { networkIdOf } from '../../../core/ledger/index.ts'
 import { NotingDevice } from '../../bench/crowd/bare.ts'
-import { ballotIn, type PageRequest, requestsOfVote } from '../../bench/crowd/browser.ts'
+import { ballotIn, type CrowdRequest, requestsOfVote } from '../../bench/crowd/browser.ts'
 import { HERE } from '../../e2e/processes.ts'
 import { DRAFT } from '../../e2e/town.ts'
 import { startChromium } from '../chromium.ts'
@@ -15,11 +15,11 @@ import { anHourAgo, openAtPresent } from '../past.ts'
 import { aroundTests } from '../suite.ts'
 import { aTownWithPages } from '../town.ts'
 import { atHeading } from './screen.ts'
-import { aBrowser, type Stage } from './stage.ts'
+import { aBrowser, type VoteStage } from './stage.ts'
 
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).click()
 
-async function vote(page: Page, { town, open, code }: Stage): Promise<void> {
+async function vote(page: Page, { town, open, code }: VoteStage): Promise<void> {
   await page.goto(letterLink(town.pages[0]!, open.uuid, code()))
   await press(page, 'Start')
   await press(page, 'Continue')
@@ -33,7 +33,7 @@ async function vote(page: Page, { town, open, code }: Stage): Promise<void> {
  * Returns each different request once, with its body. A slow machine or a resting network makes the page ask
  * further nodes. `test/unit/client/round-trips.test.ts` counts the requests on virtual time.
  */
-function distinct(requests: readonly PageRequest[]): readonly (readonly string[])[] {
+function distinct(requests: readonly CrowdRequest[]): readonly (readonly string[])[] {
   const firsts = new Map<string, string>()
   for (const { path, body } of requests) {
     const protocol = path.split('/')[2]!
@@ -47,7 +47,7 @@ for (const [kind, file] of [
   ['an election with provisions', { ...DRAFT, oneBallot: true }],
 ] as const)
   describe(`the requests of the voters' page in ${kind}`, () => {
-    let stage: Stage
+    let stage: VoteStage
     aroundTests((runTests) =>
       anHourAgo(async (directory, skipTo) => {
         const starting = aTownWithPages(join(directory, 'town'), 4, undefined, undefined, [], HERE)
@@ -77,7 +77,7 @@ for (const [kind, file] of [
         new Uint8Array(await (await fetch(`${nodes[0]}genesis.json`)).arrayBuffer()),
       )
       const device = new NotingDevice()
-      const end = await new PageVisit(device, { networkId, nodes }).vote(ballot).finally(() => device.close())
+      const end = await new PageSession(device, { networkId, nodes }).vote(ballot).finally(() => device.close())
       assert.equal(end, 'known', 'the page has cast this ballot')
       assert.deepEqual(distinct(device.noted), distinct(asked))
       assert.equal(device.noted[0]!.node, asked.find(({ body }) => body !== undefined)!.node)

@@ -11,7 +11,7 @@ import type axe from 'axe-core'
 import type { CDPSession, Page } from 'playwright-core'
 import { LANGUAGES } from '../../../apps/locales/index.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
-import { htmlFaults } from '../../support/desk/html.ts'
+import { htmlErrors } from '../../support/desk/html.ts'
 import { kindsIn } from '../../support/desk/kept-pages.ts'
 
 const TREES = join(import.meta.dirname, '../trees')
@@ -122,7 +122,7 @@ export async function assertEveryLanguage(page: Page, state: string): Promise<vo
     const isFull = language === own || process.env.PSEPHOS_EVERY_LANGUAGE === '1'
     if (isFull || language === second)
       assert.deepEqual(
-        await faultsOf(page, isFull ? 'all' : 'texts'),
+        await axeViolations(page, isFull ? 'all' : 'texts'),
         [],
         `${state} in ${language}: faults that axe finds`,
       )
@@ -161,7 +161,7 @@ const accessible = new Set<string>()
 const sessions = new WeakMap<Page, CDPSession>()
 
 /** Returns what axe finds in the current state of the page, for WCAG 2.2 AA and good practice. */
-export async function faultsOf(page: Page, rules: 'all' | 'texts' = 'all'): Promise<readonly string[]> {
+export async function axeViolations(page: Page, rules: 'all' | 'texts' = 'all'): Promise<readonly string[]> {
   const { language, html, hasAxe } = await page.evaluate(() => ({
     language: document.documentElement.lang,
     html: document.documentElement.outerHTML,
@@ -196,8 +196,8 @@ async function loadAxe(page: Page): Promise<void> {
 const ABOUT_SENDING = /form-dup-name|no-implicit-button-type/
 
 /** Returns what html-validate finds in the current state of the page. */
-export async function markupFaults(page: Page): Promise<readonly string[]> {
+export async function markupErrors(page: Page): Promise<readonly string[]> {
   // Browsers write an empty value for attributes without one.
-  const faults = await htmlFaults((await page.content()).replaceAll('=""', ''))
+  const faults = await htmlErrors((await page.content()).replaceAll('=""', ''))
   return faults.filter((fault) => !ABOUT_SENDING.test(fault))
 }

@@ -3,13 +3,13 @@ import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
 import { letterLink } from '../../../client/index.ts'
 import { atHeading } from './screen.ts'
-import { aBrowser, onStage, type Stage, toCheck } from './stage.ts'
+import { aBrowser, onStage, type VoteStage, toCheck } from './stage.ts'
 
 const START = { name: 'Start', exact: true }
 const textOf = (page: Page): Promise<string> => page.locator('main').innerText()
 
 describe('a device that voters share', () => {
-  let stage: Stage
+  let stage: VoteStage
   onStage((started) => {
     stage = started
   })

@@ -9,7 +9,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
 import { letterLink } from '../../../client/index.ts'
-import { anAbandonedElection, aRoll, DRAFT, draft, type Prepared, untilFrozen } from '../../e2e/town.ts'
+import { anAbandonedElection, aRoll, DRAFT, draft, type PreparedTownElection, untilFrozen } from '../../e2e/town.ts'
 import type { SkipTo } from '../../support/basics/shifted-clock.ts'
 import { startChromium } from '../chromium.ts'
 import { aContext } from '../clock.ts'
@@ -19,11 +19,11 @@ import { aTownWithPages, type PagesTown } from '../town.ts'
 import { assertScreen, atHeading } from './screen.ts'
 
 /** What the tests vote in, and with. */
-export interface Stage {
+export interface VoteStage {
   readonly town: PagesTown
   readonly browser: Browser
   /** Open during all tests. */
-  readonly open: Prepared
+  readonly open: PreparedTownElection
   /** Takes a voting code that no test has used. */
   code(): string
 }
@@ -31,7 +31,7 @@ export interface Stage {
 /** Elections in other phases. */
 export interface OtherVotes {
   /** Closes before the town's vote. */
-  readonly short: Prepared
+  readonly short: PreparedTownElection
   /** Nobody completes it, so it is abandoned at its opening. */
   readonly abandoned: string
   /** Opens after all tests. */
@@ -71,7 +71,7 @@ const TOWN_VOTE = {
  * hour before the town's vote opens.
  */
 export function onStage(
-  take: (stage: Stage) => void,
+  take: (stage: VoteStage) => void,
   prepare?: (town: PagesTown, skipTo: SkipTo) => Promise<void>,
 ): void {
   aroundTests((runTests) =>
@@ -119,7 +119,7 @@ export async function aLateVoter(browser: Browser, address: string, code: string
 
 /** A voter's browser, with nothing stored. */
 export async function aBrowser(
-  { browser }: Pick<Stage, 'browser'>,
+  { browser }: Pick<VoteStage, 'browser'>,
   options: BrowserContextOptions = {},
 ): Promise<{ readonly page: Page; readonly complaints: readonly string[] }> {
   const context = await aContext(browser, {
@@ -139,7 +139,7 @@ export async function aBrowser(
  * Follows the link of a letter, answers the first and the last question, and skips the one between them, up
  * to the check screen.
  */
-export async function toCheck(page: Page, { town, open }: Stage, code: string): Promise<void> {
+export async function toCheck(page: Page, { town, open }: VoteStage, code: string): Promise<void> {
   const next = page.getByRole('button', { name: 'Continue' })
   await page.goto(letterLink(town.pages[0]!, open.uuid, code))
   await page.getByRole('button', { name: 'Start' }).click()

@@ -6,13 +6,13 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { TrialFile } from '../../../apps/pages/index.ts'
 import { ROOT } from '../../support/source/source-files.ts'
-import { type Files, policyOf, type Site, serve } from '../site.ts'
+import { type StaticFiles, policyOf, type LoopbackSite, serve } from '../site.ts'
 
 const PAGE = `<!doctype html><html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <title>Trial</title><link rel="icon" href="data:,"><link rel="stylesheet" href="/voters.css"><script type="module" src="/voters.js"></script></head><body data-mark="Trial"></body></html>`
 
 /** Serves the page for these drafts, and the files that they name. */
-export function serveTrial(file: TrialFile, more: Files = {}): Promise<Site> {
+export function serveTrial(file: TrialFile, more: StaticFiles = {}): Promise<LoopbackSite> {
   const built = (name: string): Uint8Array => readFileSync(join(ROOT, 'dist/desk', name))
   return serve(
     {

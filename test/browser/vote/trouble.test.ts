@@ -14,7 +14,7 @@ import {
   makeOtherVotes,
   type OtherVotes,
   onStage,
-  type Stage,
+  type VoteStage,
   savedWith,
   toCheck,
 } from './stage.ts'
@@ -34,7 +34,7 @@ async function loseProofs(page: Page): Promise<void> {
 }
 
 describe("the voters' page in trouble", () => {
-  let stage: Stage
+  let stage: VoteStage
   let others: OtherVotes
   onStage(
     (started) => {

@@ -13,7 +13,7 @@ import { networkIdOf } from '../../../core/ledger/index.ts'
 import { NotingDevice } from '../../bench/crowd/bare.ts'
 import {
   ballotIn,
-  type PageRequest,
+  type CrowdRequest,
   requestsOfVote,
   startTrustingChromium,
 } from '../../bench/crowd/browser.ts'
@@ -30,7 +30,7 @@ const BYTES_MAX = 160_000
 const LANGUAGE_BYTES_MAX = 8000
 
 /** Returns each path once, because a slow machine makes the page ask again for its receipt. */
-const pathsOf = (requests: readonly PageRequest[]): readonly string[] =>
+const pathsOf = (requests: readonly CrowdRequest[]): readonly string[] =>
   [...new Set(requests.map(({ path }) => path))].filter((path) => !path.includes('/light/')).sort()
 
 describe("a voter's whole visit", () => {

@@ -4,10 +4,10 @@ import { verifyReceipt } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { press, tabTo } from './keyboard.ts'
 import { assertScreen, assertVotersScreen, atHeading } from './screen.ts'
-import { aBrowser, onStage, type Stage, savedWith, toCheck } from './stage.ts'
+import { aBrowser, onStage, type VoteStage, savedWith, toCheck } from './stage.ts'
 
 describe("the voters' page", () => {
-  let stage: Stage
+  let stage: VoteStage
   onStage((started) => {
     stage = started
   })

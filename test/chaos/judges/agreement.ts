@@ -2,13 +2,13 @@
  * No fork: whatever any node ever served or stored at a height is one block, and blocks follow each other
  * without a gap.
  */
-import type { ChainFact, Violation } from '../facts.ts'
+import type { ChainFact, ChaosViolation } from '../facts.ts'
 
 /** Judges all sources together; the chains of databases (`isWhole`) must begin at height 1. */
 export function judgeAgreement(
   chains: readonly (ChainFact & { readonly isWhole: boolean })[],
-): readonly Violation[] {
-  const violations: Violation[] = []
+): readonly ChaosViolation[] {
+  const violations: ChaosViolation[] = []
   const convict = (detail: string): void => void violations.push({ judge: 'agreement', detail })
   const agreed = new Map<number, { readonly id: string; readonly source: string }>()
   for (const { source, blocks, isWhole } of chains) {
@@ -35,7 +35,7 @@ export function judgeAgreement(
  * Judges that what was served once is stored in the end: `stored` reaches at least as far as `served`, of the
  * same node.
  */
-export function judgeDurability(served: ChainFact, stored: ChainFact): readonly Violation[] {
+export function judgeDurability(served: ChainFact, stored: ChainFact): readonly ChaosViolation[] {
   const last = served.blocks.at(-1)?.height ?? 0
   const kept = stored.blocks.at(-1)?.height ?? 0
   if (kept >= last) return []

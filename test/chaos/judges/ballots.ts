@@ -3,7 +3,7 @@
  * ballot of a voter comes after an earlier one that was final before, and the result is the count in the
  * clear of each credential's last ballot.
  */
-import type { BallotFact, CastFact, Violation } from '../facts.ts'
+import type { BallotFact, CastFact, ChaosViolation } from '../facts.ts'
 
 /** A board in its order, and whose it is. */
 export interface BoardFact {
@@ -12,8 +12,8 @@ export interface BoardFact {
 }
 
 /** Judges one board. */
-export function judgeBoard(board: BoardFact, casts: readonly CastFact[]): readonly Violation[] {
-  const violations: Violation[] = []
+export function judgeBoard(board: BoardFact, casts: readonly CastFact[]): readonly ChaosViolation[] {
+  const violations: ChaosViolation[] = []
   const convict = (detail: string): void =>
     void violations.push({ judge: 'ballots', detail: `${board.source}: ${detail}` })
   const made = new Map(casts.map((cast) => [cast.tracker, cast]))
@@ -47,7 +47,7 @@ export function judgeTally(
   board: BoardFact,
   casts: readonly CastFact[],
   published: { readonly result: readonly number[]; readonly voted: number },
-): readonly Violation[] {
+): readonly ChaosViolation[] {
   const made = new Map(casts.map((cast) => [cast.tracker, cast]))
   const last = new Map<string, CastFact>()
   for (const { tracker } of board.ballots) {
@@ -57,7 +57,7 @@ export function judgeTally(
   const expected = published.result.map((_, answer) =>
     [...last.values()].reduce((sum, { answers }) => sum + (answers[answer] ?? 0), 0),
   )
-  const violations: Violation[] = []
+  const violations: ChaosViolation[] = []
   if (expected.join() !== published.result.join())
     violations.push({
       judge: 'tally',
@@ -75,7 +75,7 @@ export function judgeTally(
  * Judges that an archive, of which `payloads` are the hashes in base64, holds every ballot of the board; an
  * audit judges the rest.
  */
-export function judgeArchive(payloads: ReadonlySet<string>, board: BoardFact): readonly Violation[] {
+export function judgeArchive(payloads: ReadonlySet<string>, board: BoardFact): readonly ChaosViolation[] {
   return board.ballots
     .filter(({ tracker }) => !payloads.has(tracker))
     .map(({ tracker }) => ({

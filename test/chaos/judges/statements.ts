@@ -2,11 +2,11 @@
  * No validator contradicts itself: one statement a validator, kind, height and round, over everything that
  * was ever seen of it.
  */
-import type { StatementFact, Violation } from '../facts.ts'
+import type { StatementFact, ChaosViolation } from '../facts.ts'
 
 /** Judges all statements together. */
-export function judgeStatements(statements: Iterable<StatementFact>): readonly Violation[] {
-  const violations: Violation[] = []
+export function judgeStatements(statements: Iterable<StatementFact>): readonly ChaosViolation[] {
+  const violations: ChaosViolation[] = []
   const said = new Map<string, StatementFact>()
   for (const statement of statements) {
     const { validator, kind, height, round, content, source } = statement

@@ -2,14 +2,14 @@
  * No block of the future: when the first correct daemon says that a block is final, its time is at most
  * `maxLeadMs` ahead.
  */
-import type { BlockFact, Sighting, Violation } from '../facts.ts'
+import type { BlockFact, Sighting, ChaosViolation } from '../facts.ts'
 
 /** Judges the blocks whose finality was seen; sightings carry the time of a correct clock. */
 export function judgeTimes(
   blocks: readonly BlockFact[],
   sightings: readonly Sighting[],
   maxLeadMs: number,
-): readonly Violation[] {
+): readonly ChaosViolation[] {
   const finalAt = new Map<number, number>()
   for (const sighting of sightings) {
     if (sighting.type !== 'finalised') continue

@@ -6,8 +6,8 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { statusOf } from '../../e2e/town.ts'
-import type { Figures, Scenario } from '../scenario.ts'
-import { VALIDATORS, type World } from '../world.ts'
+import type { ScenarioFigures, Scenario } from '../scenario.ts'
+import { VALIDATORS, type ChaosWorld } from '../world.ts'
 
 const PRELOAD = new URL('../shifted-clock.mjs', import.meta.url).href
 const MINUTE_MS = 60_000
@@ -18,7 +18,7 @@ const TOLERANCE_MS = 30_000
 
 export const clock: Scenario = { name: 'clock', lastsMs: 42_000, run }
 
-async function run(world: World): Promise<Figures> {
+async function run(world: ChaosWorld): Promise<ScenarioFigures> {
   const dice = world.dice.fork('clock')
   const place = dice.between(0, VALIDATORS - 1)
   const daemon = world.daemon(place)

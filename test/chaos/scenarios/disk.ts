@@ -2,10 +2,10 @@
  * A full disk: the daemon stops with one clear line and the others go on; as long as the disk is full it
  * refuses to start, with one line again; with room it starts, catches up, and has nothing half-written.
  */
-import type { Ending } from '../daemon.ts'
-import type { Figures, Scenario } from '../scenario.ts'
+import type { ProcessExit } from '../daemon.ts'
+import type { ScenarioFigures, Scenario } from '../scenario.ts'
 import { smallDisk } from '../small-disk.ts'
-import { VALIDATORS, type World } from '../world.ts'
+import { VALIDATORS, type ChaosWorld } from '../world.ts'
 
 /**
  * Times that the disk fills up: each with another amount of room, so that another write is the one that
@@ -16,7 +16,7 @@ const LINE = /^error: storage-failed: /
 
 export const disk: Scenario = { name: 'disk', lastsMs: 30_000, run }
 
-async function run(world: World): Promise<Figures> {
+async function run(world: ChaosWorld): Promise<ScenarioFigures> {
   const dice = world.dice.fork('disk')
   const place = dice.between(0, VALIDATORS - 1)
   const daemon = world.daemon(place)
@@ -62,8 +62,8 @@ async function run(world: World): Promise<Figures> {
 }
 
 /** Expects that it stops, with one line, and the exit code that says: start it again. */
-async function ends(world: World, place: number, how: string, ending: Promise<Ending>): Promise<void> {
-  let ended: Ending | undefined
+async function ends(world: ChaosWorld, place: number, how: string, ending: Promise<ProcessExit>): Promise<void> {
+  let ended: ProcessExit | undefined
   void ending.then((value) => {
     ended = value
   })

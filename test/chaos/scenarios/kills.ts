@@ -3,8 +3,8 @@
  * so that the quorum is lost and returns; some of these strike a proposer that has just spoken. Nobody lends
  * a hand: a killed daemon is started again with the same command, and that is all.
  */
-import type { Figures, Scenario } from '../scenario.ts'
-import { VALIDATORS, type World } from '../world.ts'
+import type { ScenarioFigures, Scenario } from '../scenario.ts'
+import { VALIDATORS, type ChaosWorld } from '../world.ts'
 
 /** How often each kind of attack. The rest strikes one daemon. */
 const TWO_AT_ONCE = 0.25
@@ -29,7 +29,7 @@ export function kills(count: number): Scenario {
   return { name: 'kills', lastsMs: KILL_MS * count, run: (world) => run(world, count) }
 }
 
-async function run(world: World, count: number): Promise<Figures> {
+async function run(world: ChaosWorld, count: number): Promise<ScenarioFigures> {
   const dice = world.dice.fork('kills')
   let done = 0
   let duringStart = 0
@@ -83,7 +83,7 @@ async function run(world: World, count: number): Promise<Figures> {
  * Waits until a validator has proposed a block that is not final yet: whoever forgets that now will
  * contradict itself.
  */
-async function proposes(world: World, place: number): Promise<void> {
+async function proposes(world: ChaosWorld, place: number): Promise<void> {
   const isProposing = (): boolean => {
     const latest = world.statements.latestOf(place)
     return latest?.kind === 'proposal' && latest.height > world.height

@@ -4,15 +4,15 @@
  * is gone; once long enough to be left far behind.
  */
 import { proposerOf } from '../../../consensus/index.ts'
-import type { Figures, Scenario } from '../scenario.ts'
-import { VALIDATORS, type World } from '../world.ts'
+import type { ScenarioFigures, Scenario } from '../scenario.ts'
+import { VALIDATORS, type ChaosWorld } from '../world.ts'
 
 const ROUNDS = 6
 const LONG_MS = 20_000
 
 export const stops: Scenario = { name: 'stops', lastsMs: 65_000, run }
 
-async function run(world: World): Promise<Figures> {
+async function run(world: ChaosWorld): Promise<ScenarioFigures> {
   const dice = world.dice.fork('stops')
   let missed = 0
   const freeze = async (places: readonly number[], ms: number, what: string): Promise<void> => {

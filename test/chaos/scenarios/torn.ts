@@ -5,16 +5,16 @@
  */
 import { copyFile, cp, readFile, rename, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { decodeJournal, FRAME_HEADER_BYTES, HEADER_BYTES } from '../../../storage/journal-format.ts'
-import { journalPath } from '../records.ts'
-import type { Figures, Scenario } from '../scenario.ts'
-import { VALIDATORS, type World } from '../world.ts'
+import { decodeWal, FRAME_HEADER_BYTES, HEADER_BYTES } from '../../../storage/journal-format.ts'
+import { walPath } from '../records.ts'
+import type { ScenarioFigures, Scenario } from '../scenario.ts'
+import { VALIDATORS, type ChaosWorld } from '../world.ts'
 
 const ATTEMPTS = 20
 
 export const torn: Scenario = { name: 'torn', lastsMs: 34_000, run }
 
-async function run(world: World): Promise<Figures> {
+async function run(world: ChaosWorld): Promise<ScenarioFigures> {
   const dice = world.dice.fork('torn')
   const victims = Array.from({ length: VALIDATORS }, (_, place) => place)
   const restored = dice.between(0, VALIDATORS - 1)
@@ -24,7 +24,7 @@ async function run(world: World): Promise<Figures> {
     const last = frames.at(-1)!
     const cut = dice.between(last.start + 1, last.end - 1)
     world.say(`torn: the journal of daemon ${place + 1} ends at byte ${cut} of ${last.end}`)
-    await truncate(journalPath(world.daemon(place).home), cut)
+    await truncate(walPath(world.daemon(place).home), cut)
     await world.daemon(place).start()
     await world.catchesUp(place)
     await world.goesOn(1)
@@ -42,11 +42,11 @@ interface Frame {
 }
 
 /** Kills a daemon, again and again, until its journal has so many frames. */
-async function killWithFrames(world: World, place: number, count: number): Promise<readonly Frame[]> {
+async function killWithFrames(world: ChaosWorld, place: number, count: number): Promise<readonly Frame[]> {
   const dice = world.dice.fork(`torn ${place}`)
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     await world.pause(dice.between(0, 700))
-    const path = journalPath(world.daemon(place).home)
+    const path = walPath(world.daemon(place).home)
     // Most of the time a journal is short: strike while it is not.
     await world.until(
       `the journal of daemon ${place + 1} has ${count} frames`,
@@ -63,9 +63,9 @@ async function killWithFrames(world: World, place: number, count: number): Promi
 }
 
 /** A byte in the middle is wrong: refused, until the file is put back. */
-async function refusesJournal(world: World, place: number): Promise<void> {
+async function refusesJournal(world: ChaosWorld, place: number): Promise<void> {
   const frames = await killWithFrames(world, place, 2)
-  const path = journalPath(world.daemon(place).home)
+  const path = walPath(world.daemon(place).home)
   await copyFile(path, `${path}.kept`)
   await flip(path, frames[0]!.end - 1)
   await refuses(world, place, /^error: storage-damaged: .*journal: at byte \d+: /)
@@ -74,7 +74,7 @@ async function refusesJournal(world: World, place: number): Promise<void> {
   await world.catchesUp(place)
 }
 
-async function refusesLastSigned(world: World, place: number): Promise<void> {
+async function refusesLastSigned(world: ChaosWorld, place: number): Promise<void> {
   await world.kill(place)
   const path = join(world.daemon(place).home, 'data', 'last-signed')
   await copyFile(path, `${path}.kept`)
@@ -85,12 +85,12 @@ async function refusesLastSigned(world: World, place: number): Promise<void> {
   await world.catchesUp(place)
 }
 
-function chainPath(world: World, place: number): string {
+function chainPath(world: ChaosWorld, place: number): string {
   return join(world.daemon(place).home, 'data', 'chain')
 }
 
 /** Copies a killed daemon's database. */
-async function backUp(world: World, place: number): Promise<void> {
+async function backUp(world: ChaosWorld, place: number): Promise<void> {
   await world.kill(place)
   const chain = chainPath(world, place)
   await cp(chain, `${chain}.backup`, { recursive: true })
@@ -102,7 +102,7 @@ async function backUp(world: World, place: number): Promise<void> {
  * The database comes from the backup, which is many heights old; journal and last-signed record are those of
  * today.
  */
-async function restores(world: World, place: number): Promise<void> {
+async function restores(world: ChaosWorld, place: number): Promise<void> {
   await world.kill(place)
   const chain = chainPath(world, place)
   await rename(chain, `${chain}.spoiled`)
@@ -114,7 +114,7 @@ async function restores(world: World, place: number): Promise<void> {
 }
 
 /** The database is moved away, as messages about damage advise; journal and last-signed record stay. */
-async function fetchesAnew(world: World, place: number): Promise<void> {
+async function fetchesAnew(world: ChaosWorld, place: number): Promise<void> {
   await world.kill(place)
   const chain = chainPath(world, place)
   await rename(chain, `${chain}.away`)
@@ -125,7 +125,7 @@ async function fetchesAnew(world: World, place: number): Promise<void> {
 }
 
 /** Starts it and expects one line of refusal; the others go on meanwhile. */
-export async function refuses(world: World, place: number, line: RegExp): Promise<void> {
+export async function refuses(world: ChaosWorld, place: number, line: RegExp): Promise<void> {
   const daemon = world.daemon(place)
   const { height } = world
   daemon.launch()
@@ -147,7 +147,7 @@ async function flip(path: string, at: number): Promise<void> {
 
 /** Where the frames of a journal lie; none where it is not intact. */
 function framesOf(bytes: Uint8Array): readonly Frame[] {
-  const content = decodeJournal(bytes)
+  const content = decodeWal(bytes)
   if (!content.ok) return []
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const frames: Frame[] = []

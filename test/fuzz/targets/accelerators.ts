@@ -12,9 +12,9 @@ import { verifyAccelerated } from '../../../core/election/index.ts'
 import { anAcceleratedBallot, asSent, TOOLS } from '../../support/election/accelerated.ts'
 import { anElection, aQuestion } from '../../support/election/builders.ts'
 import { ofBytes } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 
-export function accelerators(): readonly Target[] {
+export function accelerators(): readonly FuzzTarget[] {
   const points = [GENERATOR, IDENTITY, multiply(GENERATOR, 12_345n)]
   return [
     ofBytes(
@@ -35,7 +35,7 @@ export function accelerators(): readonly Target[] {
  * Accelerators of one ballot, of which one is right. (So are those with components of small order, which no
  * mutation meets.)
  */
-function ofOneBallot(): Target {
+function ofOneBallot(): FuzzTarget {
   const election = anElection({ questions: [aQuestion({ answers: ['Yes'], min: 0, max: 1 })] })
   const { ballot, accelerator: right } = anAcceleratedBallot(election)
   const target = ofBytes(

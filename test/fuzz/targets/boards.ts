@@ -11,14 +11,14 @@ import { decodeTar } from '../../support/election/whole-tar.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 import { recordings } from '../recordings.ts'
 import { ofBytes, ofText } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 
 /** An archive of the official tool. */
 export const archiveOf = (name: string): Uint8Array =>
   new Uint8Array(readFileSync(join(ROOT, 'test/vectors/belenios', name)))
 
 /** Archives, as files and as boards. */
-export function archives(): readonly Target[] {
+export function archives(): readonly FuzzTarget[] {
   const { whole, weighted } = recordings()
   const made = [whole.archive, weighted.archive]
   const small = writeArchive(1_800_000_000, whole.entries.slice(0, 2))
@@ -54,7 +54,7 @@ export function archives(): readonly Target[] {
 }
 
 /** Headers of a tar whose checksums are always right: mutations get past them. */
-function tarUnderChecksums(samples: readonly Uint8Array[]): Target {
+function tarUnderChecksums(samples: readonly Uint8Array[]): FuzzTarget {
   return ofBytes(
     { name: 'tar under its checksums', covers: 'core/election/tar.ts tarFiles', form: 'bytes', samples },
     (bytes) => decodeTar(withChecksums(bytes)),
@@ -89,7 +89,7 @@ function boardWith(text: string): Uint8Array | undefined {
 const boardSamples = (): readonly string[] =>
   unpack(recordings().whole.archive).map(({ text }, index) => `[${index},${text}]`)
 
-function audit(): Target {
+function audit(): FuzzTarget {
   const named = {
     name: 'audit of a board',
     covers: 'core/election/audit/audit.ts auditArchive',
@@ -108,7 +108,7 @@ function audit(): Target {
 }
 
 /** What a client makes of a board that a peer sends, given the head that a quorum certified. */
-function exported(): Target {
+function exported(): FuzzTarget {
   const events = recordings().whole.entries.filter(({ kind }) => kind === 'event')
   const head = { height: events.length - 1, hash: election.payloadHash(events.at(-1)!.json) }
   return ofText(

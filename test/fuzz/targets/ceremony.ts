@@ -8,16 +8,16 @@ import { GENERATOR, multiplySecret, pointToHex, sha256 } from '../../../core/cry
 import { openMessage, shareWithin } from '../../../core/election/ceremony/share.ts'
 import { type EncryptedShare, polynomialAt } from '../../../core/election/index.ts'
 import { seeded } from '../../support/election/builders.ts'
-import { ceremonyMembers, sharePlace } from '../../support/election/ceremony.ts'
+import { ceremonyMembers, shareContext } from '../../support/election/ceremony.ts'
 import { channelText, secretText, signedText } from '../../support/election/cheating-dealer.ts'
 import { ofText } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 
 /** What the first member deals to the second. */
-export function ceremonyMessages(): readonly Target[] {
+export function ceremonyMessages(): readonly FuzzTarget[] {
   const random = seeded('fuzz ceremony')
   const members = ceremonyMembers(3, 2, random)
-  const place = sharePlace(members, 1, 2)
+  const place = shareContext(members, 1, 2)
   const { dealer, recipient } = place
   const { decryption } = members.keys[1]!
   const { signing } = members.keys[0]!
@@ -67,7 +67,7 @@ export function ceremonyMessages(): readonly Target[] {
   ]
 }
 
-const costly = (target: Target): Target => ({
+const costly = (target: FuzzTarget): FuzzTarget => ({
   ...target,
   share: { of: 0.1, why: 'each input is signed anew; openMessage has all inputs in another target' },
 })

@@ -7,7 +7,7 @@ import {
   decodeCompanion,
   encodeCompanion,
   parseRules,
-  type Rules,
+  type ElectionRules,
   withCompanionLine,
 } from '../../../core/election/rules/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'
@@ -15,10 +15,10 @@ import { aCouncil, aCouncilDraft, aLogo, aPortrait } from '../../support/ledger/
 import { COMPANION, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import { QUESTIONS } from '../../support/ledger/ledger-builders.ts'
 import { ofBytes, ofJson, ofText } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 
 const HALF = { comparison: 'more-than', numerator: 1, denominator: 2 } as const
-const RULES: Rules = {
+const RULES: ElectionRules = {
   questions: [
     ...COMPANION.rules.questions,
     { kind: 'seats', seats: 1, majority: { ...HALF, base: 'ballots' }, tieOrder: [1, 0] },
@@ -28,7 +28,7 @@ const RULES: Rules = {
   eligible: { people: 20, weight: 30 },
 }
 
-export function companions(): readonly Target[] {
+export function companions(): readonly FuzzTarget[] {
   const questions = [...RULED_QUESTIONS, ...QUESTIONS, ...QUESTIONS]
   const [vectors, changes, returnKey] = ['annex', 'changes', 'return-key'].map((name) =>
     JSON.parse(readFileSync(new URL(`../../vectors/ledger/${name}.json`, import.meta.url), 'utf8')),
@@ -109,7 +109,7 @@ export function companions(): readonly Target[] {
   ]
 }
 
-function files(): readonly Target[] {
+function files(): readonly FuzzTarget[] {
   const draft = aCouncilDraft(aCouncil(1))
   const { questions } = draft
   const { appearance = {} } = ledger.companionOf({ ...draft, draft })

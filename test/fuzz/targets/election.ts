@@ -18,11 +18,11 @@ import { parseSizedTally, parseTally, sizedTallyJson, tallyJson } from '../../..
 import { SIX_CIPHERTEXTS } from '../../support/election/builders.ts'
 import { hexBytes, recordings, vectors } from '../recordings.ts'
 import { ofBytes, ofJson, ofText } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 import { archiveOf } from './boards.ts'
 
 /** The files of a board. */
-export function boardFiles(): readonly Target[] {
+export function boardFiles(): readonly FuzzTarget[] {
   const { whole, weighted, textsOf } = recordings()
   const both = [whole, weighted]
   const events = textsOf('event', () => true)
@@ -183,7 +183,7 @@ function thresholdTrustees(): string {
 }
 
 /** Compact forms: what transactions carry. */
-export function compactForms(): readonly Target[] {
+export function compactForms(): readonly FuzzTarget[] {
   const { whole } = recordings()
   const [single] = whole.trustees
   if (single?.kind !== 'single') throw new Error('the recorded election has single trustees')

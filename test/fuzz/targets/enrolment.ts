@@ -10,18 +10,18 @@ import { parseSettings } from '../../../apps/enrolment/settings.ts'
 import { OfficeError } from '../../../apps/office/error.ts'
 import { toHex, utf8 } from '../../../core/base/index.ts'
 import { createCredential } from '../../../core/election/index.ts'
-import { aDeskKey } from '../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentSigner } from '../../support/enrolment/enrolment-desk.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
 import { privateKeyOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { declared, ofJson, ofText } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 
 const PLACE = { network: '0a'.repeat(32), election: 'aaaaaaaaaaaaaa' }
 
-export function enrolmentDesks(): readonly Target[] {
+export function enrolmentDesks(): readonly FuzzTarget[] {
   const random = seededRandom('entry of a log-in')
   const entry = anOpenEntry(PLACE, createCredential(random), random).with('e30.e30.AAAA')
-  const { privateKey, ...key } = aDeskKey(PLACE.network, PLACE.election, privateKeyOf('registrar 1'), 4e12)
+  const { privateKey, ...key } = anEnrolmentSigner(PLACE.network, PLACE.election, privateKeyOf('registrar 1'), 4e12)
   const terms = {
     ...PLACE,
     opensAt: 0,

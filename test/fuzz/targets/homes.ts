@@ -13,17 +13,17 @@ import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 import { decodeBackup, encodeBackup, openBackup } from '../../../node/keys/trustee-backup.ts'
 import { aGenesis, privateKeyOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { declaredLater } from '../target.ts'
-import type { Said, Target } from '../types.ts'
+import type { DecodeOutcome, FuzzTarget } from '../types.ts'
 
 const PROTECTION = { passphrase: 'a passphrase for the safe', scryptN: MIN_SCRYPT_N }
 /**
  * A file may ask for a second of scrypt and a GiB, which is the price of a strong passphrase; here it would
  * only cost time.
  */
-const COSTLY: Said = { isTaken: false, why: 'as good as a wrong passphrase, and costlier' }
+const COSTLY: DecodeOutcome = { isTaken: false, why: 'as good as a wrong passphrase, and costlier' }
 
 /** A keystore, a backup and a peer id, mutated where a node opens them. */
-export async function openedHomes(): Promise<readonly Target[]> {
+export async function openedHomes(): Promise<readonly FuzzTarget[]> {
   const random = seededRandom('fuzz homes')
   const seed = privateKeyOf('a trustee')
   const keystore = await encryptKey(seed, 'network', PROTECTION, random)
@@ -64,7 +64,7 @@ export async function openedHomes(): Promise<readonly Target[]> {
 }
 
 /** A home on a disk, of which one file is the input; the others have targets of their own. */
-async function peerIdOfHome(): Promise<Target> {
+async function peerIdOfHome(): Promise<FuzzTarget> {
   const parent = mkdtempSync(join(tmpdir(), 'psephos-fuzz-'))
   process.once('exit', () => rmSync(parent, { recursive: true, force: true }))
   const directory = join(parent, 'home')

@@ -22,7 +22,7 @@ import { aChange, aMotion, anApproval, NEXT_RELEASE } from '../../support/ledger
 import { aChain, aGenesis, aTrustee, extend } from '../../support/ledger/ledger-builders.ts'
 import { aVoterOf, packedEntries, recordings, unpackedEntries } from '../recordings.ts'
 import { ofBytes, ofJson } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 
 /** One measure of each kind that amends. */
 const AMENDING: readonly ledger.Amending[] = [
@@ -53,7 +53,7 @@ const SEALED_SIGNATURE: ledger.Transaction = {
 const unwrapHex = (id: string): Uint8Array => fromHex(id) ?? new Uint8Array(0)
 
 /** What is gossiped and finalised. */
-export function chainDecoders(): readonly Target[] {
+export function chainDecoders(): readonly FuzzTarget[] {
   const { tallied, transactions: recorded } = recordings()
   const transactions = [...recorded, ledger.encodeTransaction(SEALED_SIGNATURE)]
   // The largest blocks show nothing that smaller ones do not.
@@ -160,7 +160,7 @@ export function chainDecoders(): readonly Target[] {
 }
 
 /** Evidence of equivocation, and the state's list of who was convicted. */
-function convictionDecoders(): readonly Target[] {
+function convictionDecoders(): readonly FuzzTarget[] {
   const evidence = recordings()
     .transactionsOf('evidence')
     .map((transaction) => ledger.encodeTransaction(transaction).slice(1))
@@ -205,7 +205,7 @@ function convictionDecoders(): readonly Target[] {
 }
 
 /** What validators decide together, and the first block of a version that they decided on. */
-function governanceDecoders(): readonly Target[] {
+function governanceDecoders(): readonly FuzzTarget[] {
   const chain = aChain(aGenesis({ protocolVersion: 1, noticeBlocks: 2 }), NEXT_RELEASE)
   const motion = aMotion(chain, 'validator 1', { from: 4 })
   const states = [[motion], [anApproval(chain, 'validator 2', motion)], [], []].map(
@@ -261,7 +261,7 @@ function governanceDecoders(): readonly Target[] {
 }
 
 /** What is on disk, and certified parts of it. */
-export function stateDecoders(): readonly Target[] {
+export function stateDecoders(): readonly FuzzTarget[] {
   const { tallied, decrypting, dealing } = recordings()
   const stages = [tallied, decrypting, dealing]
   const { chain } = tallied
@@ -339,7 +339,7 @@ function aStartCache(): Uint8Array {
 }
 
 /** Proofs that answer a client's questions, of what is there and of what is not. */
-function answerDecoders(): readonly Target[] {
+function answerDecoders(): readonly FuzzTarget[] {
   const { tallied } = recordings()
   const { state } = tallied.chain
   const { uuid, ballotId, credential } = aVoterOf(recordings())
@@ -398,7 +398,7 @@ function answerDecoders(): readonly Target[] {
 }
 
 /** What people write and hand around. */
-export function paperDecoders(): readonly Target[] {
+export function paperDecoders(): readonly FuzzTarget[] {
   const genesis = aGenesis({ validators: 4, trustees: [aTrustee('trustee 1')] })
   const withAddresses = {
     ...genesis,

@@ -11,11 +11,11 @@ import { forkOf } from '../../support/light/adversaries/two-faced.ts'
 import { aLightChain, validatorNames } from '../../support/light/chain.ts'
 import { packedEntries, unpackedEntries } from '../recordings.ts'
 import { ofBytes, ofText } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 import { databaseOf, entriesOf } from './storage.ts'
 
 /** All of them; async, since a store is one of the samples. */
-export async function lightDecoders(): Promise<readonly Target[]> {
+export async function lightDecoders(): Promise<readonly FuzzTarget[]> {
   const sets = [
     { from: 1, names: validatorNames(4) },
     { from: 5, names: validatorNames(4, 3) },

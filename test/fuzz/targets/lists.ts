@@ -12,11 +12,11 @@ import { ok, type Result, refuse } from '../../../core/base/index.ts'
 import { aRankedArchive } from '../../support/counting/ranked-archive.ts'
 import { anOds, anXlsx } from '../../support/office/workbooks.ts'
 import { ofText } from '../target.ts'
-import type { Said, Target } from '../types.ts'
+import type { DecodeOutcome, FuzzTarget } from '../types.ts'
 
 /** The readers of `apps/office/reading` and what makes voters of their cells. */
-export function peoplesLists(): readonly Target[] {
-  const said = (read: Result<unknown, { readonly code: string; readonly detail: string }>): Said =>
+export function peoplesLists(): readonly FuzzTarget[] {
+  const said = (read: Result<unknown, { readonly code: string; readonly detail: string }>): DecodeOutcome =>
     read.ok ? { isTaken: true } : { isTaken: false, why: read.error.detail }
   const rows = [
     ['Name', 'Stimmen'],

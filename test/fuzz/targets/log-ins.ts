@@ -4,15 +4,15 @@
  */
 
 import { parseEnrolmentFile } from '../../../apps/cli/credentials/enrolment-file.ts'
-import { parseNotice, parsePerson, parseReceipt, parseRefusal } from '../../../client/enrolment/answers.ts'
+import { parseNotice, parsePerson, parseReceipt, parseDeskRejection } from '../../../client/enrolment/answers.ts'
 import { ok, type Result, refuse } from '../../../core/base/index.ts'
 import { aNotice, aReceipt } from '../../support/enrolment/answering-desk.ts'
 import { ofJson, ofText } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 
 const PLACE = { network: 'ab'.repeat(32), election: 'aaaaaaaaaaaaaa' }
 
-export function logIns(): readonly Target[] {
+export function logIns(): readonly FuzzTarget[] {
   const ticket = { election: PLACE.election, credential: 'cd'.repeat(32) }
   const receipt = aReceipt(PLACE, { tickets: [ticket] })
   const entry = { network: PLACE.network, tickets: [ticket], salt: '00' }
@@ -51,7 +51,7 @@ export function logIns(): readonly Target[] {
         covers: 'client/enrolment/answers.ts parseRefusal',
         samples: [{ code: 'busy', message: 'later' }],
       },
-      (json) => found(parseRefusal(json)),
+      (json) => found(parseDeskRejection(json)),
     ),
     ofText(
       {

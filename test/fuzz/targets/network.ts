@@ -1,9 +1,9 @@
 /** Decoders of what travels: messages, frames, addresses; and what a client makes of certified answers. */
 
 import { signedHead } from '../../../client/light/block.ts'
-import { verifyWay } from '../../../client/light/way.ts'
+import { verifySequential } from '../../../client/light/way.ts'
 import { electionCheck } from '../../../client/reads.ts'
-import type { Trust } from '../../../client/types.ts'
+import type { TrustRoot } from '../../../client/types.ts'
 import { parseNetworkId } from '../../../client/voter.ts'
 import { ballotName, parseBallotName } from '../../../client/voting/ballot-name.ts'
 import { certifiedPart } from '../../../client/voting/certified-part.ts'
@@ -27,12 +27,12 @@ import {
 import * as network from '../../../network/index.ts'
 import { parseAddress } from '../../../network/peers/addresses.ts'
 import { NetworkError } from '../../../network/types.ts'
-import { ballotAnswer, certify, electionAnswer, sent } from '../../support/client/certified-peers.ts'
+import { ballotResponse, certify, electionResponse, sent } from '../../support/client/certified-peers.ts'
 import { seeded, someAnswers } from '../../support/election/builders.ts'
 import { beleniosOf } from '../../support/ledger/ledger-builders.ts'
 import { aVoterOf, hexBytes, recordings, vectors } from '../recordings.ts'
 import { declared, ofBytes, ofText } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 
 /** The validators are still those of the genesis. */
 const NO_WAY = { path: [], validators: [] }
@@ -40,7 +40,7 @@ const NO_WAY = { path: [], validators: [] }
 const hash = (byte: number): Uint8Array => new Uint8Array(32).fill(byte)
 
 /** Gossip and sync. */
-export function gossip(): readonly Target[] {
+export function gossip(): readonly FuzzTarget[] {
   const { tallied, transactions } = recordings()
   const { chain } = tallied
   const small = [...chain.blocks].sort((a, b) => encodeBlock(a).length - encodeBlock(b).length).slice(0, 3)
@@ -214,15 +214,15 @@ export function gossip(): readonly Target[] {
 }
 
 /** What clients ask and are told. */
-export function answers(): readonly Target[] {
+export function responses(): readonly FuzzTarget[] {
   const { tallied, view } = recordings()
   const voter = aVoterOf(recordings())
   const { uuid, ballotId, credential } = voter
-  const trust: Trust = { genesis: tallied.chain.genesis, networkId: tallied.chain.networkId }
-  const election = [uuid, 'Nobody1Bridge3'].map((of) => sent(electionAnswer(view, of), encodeElectionProof))
+  const trust: TrustRoot = { genesis: tallied.chain.genesis, networkId: tallied.chain.networkId }
+  const election = [uuid, 'Nobody1Bridge3'].map((of) => sent(electionResponse(view, of), encodeElectionProof))
   const nobody = new Uint8Array(32).fill(9)
   const ballot = [voter, { uuid, ballotId: nobody, credential: nobody }].map((question) =>
-    sent(ballotAnswer(view, question), encodeBallotProof),
+    sent(ballotResponse(view, question), encodeBallotProof),
   )
   return [
     ofBytes(
@@ -337,10 +337,10 @@ export function answers(): readonly Target[] {
       {
         name: 'ballot that a board has lost',
         covers: 'network/messages/questions.ts decodePlacedBallot',
-        samples: [network.encodePlacedBallot({ position: 3, transaction: Uint8Array.of(5, 1, 2) })],
+        samples: [network.encodeIndexedBallot({ position: 3, transaction: Uint8Array.of(5, 1, 2) })],
       },
-      network.decodePlacedBallot,
-      network.encodePlacedBallot,
+      network.decodeIndexedBallot,
+      network.encodeIndexedBallot,
     ),
     ofBytes(
       {
@@ -358,8 +358,8 @@ export function answers(): readonly Target[] {
         covers: 'network/messages/questions.ts decodeCertifiedAnswer',
         samples: [...election, ...ballot],
       },
-      network.decodeCertifiedAnswer,
-      network.encodeCertifiedAnswer,
+      network.decodeCertifiedResponse,
+      network.encodeCertifiedResponse,
     ),
     ofBytes(
       {
@@ -368,12 +368,12 @@ export function answers(): readonly Target[] {
         samples: election.slice(0, 1),
       },
       (bytes) => {
-        const answer = network.decodeCertifiedAnswer(bytes)
+        const answer = network.decodeCertifiedResponse(bytes)
         if (!answer.ok) return answer
         const { decode, verify } = electionCheck(uuid)
         const proof = decode(answer.value.proof)
         if (!proof.ok) return proof
-        const head = verifyWay(NO_WAY, answer.value.head, trust)
+        const head = verifySequential(NO_WAY, answer.value.head, trust)
         return head.ok ? verify(head.value, proof.value) : head
       },
     ),
@@ -384,11 +384,11 @@ export function answers(): readonly Target[] {
         samples: ballot.slice(0, 1),
       },
       (bytes) => {
-        const answer = network.decodeCertifiedAnswer(bytes)
+        const answer = network.decodeCertifiedResponse(bytes)
         if (!answer.ok) return answer
         const proof = decodeBallotProof(answer.value.proof)
         if (!proof.ok) return proof
-        const head = verifyWay(NO_WAY, answer.value.head, trust)
+        const head = verifySequential(NO_WAY, answer.value.head, trust)
         return head.ok ? verifyBallot(head.value.header.stateRoot, voter, proof.value) : head
       },
     ),
@@ -453,10 +453,10 @@ export function answers(): readonly Target[] {
   ]
 }
 
-function receipt(trust: Trust): Target {
+function receipt(trust: TrustRoot): FuzzTarget {
   const { view } = recordings()
   const voter = aVoterOf(recordings())
-  const { head, ...proof } = ballotAnswer(view, voter)
+  const { head, ...proof } = ballotResponse(view, voter)
   const made = createReceipt(voter.uuid, { head: unwrap(signedHead(head)), proof }, NO_WAY, trust)
   if (made === undefined) throw new Error('a voter of the recorded election has a receipt')
   return ofText(
@@ -465,7 +465,7 @@ function receipt(trust: Trust): Target {
   )
 }
 
-function challenge(trust: Trust): Target {
+function challenge(trust: TrustRoot): FuzzTarget {
   const { networkId } = trust
   const { tallied, view } = recordings()
   const { uuid, credential } = aVoterOf(recordings())
@@ -473,7 +473,7 @@ function challenge(trust: Trust): Target {
   const answers = someAnswers(election.questions)
   const chance = recorded(seeded('challenge'))
   const { unsigned: ballot } = unwrap(encryptBallot(election, credential, answers, chance.random))
-  const { head, ...proof } = ballotAnswer(view, { uuid, credential })
+  const { head, ...proof } = ballotResponse(view, { uuid, credential })
   const certified = certifiedPart({ head: unwrap(signedHead(head)), proof }, NO_WAY, trust)
   const opening = { answers, randomness: chance.drawn() }
   const json = createChallenge({ networkId, certified, election, ballot, opening })

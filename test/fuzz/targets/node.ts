@@ -4,7 +4,7 @@
  */
 
 import { readDemoElection } from '../../../apps/cli/demo/questions.ts'
-import { decodeBallotFile, encodeBallotFile, type Purpose } from '../../../apps/cli/load/ballot-file.ts'
+import { decodeBallotFile, encodeBallotFile, type BallotTarget } from '../../../apps/cli/load/ballot-file.ts'
 import { readReport } from '../../../apps/cli/operating/report.ts'
 import { reportText } from '../../../apps/cli/operating/report-text.ts'
 import { parseAnswers } from '../../../apps/cli/voting/vote.ts'
@@ -53,7 +53,7 @@ import { aRunningNetwork } from '../../support/node/node-network.ts'
 import { arrayOf } from '../../support/programs/ballot-list.ts'
 import { vectors } from '../recordings.ts'
 import { declared, declaredLater, ofBytes, ofJson, ofText } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 
 /** What the keystore's own compactness leaves out: the newline at the end may be missing. */
 const withoutNewline = (file: Uint8Array): Uint8Array => file.subarray(0, -1)
@@ -80,7 +80,7 @@ const MANIFEST: BackupManifest = {
 }
 
 /** Ballots that were prepared for a load. */
-export async function preparedBallots(): Promise<Target> {
+export async function preparedBallots(): Promise<FuzzTarget> {
   const chain = aChain()
   const uuid = anOpenElection(chain)
   const election = beleniosOf(chain, uuid)
@@ -101,14 +101,14 @@ export async function preparedBallots(): Promise<Target> {
   }
 }
 
-async function ballotFile(purpose: Purpose, ballots: readonly OfferedTransaction[]): Promise<Uint8Array> {
+async function ballotFile(purpose: BallotTarget, ballots: readonly OfferedTransaction[]): Promise<Uint8Array> {
   const pieces: Uint8Array[] = []
   for await (const piece of encodeBallotFile(purpose, ballots.length, [ballots])) pieces.push(piece)
   return concatAll(pieces)
 }
 
 /** Files of a home. Nothing is opened: what scrypt costs has its own limits and tests. */
-export function homeFiles(): readonly Target[] {
+export function homeFiles(): readonly FuzzTarget[] {
   const keystores = Object.values(vectors<Readonly<Record<string, string>>>('node/keystore.json')).slice(0, 2)
   const { version, ...sealed } = JSON.parse(keystores[0]!) as { readonly version: number }
   const about = { name: 'Notary', network: 'ab'.repeat(32), publicKey: toHex(keyOf('Notary')) }
@@ -222,7 +222,7 @@ export function homeFiles(): readonly Target[] {
 }
 
 /** What `psephos status` reads of a node. */
-export async function reports(): Promise<readonly Target[]> {
+export async function reports(): Promise<readonly FuzzTarget[]> {
   const network = await aRunningNetwork(4)
   const samples = [...network.running.values()].map(({ node }) => utf8(JSON.stringify(node.diagnostics())))
   await network.stopAll()
@@ -249,7 +249,7 @@ export async function reports(): Promise<readonly Target[]> {
 }
 
 /** Files and words of commands. */
-export function commandFiles(): readonly Target[] {
+export function commandFiles(): readonly FuzzTarget[] {
   const trustees = [1, 2, 3, 4].map((i) => aTrustee(`trustee ${i}`))
   const genesis = aGenesis({ validators: 3, registrars: 3, trustees })
   const surroundings = { genesis, now: Date.UTC(2027, 4, 1, 12), newUuid: () => 'aaaaaaaaaaaaaa' }

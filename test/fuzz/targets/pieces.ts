@@ -37,9 +37,9 @@ import {
 } from '../../../core/crypto/index.ts'
 import { hexBytes, vectors } from '../recordings.ts'
 import { ofBytes, ofText } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 
-export function basePieces(): readonly Target[] {
+export function baseDecoders(): readonly FuzzTarget[] {
   return [
     ofText(
       {
@@ -74,7 +74,7 @@ export function basePieces(): readonly Target[] {
   ]
 }
 
-export function cryptoPieces(): readonly Target[] {
+export function cryptoDecoders(): readonly FuzzTarget[] {
   const points = [1n, 2n, 3n, 12345n].map((k) => encodePoint(multiply(GENERATOR, k)))
   const key = new Uint8Array(32).fill(5)
   const nonce = new Uint8Array(CCM_NONCE_BYTES)
@@ -141,7 +141,7 @@ interface ConsensusVectors {
   readonly evidence: { readonly encoded: string }
 }
 
-export function consensusPieces(): readonly Target[] {
+export function consensusDecoders(): readonly FuzzTarget[] {
   const { messages, certificate, evidence } = vectors<ConsensusVectors>('consensus/messages.json')
   const { statements } = vectors<{ readonly statements: readonly { readonly encoded: string }[] }>(
     'consensus/statements.json',

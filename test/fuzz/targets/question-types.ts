@@ -31,19 +31,19 @@ import {
   parseLongTally,
 } from '../../../core/election/mixnet/read-texts.ts'
 import { parseShuffle, type Shuffle, shuffleJson } from '../../../core/election/mixnet/shuffle.ts'
-import { type Stored, scalarsIn, wholeOf } from '../../../core/election/mixnet/stored.ts'
+import { type StoredBytes, scalarsIn, wholeOf } from '../../../core/election/mixnet/stored.ts'
 import { decodeNumbers } from '../../../core/election/numbers/points.ts'
 import { decodeRow } from '../../../core/election/numbers/tally.ts'
 import type { EncodedCiphertext, PartialDecryption } from '../../../core/election/types.ts'
 import { unpack } from '../../support/election/archive-files.ts'
 import { ofBytes, ofJson, ofText } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 import { archiveOf } from './boards.ts'
 
 const inPieces = (text: string): readonly string[] => text.match(/.{1,97}/gs) ?? []
-const cut = (list: Stored, size = 32): readonly Uint8Array[] =>
+const cut = (list: StoredBytes, size = 32): readonly Uint8Array[] =>
   Array.from({ length: list.length / size }, (_, i) => list.subarray(i * size, (i + 1) * size))
-const rowIn = (row: Stored): readonly EncodedCiphertext[] =>
+const rowIn = (row: StoredBytes): readonly EncodedCiphertext[] =>
   cut(row, 64).map((both) => ({ alpha: both.subarray(0, 32), beta: both.subarray(32) }))
 
 function decryptionIn({ factors, proofs }: ListedDecryption): PartialDecryption {
@@ -71,7 +71,7 @@ function shuffleIn({ ciphertexts, proofs }: ListedShuffle): Shuffle {
   }
 }
 
-export function questionTypes(): readonly Target[] {
+export function questionTypes(): readonly FuzzTarget[] {
   const texts = unpack(archiveOf('every-type-of-question.bel')).map(({ text }) => text)
   const beginning = (start: string): readonly string[] => texts.filter((text) => text.startsWith(start))
   const [json = ''] = beginning('{"version":1,"description"')

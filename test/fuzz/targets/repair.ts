@@ -11,7 +11,7 @@ import { checkChain } from '../../../node/repair/check-chain.ts'
 import { signedAccordingTo } from '../../../node/repair/signed-slots.ts'
 import { memoryFiles, openChainStore, openGuards, StorageError } from '../../../storage/index.ts'
 import {
-  decodeJournal,
+  decodeWal,
   encodeFrame,
   encodeHeader,
   FRAME_HEADER_BYTES,
@@ -20,16 +20,16 @@ import { aGenesis, keyOf } from '../../support/ledger/ledger-builders.ts'
 import { aLongChain } from '../../support/ledger/made-chain.ts'
 import { packedEntries, unpackedEntries } from '../recordings.ts'
 import { declaredLater, ofBytes } from '../target.ts'
-import type { Target } from '../types.ts'
-import { databaseOf, entriesOf, journalInputs, RECORD, withChecksum } from './storage.ts'
+import type { FuzzTarget } from '../types.ts'
+import { databaseOf, entriesOf, walInputs, RECORD, withChecksum } from './storage.ts'
 
 /** A journal and a database, as they are opened and repaired. */
-export async function repaired(): Promise<readonly Target[]> {
+export async function repaired(): Promise<readonly FuzzTarget[]> {
   return [frameOfJournal(), openedJournal(), impliedByJournal(), await chainUnderRepair()]
 }
 
 const HEIGHT = 7
-const records = (): readonly Uint8Array[] => journalInputs().map((input) => encodeRecord({ input }))
+const records = (): readonly Uint8Array[] => walInputs().map((input) => encodeRecord({ input }))
 
 /** Records as one input: each is the value of an entry without a key. */
 const packed = (all: readonly Uint8Array[]): Uint8Array =>
@@ -42,7 +42,7 @@ function journalOf(input: Uint8Array): Uint8Array {
 }
 
 /** What is in a frame, under checksums that are always right: mutations get past them. */
-function frameOfJournal(): Target {
+function frameOfJournal(): FuzzTarget {
   const bodyOf = (all: readonly Uint8Array[]): Uint8Array => encodeFrame(all).subarray(FRAME_HEADER_BYTES)
   return ofBytes(
     {
@@ -57,7 +57,7 @@ function frameOfJournal(): Target {
       view.setUint32(4, crc32(frame.subarray(0, 4)), true)
       view.setUint32(8, crc32(body), true)
       frame.set(body, FRAME_HEADER_BYTES)
-      const content = decodeJournal(concat(encodeHeader(HEIGHT), frame))
+      const content = decodeWal(concat(encodeHeader(HEIGHT), frame))
       return content.ok && content.records.length > 0 ? content.records : undefined
     },
     bodyOf,
@@ -65,7 +65,7 @@ function frameOfJournal(): Target {
 }
 
 /** Both guards, of which the journal is the input. */
-function openedJournal(): Target {
+function openedJournal(): FuzzTarget {
   const last = withChecksum(JSON.stringify(RECORD))
   return {
     name: 'journal beside a last-signed record',
@@ -93,7 +93,7 @@ function openedJournal(): Target {
 }
 
 /** What a repair reads off a journal whose checksums are right: the core steps through whatever is in it. */
-function impliedByJournal(): Target {
+function impliedByJournal(): FuzzTarget {
   const genesis = aGenesis({ validators: 4 })
   const signatory = {
     networkId: new Uint8Array(32).fill(4),
@@ -119,7 +119,7 @@ function impliedByJournal(): Target {
 }
 
 /** A database whose entries are the input, checked as a repair checks it. */
-async function chainUnderRepair(): Promise<Target> {
+async function chainUnderRepair(): Promise<FuzzTarget> {
   const made = aLongChain(aGenesis({ validators: 4 }), 2)
   const { genesis, networkId, blocks, image } = made.chain
   const sample = await databaseOf([])

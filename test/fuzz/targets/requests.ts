@@ -7,11 +7,11 @@ import { decodeJson } from '../../../core/election/formats/json.ts'
 import * as ledger from '../../../core/ledger/index.ts'
 import { hexBytes, recordings, vectors } from '../recordings.ts'
 import { ofBytes, ofText } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 
 type Pinned = Readonly<Record<'transactions' | 'records', Readonly<Record<string, string>>>>
 
-export function requestDecoders(): readonly Target[] {
+export function requestDecoders(): readonly FuzzTarget[] {
   const { transactions, records } = vectors<Pinned>('ledger/requests.json')
   return [
     ofBytes(
@@ -28,7 +28,7 @@ export function requestDecoders(): readonly Target[] {
   ]
 }
 
-function declarationProofs(): Target {
+function declarationProofs(): FuzzTarget {
   const { tallied, view } = recordings()
   const { state, genesis, networkId } = tallied.chain
   const trust = { genesis, networkId }

@@ -3,14 +3,14 @@ import { openingText, parseOpeningText } from '../../../client/voting/opening-te
 import { proveShare, sealEnvelopes, verifyEnvelopes } from '../../../core/election/return-codes/index.ts'
 import { decodeShareProof, encodeShareProof } from '../../../core/election/return-codes/key.ts'
 import { anElection, aQuestion, seeded } from '../../support/election/builders.ts'
-import { aDealtKey, anAskedBallot, NETWORK_ID } from '../../support/election/envelopes.ts'
+import { aDealtKey, anEnvelopeSubject, NETWORK_ID } from '../../support/election/envelopes.ts'
 import { ofBytes, ofText } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 
-export function returnCodes(): readonly Target[] {
+export function returnCodes(): readonly FuzzTarget[] {
   const election = anElection({ questions: [aQuestion({ answers: ['Yes'] })] })
   const { key, shares } = aDealtKey(election.uuid, 2, 2)
-  const { asked, opening } = anAskedBallot(election, key, [[1]])
+  const { asked, opening } = anEnvelopeSubject(election, key, [[1]])
   const random = seeded('fuzz return codes')
   return [
     ofBytes(

@@ -26,10 +26,10 @@ import { blockIdOf, CONTRADICTIONS, evidenceAgainst } from '../../support/ledger
 import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import { recordings } from '../recordings.ts'
 import { ofBytes } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 
 /** Statements, evidence and blocks, under keys that sign. */
-export function signedThings(): readonly Target[] {
+export function signedThings(): readonly FuzzTarget[] {
   const { chain } = recordings().tallied
   const { networkId } = chain
   const validators = { keys: chain.genesis.validators.map(({ publicKey }) => publicKey) }

@@ -16,18 +16,18 @@ import {
   openGuards,
   openLevelDatabase,
 } from '../../../storage/index.ts'
-import { decodeJournal, encodeFrame, encodeHeader } from '../../../storage/journal-format.ts'
+import { decodeWal, encodeFrame, encodeHeader } from '../../../storage/journal-format.ts'
 import { isDamagedTable } from '../../../storage/level-tables.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { authentic } from '../../support/consensus/builders.ts'
 import { hexBytes, packedEntries, unpackedEntries, vectors } from '../recordings.ts'
 import { declaredLater, ofBytes } from '../target.ts'
-import type { Said, Target } from '../types.ts'
+import type { DecodeOutcome, FuzzTarget } from '../types.ts'
 
-export function journalDecoders(): readonly Target[] {
-  const records = journalInputs().map((input) => encodeRecord({ input }))
-  const withBlock = encodeRecord({ input: journalInputs()[1]!, block: new Uint8Array(100).fill(1) })
+export function walDecoders(): readonly FuzzTarget[] {
+  const records = walInputs().map((input) => encodeRecord({ input }))
+  const withBlock = encodeRecord({ input: walInputs()[1]!, block: new Uint8Array(100).fill(1) })
   const file = concat(
     encodeHeader(7),
     encodeFrame(records.slice(0, 2)),
@@ -48,7 +48,7 @@ export function journalDecoders(): readonly Target[] {
     ofBytes(
       { name: 'journal', covers: 'storage/journal-format.ts decodeJournal', samples: files },
       (bytes) => {
-        const content = decodeJournal(bytes)
+        const content = decodeWal(bytes)
         return content.ok ? content : undefined
       },
     ),
@@ -67,7 +67,7 @@ export const RECORD: Readonly<Record<string, unknown>> = {
 }
 
 /** The file as it lies on the disk, whatever its checksum. */
-function lastSigned(): Target {
+function lastSigned(): FuzzTarget {
   return {
     name: 'last-signed record',
     covers: ['storage/last-signed.ts readLastSigned'],
@@ -78,7 +78,7 @@ function lastSigned(): Target {
 }
 
 /** What is inside it, under a checksum that is always right: mutations get past it. */
-function lastSignedInside(): Target {
+function lastSignedInside(): FuzzTarget {
   return {
     name: 'last-signed record under its checksum',
     covers: ['storage/last-signed.ts openLastSigned', 'storage/guards.ts openGuards'],
@@ -94,7 +94,7 @@ export function withChecksum(content: string): Uint8Array {
   return utf8(`${content.slice(0, -1)},"checksum":"${checksum}"}\n`)
 }
 
-function openedBesideAJournal(record: Uint8Array): Promise<Said> {
+function openedBesideAJournal(record: Uint8Array): Promise<DecodeOutcome> {
   return declaredLater(StorageError, async () => {
     const files = memoryFiles()
     await files.replace('journal', encodeHeader(7))
@@ -112,7 +112,7 @@ function openedBesideAJournal(record: Uint8Array): Promise<Said> {
 }
 
 /** An input of each kind. */
-export function journalInputs(): readonly Input[] {
+export function walInputs(): readonly Input[] {
   const { messages } = vectors<{ readonly messages: readonly { readonly encoded: string }[] }>(
     'consensus/messages.json',
   )
@@ -128,7 +128,7 @@ export function journalInputs(): readonly Input[] {
   ]
 }
 
-export async function databaseDecoders(): Promise<readonly Target[]> {
+export async function databaseDecoders(): Promise<readonly FuzzTarget[]> {
   return [
     ofBytes(
       {
@@ -174,7 +174,7 @@ function aTable(): Promise<Uint8Array> {
 }
 
 /** A database whose entries are the input: opened, and read through. */
-async function chainStore(): Promise<Target> {
+async function chainStore(): Promise<FuzzTarget> {
   const networkId = new Uint8Array(32).fill(4)
   const id = new Uint8Array(32).fill(9)
   const sample = await databaseOf([])
@@ -198,7 +198,7 @@ async function chainStore(): Promise<Target> {
       declaredLater(StorageError, async () => {
         const read = await openChainStore(await databaseOf(unpackedEntries(input)), networkId)
         await read.block(read.height())
-        await read.places(id)
+        await read.locations(id)
         for await (const _ of read.stateEntries());
         await read.close()
         return undefined

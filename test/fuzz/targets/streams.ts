@@ -3,11 +3,11 @@ import { encode } from 'it-length-prefixed'
 import { concat } from '../../../core/base/index.ts'
 import type { ProtocolLimits } from '../../../network/protocols.ts'
 import { choiceOf } from '../../../network/requests/early-streams.ts'
-import { ask, serve } from '../../../network/requests/request-response.ts'
+import { sendRequest, handleRequest } from '../../../network/requests/request-response.ts'
 import { NetworkError } from '../../../network/types.ts'
 import { incomingStream } from '../../support/fuzz/incoming-stream.ts'
 import { declaredLater } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 
 /** Those of no protocol: small enough that inputs reach each of them. */
 const LIMITS: ProtocolLimits = {
@@ -24,7 +24,7 @@ const LIMITS: ProtocolLimits = {
 const PROTOCOL = '/fuzz/1'
 
 /** Both directions of request and response. */
-export function streams(): readonly Target[] {
+export function streams(): readonly FuzzTarget[] {
   const bytes = (length: number): Uint8Array => new Uint8Array(length).fill(7)
   const chunk = (length: number): Uint8Array => concat(Uint8Array.of(0), bytes(length))
   const end = Uint8Array.of(1)
@@ -43,7 +43,7 @@ export function streams(): readonly Target[] {
       take: (input) =>
         declaredLater(NetworkError, async () => {
           const open = async (): Promise<ReturnType<typeof arriving>> => arriving(input)
-          for await (const { length } of honestly(ask('fuzz', PROTOCOL, open, bytes(3), LIMITS)))
+          for await (const { length } of honestly(sendRequest('fuzz', PROTOCOL, open, bytes(3), LIMITS)))
             if (length > LIMITS.chunkBytes) throw new Error('a chunk above its limit')
           return undefined
         }),
@@ -56,7 +56,7 @@ export function streams(): readonly Target[] {
       take: async (input) => {
         let requestBytes: number | undefined
         let why = 'nothing was asked'
-        await serve(arriving(input), {
+        await handleRequest(arriving(input), {
           from: 'peer',
           limits: LIMITS,
           signal: new AbortController().signal,

@@ -13,7 +13,7 @@ import { sha256 } from '../../../core/crypto/index.ts'
 import { createCredential, createUuid } from '../../../core/election/index.ts'
 import { keyOf, privateKeyOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { declaredLater, ofBytes, ofJson, ofText } from '../target.ts'
-import type { Target } from '../types.ts'
+import type { FuzzTarget } from '../types.ts'
 
 const BOUNDARY = 'a-boundary'
 const FORM = ['', 'Content-Disposition: form-data; name="name"', '', 'The bridge', `--${BOUNDARY}--`, '']
@@ -21,7 +21,7 @@ const FORM = ['', 'Content-Disposition: form-data; name="name"', '', 'The bridge
 /** A browser that has stored nothing. */
 const NO_STORAGE = { getItem: () => null } as unknown as Storage
 
-export function webInputs(): readonly Target[] {
+export function webInputs(): readonly FuzzTarget[] {
   const random = seededRandom('links')
   const link = `${createUuid(random)}/${createCredential(random)}`
   return [
@@ -104,7 +104,7 @@ export function webInputs(): readonly Target[] {
   ]
 }
 
-function handoverTarget(): Target {
+function handoverTarget(): FuzzTarget {
   const key = { publicKey: keyOf('registrar 1'), privateKey: privateKeyOf('registrar 1') }
   const step = { networkId: sha256('network'), election: 'bridge', step: 'roll', registrars: [key.publicKey] }
   return {

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { ROOT } from '../../support/source/source-files.ts'
 import { type Computer, withComputer } from '../support/computer.ts'
 import { commandsIn } from '../support/manual.ts'
-import type { Terminal } from '../support/terminal.ts'
+import type { JourneyTerminal } from '../support/terminal.ts'
 import { until } from '../support/until.ts'
 
 const CHECKOUT = 'my checkout'
@@ -14,8 +14,8 @@ const RUN_BY_CI = ['npm ci && npm run demo', 'npm ci && npm test']
 
 interface Reader {
   readonly computer: Computer
-  readonly first: Terminal
-  readonly second: Terminal
+  readonly first: JourneyTerminal
+  readonly second: JourneyTerminal
   /** Takes the README's next command, which must begin with these words. */
   next(start: string): string
 }
@@ -69,7 +69,7 @@ async function openDesk({ first, next }: Reader): Promise<void> {
 
 async function startNetwork({ computer, first, second, next }: Reader): Promise<void> {
   await first.run(next('npm run build'))
-  const setPath = async (terminal: Terminal): Promise<void> => {
+  const setPath = async (terminal: JourneyTerminal): Promise<void> => {
     await terminal.run(next('export PATH='))
     assert.equal(await terminal.run('command -v psephos'), join(computer.home, CHECKOUT, 'bin/psephos'))
   }
@@ -152,7 +152,7 @@ async function runOneValidator({ computer, first, next }: Reader): Promise<void>
 }
 
 /** Returns the four printed addresses with this path. */
-function addresses({ text }: Terminal, path: string): readonly string[] {
+function addresses({ text }: JourneyTerminal, path: string): readonly string[] {
   const found = text.match(/http:\S+/g)?.filter((url) => new URL(url).pathname === path) ?? []
   assert.equal(found.length, 4, text)
   return found
@@ -164,7 +164,7 @@ async function served(url: string, expected: RegExp): Promise<void> {
 }
 
 /** The terminal's edge may only cut a command, or a single long word. */
-function assertFits({ cutLines }: Terminal): void {
+function assertFits({ cutLines }: JourneyTerminal): void {
   assert.deepEqual(
     cutLines.filter((line) => !/^ *(?:psephos |cd |\S+$)/.test(line)),
     [],

@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { LINUX, program, skipWithout } from '../../support/programs/needs.ts'
 import { install } from './installation.ts'
-import { Terminal } from './terminal.ts'
+import { JourneyTerminal } from './terminal.ts'
 
 /** Paths are relative to the user's home. */
 export interface Computer {
@@ -14,7 +14,7 @@ export interface Computer {
   /** The folder of the installed package, with `dist/` and `docs/`. */
   readonly installation: string
   /** Opens a terminal in a folder, which is created if it is missing. */
-  terminal(folder?: string, variables?: Readonly<Record<string, string>>): Promise<Terminal>
+  terminal(folder?: string, variables?: Readonly<Record<string, string>>): Promise<JourneyTerminal>
   /** Saves a file that only the user can read. */
   write(path: string, content: string | Uint8Array): void
   read(path: string): string
@@ -56,7 +56,7 @@ export function withComputer(test: Mocha.Context, use: (computer: Computer) => P
       NODE_OPTIONS: `--import=${pathToFileURL(hook)}?sleep=${encodeURIComponent(shiftFile)}`,
     }
     const makeFolder = (path: string) => execFileSync('mkdir', ['-p', path], { ...USER, env, cwd: home })
-    const terminals: Terminal[] = []
+    const terminals: JourneyTerminal[] = []
     let shift = 0
     try {
       await use({
@@ -64,7 +64,7 @@ export function withComputer(test: Mocha.Context, use: (computer: Computer) => P
         installation,
         async terminal(folder = '.', variables = {}) {
           makeFolder(folder)
-          const terminal = new Terminal({ ...USER, cwd: join(home, folder), env: { ...env, ...variables } })
+          const terminal = new JourneyTerminal({ ...USER, cwd: join(home, folder), env: { ...env, ...variables } })
           terminals.push(terminal)
           await terminal.ends()
           return terminal

@@ -1,7 +1,7 @@
 /** Gives each command its journey. `commands.test.ts` compares these lists with the built program. */
 import { strict as assert } from 'node:assert'
 import { withComputer } from './computer.ts'
-import { Person } from './person.ts'
+import { TerminalUser } from './person.ts'
 
 const list = (text: string): readonly string[] => text.split(/,\s+/)
 
@@ -42,10 +42,10 @@ export const PLAIN_COMMANDS: readonly string[] = list(`invite, genesis show, con
   light check`)
 
 /** Defines a test with a person at a new computer. It fails unless the person runs the journey's commands. */
-export function journey(name: string, title: string, steps: (person: Person) => Promise<void>): void {
+export function journey(name: string, title: string, steps: (person: TerminalUser) => Promise<void>): void {
   it(title, function () {
     return withComputer(this, async (computer) => {
-      await steps(new Person(computer, await computer.terminal()))
+      await steps(new TerminalUser(computer, await computer.terminal()))
       const isRun = (command: string): boolean =>
         computer.history().some((line) => `${line} `.startsWith(`psephos ${command} `))
       assert.deepEqual(

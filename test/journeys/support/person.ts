@@ -2,33 +2,33 @@
 import { strict as assert } from 'node:assert'
 import type { Computer } from './computer.ts'
 import { commandIn, commandsIn } from './manual.ts'
-import type { Answer, Terminal, Text } from './terminal.ts'
+import type { PromptReply, JourneyTerminal, ExpectedText } from './terminal.ts'
 
-export const CONFIRM: Answer = ['Is that right? [yes]', '']
-export const AGREE: Answer = ['Type yes to do it:', 'yes']
+export const CONFIRM: PromptReply = ['Is that right? [yes]', '']
+export const AGREE: PromptReply = ['Type yes to do it:', 'yes']
 
 const SECRET = 'seven geese cross the harbour'
-export const PASSPHRASE: Answer = ['Passphrase of', SECRET]
-export const NEW_PASSPHRASE: readonly Answer[] = [
+export const PASSPHRASE: PromptReply = ['Passphrase of', SECRET]
+export const NEW_PASSPHRASE: readonly PromptReply[] = [
   ['New passphrase of', SECRET],
   ['The same again:', SECRET],
 ]
 
 /** Returns a voter's answers to the command `vote`, for a ballot with one question. */
-export function choosing(choice: string): readonly Answer[] {
+export function choosing(choice: string): readonly PromptReply[] {
   return [
     ['Numbers or names', choice],
     ['Type yes to encrypt it:', 'yes'],
   ]
 }
 
-export class Person {
+export class TerminalUser {
   readonly computer: Computer
-  readonly terminal: Terminal
+  readonly terminal: JourneyTerminal
   readonly #values = new Map<string, string>()
   readonly #followed = new Set<string>()
 
-  constructor(computer: Computer, terminal: Terminal) {
+  constructor(computer: Computer, terminal: JourneyTerminal) {
     this.computer = computer
     this.terminal = terminal
   }
@@ -53,30 +53,30 @@ export class Person {
   }
 
   /** Runs a command that must succeed, and must not show the passphrase. */
-  async runs(command: string, ...answers: readonly Answer[]): Promise<string> {
+  async runs(command: string, ...answers: readonly PromptReply[]): Promise<string> {
     const output = await this.terminal.run(this.fill(command), ...answers)
     assert.ok(!output.includes(SECRET), output)
     return output
   }
 
-  follows(guide: string, words: string, ...answers: readonly Answer[]): Promise<string> {
+  follows(guide: string, words: string, ...answers: readonly PromptReply[]): Promise<string> {
     return this.runs(this.looksUp(guide, words), ...answers)
   }
 
   /** Runs the advice of the last command that begins with these words. */
-  pastes(start: string, ...answers: readonly Answer[]): Promise<string> {
+  pastes(start: string, ...answers: readonly PromptReply[]): Promise<string> {
     return this.runs(this.terminal.advice(start), ...answers)
   }
 
   /** Runs a command that must end with exit code 1 and this text. */
-  async isRefused(command: string, text: Text): Promise<void> {
+  async isRefused(command: string, text: ExpectedText): Promise<void> {
     this.terminal.type(this.fill(command))
     await this.terminal.ends(1)
     await this.sees(text)
   }
 
   /** Starts a command in a new terminal, and waits for a text. */
-  async starts(command: string, ready: Text, ...answers: readonly Answer[]): Promise<Terminal> {
+  async starts(command: string, ready: ExpectedText, ...answers: readonly PromptReply[]): Promise<JourneyTerminal> {
     const terminal = await this.computer.terminal()
     terminal.type(this.fill(command))
     for (const answer of answers) await terminal.answer(...answer)
@@ -85,7 +85,7 @@ export class Person {
   }
 
   /** Expects a text on the screen, and returns its last group. */
-  async sees(text: Text): Promise<string> {
+  async sees(text: ExpectedText): Promise<string> {
     return (await this.terminal.sees(text)).at(-1)!
   }
 

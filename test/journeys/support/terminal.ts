@@ -26,12 +26,12 @@ const SHELL = [
 const USUAL_QUESTION = /(?:\[yes\]|Type yes.*:)$/
 
 /** Expected text. It is compared with the screen's words, with one blank between them, however they wrap. */
-export type Text = string | RegExp
+export type ExpectedText = string | RegExp
 
 /** A question, and the line that the user types. */
-export type Answer = readonly [question: Text, reply: string]
+export type PromptReply = readonly [question: ExpectedText, reply: string]
 
-export class Terminal {
+export class JourneyTerminal {
   /** The commands that were typed. */
   readonly history: string[] = []
   readonly #screen = new xterm.Terminal({ ...SIZE, scrollback: 10_000, allowProposedApi: true })
@@ -102,19 +102,19 @@ export class Terminal {
   }
 
   /** Runs a command that must succeed, answers its questions in order, and returns its output. */
-  async run(command: string, ...answers: readonly Answer[]): Promise<string> {
+  async run(command: string, ...answers: readonly PromptReply[]): Promise<string> {
     this.type(command)
     for (const [question, reply] of answers) await this.answer(question, reply)
     return this.ends()
   }
 
   /** Waits for a text, and returns the match and its groups. Fails at once if the command ends without it. */
-  sees(text: Text): Promise<readonly string[]> {
+  sees(text: ExpectedText): Promise<readonly string[]> {
     return this.#until(`"${text}"`, () => find(text, this.text))
   }
 
   /** Waits for a new question, and types a line. */
-  async answer(question: Text, reply: string): Promise<void> {
+  async answer(question: ExpectedText, reply: string): Promise<void> {
     const { buffer } = this.#screen
     await this.#until(`the question "${question}"`, () =>
       this.#state === 'runs' && buffer.active.cursorX > 0
@@ -210,7 +210,7 @@ export class Terminal {
   }
 }
 
-function find(expected: Text, text: string): readonly string[] | undefined {
+function find(expected: ExpectedText, text: string): readonly string[] | undefined {
   const words = `${text} `.replace(/\s+/g, ' ')
   if (typeof expected !== 'string') return expected.exec(words) ?? undefined
   return words.includes(expected.replace(/\s+/g, ' ')) ? [expected] : undefined

@@ -1,6 +1,6 @@
 import { parse, stringify } from 'yaml'
 import { reservePorts } from '../../e2e/ports.ts'
-import { CONFIRM, type Person } from './person.ts'
+import { CONFIRM, type TerminalUser } from './person.ts'
 import { until } from './until.ts'
 
 /** A draft's times are far apart, so that no command is late on a slow machine. */
@@ -18,9 +18,9 @@ const BEFORE_CLOSING_MS = 6000
 
 /** Starts a network. The person uses its first node in place of each home that the guides name. */
 export async function aTown(
-  person: Person,
+  person: TerminalUser,
   { folder = 'town', validators = 1, registrars = 1 } = {},
-): Promise<Town> {
+): Promise<JourneyTown> {
   const options = `--validators ${validators} --registrars ${registrars} --pages`
   await person.runs(
     `psephos testnet "${folder}" ${options} --base-port ${await reservePorts(3 * validators)}`,
@@ -28,7 +28,7 @@ export async function aTown(
   for (let node = 1; node <= validators; node++)
     await person.starts(`psephos start --home "${folder}/node-${node}"`, 'is ready')
   const home = `"${folder}/node-1"`
-  const town = new Town(person, `${folder}/node-1`)
+  const town = new JourneyTown(person, `${folder}/node-1`)
   person.uses({ DIR: home, './town/node-1': home, './town/node-2': home, 'PEER PEER': town.page })
   for (const file of ['administrator.key', 'registrar-1.key', 'registrar-2.key', 'genesis.json'])
     person.uses({ [`./town/${file}`]: `"${folder}/${file}"` })
@@ -43,21 +43,21 @@ interface Site {
   readonly get: (url: string) => Promise<string | undefined>
 }
 
-function localSite({ computer }: Person, home: string): Site {
+function localSite({ computer }: TerminalUser, home: string): Site {
   return {
     page: `http://${parse(computer.read(`${home}/node.yaml`)).pages.listen}/`,
     get: (url) => fetch(url).then((answer) => (answer.ok ? answer.text() : undefined)),
   }
 }
 
-export class Town {
+export class JourneyTown {
   /** The address of the voters' page. */
   readonly page: string
-  readonly #person: Person
+  readonly #person: TerminalUser
   readonly #home: string
   readonly #get: Site['get']
 
-  constructor(person: Person, home: string, site: Site = localSite(person, home)) {
+  constructor(person: TerminalUser, home: string, site: Site = localSite(person, home)) {
     this.page = site.page
     this.#get = site.get
     this.#person = person

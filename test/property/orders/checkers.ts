@@ -1,23 +1,23 @@
 /** Compares what the public sees with the model, after each step. Uses no code of the product. */
-import { BEFORE_COUNT, lastClosingOf, type Model, type Signature } from './model.ts'
-import { BALLOTS, type BallotName, type DraftKind, RELEASE_HOURS } from './poll.ts'
-import type { View } from './view.ts'
+import { BEFORE_COUNT, lastClosingOf, type OrderModel, type ModelSignature } from './model.ts'
+import { BALLOTS, type TestBallotName, type DraftKind, RELEASE_HOURS } from './poll.ts'
+import type { PublicView } from './view.ts'
 
-export interface Step {
+export interface OrderStep {
   readonly draft: DraftKind
   readonly hour: number
-  readonly before: View
-  readonly after: View
+  readonly before: PublicView
+  readonly after: PublicView
   /** The model after the step. */
-  readonly model: Model
+  readonly model: OrderModel
   /** The signatures that blocks have taken in the step. */
-  readonly taken: readonly Signature[]
+  readonly taken: readonly ModelSignature[]
 }
 
-const yesAmong = (ballots: readonly BallotName[]): number =>
+const yesAmong = (ballots: readonly TestBallotName[]): number =>
   ballots.filter((one) => BALLOTS[one].isYes).length
 
-function* countsOnce({ after, model }: Step): Iterable<string> {
+function* countsOnce({ after, model }: OrderStep): Iterable<string> {
   for (const { electorate, voted, result } of after.parts) {
     const ballots = model.counting.filter((name) => BALLOTS[name].electorate === electorate)
     const votes = `${yesAmong(ballots)},${ballots.length - yesAmong(ballots)}`
@@ -37,13 +37,13 @@ function* countsOnce({ after, model }: Step): Iterable<string> {
   if (isCarried !== (after.verdict === 'carried')) yield 'a verdict differs from the count by persons'
 }
 
-function* cancelledStaysSecret({ after, model }: Step): Iterable<string> {
+function* cancelledStaysSecret({ after, model }: OrderStep): Iterable<string> {
   const decrypted = after.parts.filter(({ isDecrypted }) => isDecrypted)
   if (model.isCancelled && decrypted.length > 0)
     yield `${decrypted.length === after.parts.length ? 'all' : 'half'} of a cancelled poll is decrypted`
 }
 
-function* resultStays({ before, after, model, taken }: Step): Iterable<string> {
+function* resultStays({ before, after, model, taken }: OrderStep): Iterable<string> {
   const isDeclared = before.parts.some(({ status }) => status === 'declared')
   if (isDeclared && JSON.stringify(before) !== JSON.stringify(after)) yield 'a declared result changes'
   const isCounted = before.parts.every(({ isDecrypted, status }) => isDecrypted || ENDS.includes(status))
@@ -55,7 +55,7 @@ function* resultStays({ before, after, model, taken }: Step): Iterable<string> {
   yield isTurned ? 'a removed key turns the verdict' : 'a removed key signs'
 }
 
-function* needsTwo({ draft, hour, after, model }: Step): Iterable<string> {
+function* needsTwo({ draft, hour, after, model }: OrderStep): Iterable<string> {
   const facts = after.parts.flatMap((part) => part.facts)
   if (facts.some((fact) => !model.agreed.includes(fact))) yield 'an act is made without two registrars'
   if (model.agreed.some((fact) => !facts.includes(fact))) yield 'an act of two registrars is not made'
@@ -69,6 +69,6 @@ function* needsTwo({ draft, hour, after, model }: Step): Iterable<string> {
 export const ENDS: readonly string[] = ['declared', 'cancelled', 'failed']
 
 /** Returns the promises that a step breaks. */
-export function faultsOf(step: Step): readonly string[] {
+export function violationsOf(step: OrderStep): readonly string[] {
   return [countsOnce, cancelledStaysSecret, resultStays, needsTwo].flatMap((checker) => [...checker(step)])
 }

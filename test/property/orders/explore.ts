@@ -1,22 +1,22 @@
 /** Tries all orders of acts, shortest first, and goes on from each state only once. */
-import { ENDS, faultsOf } from './checkers.ts'
-import { type Key, keyOf } from './key.ts'
-import { FIRST_MODEL, FIRST_NEWCOMER, officersOf, SEATS, type Subject } from './model.ts'
+import { ENDS, violationsOf } from './checkers.ts'
+import { type StateKey, keyOf } from './key.ts'
+import { FIRST_MODEL, FIRST_NEWCOMER, officersOf, SEATS, type ModelSubject } from './model.ts'
 import * as network from './network.ts'
-import { anOpenPoll, type BallotName, type DraftKind, hourOf } from './poll.ts'
+import { anOpenPoll, type TestBallotName, type DraftKind, hourOf } from './poll.ts'
 import { correcting, retracting, signing } from './signatures.ts'
-import { type View, viewOf } from './view.ts'
+import { type PublicView, viewOf } from './view.ts'
 
 /** The acts of a search. Retractions, standstills and deadlines belong to every alphabet. */
-export interface Alphabet {
+export interface ActAlphabet {
   readonly draft: DraftKind
-  readonly ballots: readonly BallotName[]
-  readonly subjects: readonly Subject[]
+  readonly ballots: readonly TestBallotName[]
+  readonly subjects: readonly ModelSubject[]
   /** Maximum number of registrars that the validators replace. */
   readonly removals: number
 }
 
-export interface Findings {
+export interface ExplorationReport {
   /** The keys of all states that the orders reach. */
   readonly states: ReadonlySet<string>
   /** The statuses that an electorate has in these states. */
@@ -32,23 +32,23 @@ const MAX_WAITING = 2
  */
 const MAX_STEPS_TO_END = 16
 
-type Move = readonly [name: string, world: network.World | undefined]
+type Move = readonly [name: string, world: network.OrderWorld | undefined]
 
 interface Reached {
-  readonly world: network.World
-  readonly view: View
-  readonly key: Key
+  readonly world: network.OrderWorld
+  readonly view: PublicView
+  readonly key: StateKey
   readonly order: readonly string[]
 }
 
-const signs = (world: network.World, subject: Subject, signer: number): Move => [
+const signs = (world: network.OrderWorld, subject: ModelSubject, signer: number): Move => [
   `registrar ${signer} signs the ${subject}`,
   network.afterSending(world, signing(world, subject, signer)),
 ]
-const timePasses = (world: network.World): Move => ['time passes', network.afterDeadline(world)]
+const timePasses = (world: network.OrderWorld): Move => ['time passes', network.afterDeadline(world)]
 
 /** Lists the acts that are tried in a state. Of interchangeable registrars, only the first acts. */
-function* actsOf(world: network.World, seats: readonly string[], alphabet: Alphabet): Iterable<Move> {
+function* actsOf(world: network.OrderWorld, seats: readonly string[], alphabet: ActAlphabet): Iterable<Move> {
   const { model, pool, poll } = world
   const distinct = SEATS.filter((_, i) => seats.indexOf(seats[i]!) === i)
   const waiting = new Set(pool?.map(({ signature }) => `${signature!.signer} ${signature!.subject}`))
@@ -72,7 +72,7 @@ function* actsOf(world: network.World, seats: readonly string[], alphabet: Alpha
 }
 
 /** Returns the step that follows by itself, and so is no act. */
-function sequelOf(world: network.World): Move {
+function sequelOf(world: network.OrderWorld): Move {
   return world.pool === undefined
     ? ['the trustee decrypts', network.afterDecryption(world)]
     : ['the network resumes', network.resumed(world)]
@@ -104,7 +104,7 @@ function stepToEnd({ world, view }: Reached): Move | undefined {
 /**
  * Explores all orders of up to `depth` acts. Without `merges`, it treats all states and seats as different.
  */
-export function explore(version: number, alphabet: Alphabet, depth: number, merges = true): Findings {
+export function explore(version: number, alphabet: ActAlphabet, depth: number, merges = true): ExplorationReport {
   const states = new Set<string>()
   const statuses = new Set<string>()
   const faults = new Map<string, readonly string[]>()
@@ -121,7 +121,7 @@ export function explore(version: number, alphabet: Alphabet, depth: number, merg
     const order = [...from.order, name]
     const { model, taken, state } = world
     const step = { draft: alphabet.draft, hour: hourOf(state.head.time), model, taken }
-    for (const fault of faultsOf({ ...step, before: from.view, after: view })) note(fault, order)
+    for (const fault of violationsOf({ ...step, before: from.view, after: view })) note(fault, order)
     return { world, view, key: keyOf(world), order }
   }
 

@@ -12,22 +12,22 @@ import { type Act, type ElectionRecord, releaseFigures, resultFigures } from '..
 import { strikeIn } from '../../../core/ledger/paper/paper.ts'
 import { findElection } from '../../../core/ledger/state/state.ts'
 import { valueAt } from '../../../core/ledger/trees/list-tree.ts'
-import { placesOf } from '../../support/ledger/changes.ts'
-import { FIRST_NEWCOMER, SEATS, type Signature } from './model.ts'
-import { isBeforeCount, recordIn, type World } from './network.ts'
+import { rollIndexesOf } from '../../support/ledger/changes.ts'
+import { FIRST_NEWCOMER, SEATS, type ModelSignature } from './model.ts'
+import { isBeforeCount, recordIn, type OrderWorld } from './network.ts'
 import { CODES, ELECTORATES, hourOf, LATER_HOUR } from './poll.ts'
 
-const ANNS_PLACE = placesOf([CODES.ann])[0]!
+const ANNS_PLACE = rollIndexesOf([CODES.ann])[0]!
 const AFTER_COUNT: readonly Act['kind'][] = ['totals', 'declare', 'succeed', 'strike']
 
-export interface Key {
+export interface StateKey {
   readonly whole: string
   /** The text of each seat. Registrars whose seats have the same text are interchangeable. */
   readonly seats: readonly string[]
 }
 
 /** Names a request in one election; undefined if it no longer matters. */
-function labelOf(world: World, record: ElectionRecord, act: Act, expiresAt: number): string | undefined {
+function labelOf(world: OrderWorld, record: ElectionRecord, act: Act, expiresAt: number): string | undefined {
   if (act.kind === 'strike') return act.kind
   if (expiresAt <= world.state.head.time) return undefined
   if (!isBeforeCount(world) && !AFTER_COUNT.includes(act.kind)) return undefined
@@ -40,7 +40,7 @@ function labelOf(world: World, record: ElectionRecord, act: Act, expiresAt: numb
   return `${act.kind}${older?.length ?? 0}${isStale ? ' stale' : ''}`
 }
 
-function recordKey({ state }: World, record: ElectionRecord): string {
+function recordKey({ state }: OrderWorld, record: ElectionRecord): string {
   const { phase, course, ending, paper, requests, changes, tally, safeguards } = record
   const ahead = (time = 0): number => Math.max(0, hourOf(time) - hourOf(state.head.time))
   const waits = [course?.closesAt, course?.heldUntil, course?.reopenUntil, ending?.calmAt].map(ahead)
@@ -57,7 +57,7 @@ function recordKey({ state }: World, record: ElectionRecord): string {
 }
 
 /** Returns the labels of the requests that wait in a record, each with the seats that have signed it. */
-function waitingIn(world: World, record: ElectionRecord) {
+function waitingIn(world: OrderWorld, record: ElectionRecord) {
   const older = (record.changes?.pending ?? []).map(({ request, ...signed }) => ({
     act: request.change,
     expiresAt: request.expiresAt,
@@ -69,7 +69,7 @@ function waitingIn(world: World, record: ElectionRecord) {
   })
 }
 
-export function keyOf(world: World): Key {
+export function keyOf(world: OrderWorld): StateKey {
   const { poll, state, model, pool } = world
   const records = ELECTORATES.map((electorate) => recordIn(world, electorate))
   const waiting = records.map((record) => waitingIn(world, record))
@@ -77,7 +77,7 @@ export function keyOf(world: World): Key {
   const strike = strikeIn(valueAt(harbour.strikes, ANNS_PLACE))
   const { paper, safeguards } = harbour.record
 
-  const nameOf = ({ request: { parts, expiresAt }, effects, isRetraction }: Signature): string[] => {
+  const nameOf = ({ request: { parts, expiresAt }, effects, isRetraction }: ModelSignature): string[] => {
     const { uuid, act } = parts[0]!
     const label = labelOf(world, findElection(state, uuid)!.record, act, expiresAt)
     return label === undefined ? [] : [`${label} ${effects} ${isRetraction}`]

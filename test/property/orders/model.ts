@@ -3,9 +3,9 @@
  * ledger has taken, but never what the ledger made of them, and it uses no code of the product.
  */
 import type { Request } from '../../../core/ledger/index.ts'
-import { BALLOTS, type BallotName, CLOSING_HOUR, CODES, FIRST_BALLOTS, LATER_HOUR } from './poll.ts'
+import { BALLOTS, type TestBallotName, CLOSING_HOUR, CODES, FIRST_BALLOTS, LATER_HOUR } from './poll.ts'
 
-export type Subject =
+export type ModelSubject =
   | 'cancellation'
   | 'later closing'
   | 'new code'
@@ -18,7 +18,7 @@ export type Subject =
   | 'succession'
 
 /** The subjects that make no sense once the count has begun. */
-export const BEFORE_COUNT: readonly Subject[] = [
+export const BEFORE_COUNT: readonly ModelSubject[] = [
   'cancellation',
   'later closing',
   'new code',
@@ -27,12 +27,12 @@ export const BEFORE_COUNT: readonly Subject[] = [
   'release',
 ]
 
-export interface Signature {
+export interface ModelSignature {
   /**
    * The registrars 1 to 3 are in the draft. Number 4 joins for the first that leaves, and 5 for the second.
    */
   readonly signer: number
-  readonly subject: Subject
+  readonly subject: ModelSubject
   /** Signatures with the same id add up. */
   readonly id: string
   readonly request: Request
@@ -41,13 +41,13 @@ export interface Signature {
   readonly isRetraction: boolean
 }
 
-export interface Model {
+export interface OrderModel {
   /** The ballots that were accepted. */
-  readonly cast: readonly BallotName[]
+  readonly cast: readonly TestBallotName[]
   /** The ballots that must count, at most one for each person. */
-  readonly counting: readonly BallotName[]
+  readonly counting: readonly TestBallotName[]
   /** The signatures that are neither retracted nor used. */
-  readonly standing: readonly Signature[]
+  readonly standing: readonly ModelSignature[]
   /** The effects on which two registrars have agreed. */
   readonly agreed: readonly string[]
   /** Whether the pool has accepted enough signatures to cancel both electorates. */
@@ -58,7 +58,7 @@ export interface Model {
   readonly waited: number
 }
 
-export const FIRST_MODEL: Model = {
+export const FIRST_MODEL: OrderModel = {
   cast: FIRST_BALLOTS,
   counting: FIRST_BALLOTS,
   standing: [],
@@ -72,16 +72,16 @@ export const SEATS: readonly number[] = [1, 2, 3]
 export const FIRST_NEWCOMER = 4
 
 /** Returns the registrars whose signatures count. */
-export function officersOf({ removed, agreed }: Model): readonly number[] {
+export function officersOf({ removed, agreed }: OrderModel): readonly number[] {
   const successors = agreed.includes('succession in Harbour') ? [FIRST_NEWCOMER] : []
   return [...SEATS.filter((seat) => !removed.includes(seat)), ...successors]
 }
 
-export function lastClosingOf({ agreed }: Model): number {
+export function lastClosingOf({ agreed }: OrderModel): number {
   return agreed.includes('later closing in Harbour') ? LATER_HOUR : CLOSING_HOUR
 }
 
-export function withBallot(model: Model, name: BallotName): Model {
+export function withBallot(model: OrderModel, name: TestBallotName): OrderModel {
   const { person, code } = BALLOTS[name]
   const annsCode = model.agreed.includes('new code in Harbour') ? CODES.spare : CODES.ann
   const isValid = person !== 'Ann' || (code === annsCode && !model.agreed.includes('strike in Harbour'))
@@ -89,17 +89,17 @@ export function withBallot(model: Model, name: BallotName): Model {
   return { ...model, cast: [...model.cast, name], counting }
 }
 
-function without(person: string, ballots: readonly BallotName[]): readonly BallotName[] {
+function without(person: string, ballots: readonly TestBallotName[]): readonly TestBallotName[] {
   return ballots.filter((name) => BALLOTS[name].person !== person)
 }
 
 /** A release does not hold for a list of strikes that its signers have not seen. */
-function withoutRelease(model: Model, { subject, isRetraction }: Signature): Model {
+function withoutRelease(model: OrderModel, { subject, isRetraction }: ModelSignature): OrderModel {
   if (isRetraction || !subject.startsWith('strike')) return model
   return { ...model, agreed: model.agreed.filter((fact) => fact !== 'release in Harbour') }
 }
 
-export function withSignature(before: Model, signature: Signature): Model {
+export function withSignature(before: OrderModel, signature: ModelSignature): OrderModel {
   const model = withoutRelease(before, signature)
   const { id, signer, effects } = signature
   const others = model.standing.filter((one) => one.id !== id || one.signer !== signer)
@@ -127,7 +127,7 @@ const placeOf = (fact: string): string | undefined => fact.split(' ').at(-1)
 /**
  * Notes whether these signatures in the pool would cancel the poll, whatever the blocks then do with them.
  */
-export function withPool(model: Model, signatures: readonly Signature[]): Model {
+export function withMempool(model: OrderModel, signatures: readonly ModelSignature[]): OrderModel {
   const { agreed } = signatures.reduce(withSignature, model)
   const isCancelled = agreed.includes('cancellation in Harbour') && agreed.includes('cancellation in Hill')
   return isCancelled ? { ...model, isCancelled } : model

@@ -18,47 +18,47 @@ import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance
 import { aDecryption } from '../../support/ledger/ledger-builders.ts'
 import * as account from './model.ts'
 import {
-  type BallotName,
+  type TestBallotName,
   ELECTORATES,
-  type Electorate,
+  type TestElectorate,
   HOUR_MS,
   hourOf,
-  type Poll,
+  type OrderPoll,
   RELEASE_HOURS,
   TRUSTEE,
 } from './poll.ts'
 
 /** A transaction with its meaning for the model. */
-export interface Sent {
+export interface SentTransaction {
   readonly transaction: Transaction
-  readonly signature?: account.Signature
-  readonly ballot?: BallotName
+  readonly signature?: account.ModelSignature
+  readonly ballot?: TestBallotName
 }
 
-export interface World {
-  readonly poll: Poll
+export interface OrderWorld {
+  readonly poll: OrderPoll
   readonly state: State
-  readonly model: account.Model
+  readonly model: account.OrderModel
   /** The signatures that wait. Set while the network stands still. */
-  readonly pool?: readonly Sent[]
+  readonly pool?: readonly SentTransaction[]
   /** The signatures that blocks have taken in the last step. */
-  readonly taken: readonly account.Signature[]
+  readonly taken: readonly account.ModelSignature[]
 }
 
-export function recordIn({ poll, state }: World, electorate: Electorate): ElectionRecord {
+export function recordIn({ poll, state }: OrderWorld, electorate: TestElectorate): ElectionRecord {
   return electionRecord(state, poll.uuids[electorate])!
 }
 
-const signaturesIn = (all: readonly Sent[]): readonly account.Signature[] =>
+const signaturesIn = (all: readonly SentTransaction[]): readonly account.ModelSignature[] =>
   all.flatMap(({ signature }) => signature ?? [])
 
 /** Checks a transaction like `checkTransaction`, but without its author's signature. */
-export function isAccepted({ state }: World, { transaction }: Sent): boolean {
+export function isAccepted({ state }: OrderWorld, { transaction }: SentTransaction): boolean {
   const at = { state, find: finderIn(state), time: state.head.time + 1, versionRules: nextRules(state) }
   return checkIn(transaction, { ...at, isPool: true }).ok
 }
 
-function withBlock(world: World, offered: readonly Sent[], time = world.state.head.time + 1): World {
+function withBlock(world: OrderWorld, offered: readonly SentTransaction[], time = world.state.head.time + 1): OrderWorld {
   const inputs = { isVerified: () => true, ballots: world.poll.chain.ballots }
   const candidates = offered.map(({ transaction }) => transaction)
   const { execution, rejected } = buildBlock(world.state, candidates, time, inputs)
@@ -71,7 +71,7 @@ function withBlock(world: World, offered: readonly Sent[], time = world.state.he
 }
 
 /** Adds empty blocks until they change nothing, because a count begins in the block after its cause. */
-function settled(world: World): World {
+function settled(world: OrderWorld): OrderWorld {
   const records = ELECTORATES.map((one) => recordIn(world, one))
   if (records.every(({ phase, course }) => phase !== 'sorting' && course?.heldUntil === undefined))
     return world
@@ -83,20 +83,20 @@ function settled(world: World): World {
  * Gives one act's transactions to the pool. If the network runs, each gets a block of its own. Returns
  * undefined if the pool takes none.
  */
-export function afterSending(before: World, all: readonly Sent[]): World | undefined {
+export function afterSending(before: OrderWorld, all: readonly SentTransaction[]): OrderWorld | undefined {
   const waiting = signaturesIn(before.pool ?? [])
-  const isNew = ({ signature: own }: Sent): boolean =>
+  const isNew = ({ signature: own }: SentTransaction): boolean =>
     !waiting.some((one) => one.id === own?.id && one.signer === own.signer)
   const accepted = all.filter((one) => isNew(one) && isAccepted(before, one))
   if (accepted.length === 0) return undefined
-  const model = account.withPool(before.model, [...waiting, ...signaturesIn(accepted)])
+  const model = account.withMempool(before.model, [...waiting, ...signaturesIn(accepted)])
   const world = { ...before, model, taken: [] }
   if (before.pool !== undefined) return { ...world, pool: [...before.pool, ...accepted] }
-  return settled(accepted.reduce((last: World, one) => withBlock(last, [one]), world))
+  return settled(accepted.reduce((last: OrderWorld, one) => withBlock(last, [one]), world))
 }
 
 /** Returns the time of the next closing or deadline; undefined if there is none. */
-function nextDeadline(world: World): number | undefined {
+function nextDeadline(world: OrderWorld): number | undefined {
   const times = ELECTORATES.flatMap((electorate) => {
     const { phase, draft, course, ending } = recordIn(world, electorate)
     if (phase === 'open') return [course?.closesAt ?? draft.closesAt, course?.heldUntil, ending?.calmAt]
@@ -108,22 +108,22 @@ function nextDeadline(world: World): number | undefined {
 }
 
 /** Adds a block an hour or more later. Of a longer gap, only one hour counts as running time. */
-function afterGap(world: World, time: number, pool: readonly Sent[] = []): World {
+function afterGap(world: OrderWorld, time: number, pool: readonly SentTransaction[] = []): OrderWorld {
   const { model, state } = world
   const waited = hourOf(state.head.time) < account.lastClosingOf(model) ? 0 : model.waited + 1
   const standing = model.standing.filter(({ id, request }) => id === 'strike' || time < request.expiresAt)
   return withBlock({ ...world, model: { ...model, waited, standing } }, pool, time)
 }
 
-export function isBeforeCount(world: World): boolean {
+export function isBeforeCount(world: OrderWorld): boolean {
   return ELECTORATES.some((electorate) => recordIn(world, electorate).phase === 'open')
 }
 
 /** Lets the network run until the next closing or deadline; undefined if there is none. */
-export function afterDeadline(before: World): World | undefined {
+export function afterDeadline(before: OrderWorld): OrderWorld | undefined {
   const deadline = nextDeadline(before)
   if (deadline === undefined) return undefined
-  let world: World = { ...before, taken: [] }
+  let world: OrderWorld = { ...before, taken: [] }
   // After the count, blocks change nothing, so those of half a year are left out.
   while (isBeforeCount(world) && hourOf(world.state.head.time) + 1 < hourOf(deadline))
     world = afterGap(world, world.state.head.time + HOUR_MS)
@@ -134,18 +134,18 @@ export function afterDeadline(before: World): World | undefined {
  * Stops the network; undefined if nothing is ahead. The ledger counts the first heartbeat of a standstill as
  * running time, so none begins in the last heartbeat before the deadline of a closed poll.
  */
-export function stopped(world: World): World | undefined {
+export function stopped(world: OrderWorld): OrderWorld | undefined {
   const hasTime = isBeforeCount(world) && world.model.waited + 1 < RELEASE_HOURS
   return hasTime && nextDeadline(world) !== undefined ? { ...world, pool: [], taken: [] } : undefined
 }
 
 /** Makes the first block after a standstill, an hour after the closing or deadline that it has missed. */
-export function resumed(world: World): World {
+export function resumed(world: OrderWorld): OrderWorld {
   return settled(afterGap({ ...world, taken: [] }, nextDeadline(world)! + HOUR_MS, world.pool))
 }
 
 /** Lets the trustee decrypt all that it may; undefined if there is nothing. */
-export function afterDecryption(world: World): World | undefined {
+export function afterDecryption(world: OrderWorld): OrderWorld | undefined {
   const { poll, state } = world
   const due = ELECTORATES.map((one) => recordIn(world, one)).filter(({ phase }) => phase === 'decrypting')
   if (due.length === 0) return undefined
@@ -161,7 +161,7 @@ export function afterDecryption(world: World): World | undefined {
 }
 
 /** Lets the validators replace a registrar by the next newcomer, and waits until that is in force. */
-export function afterRemoval(before: World, leaving: number): World {
+export function afterRemoval(before: OrderWorld, leaving: number): OrderWorld {
   const { state, model } = before
   const joining = `registrar ${account.FIRST_NEWCOMER + model.removed.length}`
   const changes = [aChange('registrar', { leaving: `registrar ${leaving}`, joining })]

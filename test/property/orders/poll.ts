@@ -21,7 +21,7 @@ export const LATER_HOUR = 4
 export const RELEASE_HOURS = 2
 
 export const ELECTORATES = ['Harbour', 'Hill'] as const
-export type Electorate = (typeof ELECTORATES)[number]
+export type TestElectorate = (typeof ELECTORATES)[number]
 export const TRUSTEE = 'validator 1'
 
 /** The test voters whose codes are on Harbour's roll. Hill has a roll of its own with the same numbers. */
@@ -35,8 +35,8 @@ export const BALLOTS = {
   'Cy votes': { person: 'Cy', electorate: 'Hill', code: 0, isYes: true },
   'Di votes': { person: 'Di', electorate: 'Hill', code: 1, isYes: false },
 } as const
-export type BallotName = keyof typeof BALLOTS
-export const FIRST_BALLOTS: readonly BallotName[] = ['Ann votes', 'Cy votes', 'Di votes']
+export type TestBallotName = keyof typeof BALLOTS
+export const FIRST_BALLOTS: readonly TestBallotName[] = ['Ann votes', 'Cy votes', 'Di votes']
 
 /**
  * A `plain` draft is counted at its closing. A `careful` one waits for a release, needs two ballots in each
@@ -44,13 +44,13 @@ export const FIRST_BALLOTS: readonly BallotName[] = ['Ann votes', 'Cy votes', 'D
  */
 export type DraftKind = 'plain' | 'careful'
 
-export interface Poll {
+export interface OrderPoll {
   readonly version: number
   readonly draft: DraftKind
-  readonly uuids: Readonly<Record<Electorate, string>>
+  readonly uuids: Readonly<Record<TestElectorate, string>>
   readonly start: State
   readonly chain: b.TestChain
-  readonly ballots: Readonly<Record<BallotName, Transaction>>
+  readonly ballots: Readonly<Record<TestBallotName, Transaction>>
   /** The trustee's decryptions so far, by election and tally. */
   readonly decryptions: Map<string, Transaction>
 }
@@ -65,7 +65,7 @@ function provisionsOf(version: number, draft: DraftKind): Provisions {
   }
 }
 
-export function anOpenPoll(version: number, draft: DraftKind): Poll {
+export function anOpenPoll(version: number, draft: DraftKind): OrderPoll {
   // A heartbeat and a round's timeout make an hour, and a second for the blocks that acts take.
   const chain = b.aChain(
     b.aGenesis({ protocolVersion: version, noticeBlocks: 2, heartbeatMs: HOUR_MS - 2000 }),
@@ -86,11 +86,11 @@ export function anOpenPoll(version: number, draft: DraftKind): Poll {
   const [Harbour, Hill] = frozenPoll(chain, drafts, [2, 3, 4, 5, 6]) as [string, string]
   const uuids = { Harbour, Hill }
   b.extend(chain, [], atHour(1))
-  const ballots = {} as Record<BallotName, Transaction>
+  const ballots = {} as Record<TestBallotName, Transaction>
   for (const [name, { electorate, code, isYes }] of Object.entries(BALLOTS)) {
     const ballot = b.aBallot(b.beleniosOf(chain, uuids[electorate]), code, [isYes ? [1, 0] : [0, 1]], name)
     chain.ballots.set(toHex(ballotId(ballot)), ballot)
-    ballots[name as BallotName] = b.cast(ballot)
+    ballots[name as TestBallotName] = b.cast(ballot)
   }
   b.extend(
     chain,

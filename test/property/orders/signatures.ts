@@ -15,9 +15,9 @@ import {
 } from '../../../core/ledger/index.ts'
 import { credentialOf } from '../../support/ledger/changes.ts'
 import { keyOf, strikeStepOf } from '../../support/ledger/ledger-builders.ts'
-import { FIRST_NEWCOMER, type Signature, type Subject } from './model.ts'
-import { recordIn, type Sent, type World } from './network.ts'
-import { atHour, CLOSING_HOUR, CODES, ELECTORATES, type Electorate, LATER_HOUR } from './poll.ts'
+import { FIRST_NEWCOMER, type ModelSignature, type ModelSubject } from './model.ts'
+import { recordIn, type SentTransaction, type OrderWorld } from './network.ts'
+import { atHour, CLOSING_HOUR, CODES, ELECTORATES, type TestElectorate, LATER_HOUR } from './poll.ts'
 
 const DAY_MS = 86_400_000
 const [ANN, SPARE] = [credentialOf(CODES.ann), credentialOf(CODES.spare)]
@@ -33,7 +33,7 @@ function paperTotals(ballots: number): PaperTotals {
 }
 
 /** Returns the act of a subject in one electorate; undefined if the subject does not name that electorate. */
-function actOf(world: World, subject: Subject, signer: number, electorate: Electorate): Act | undefined {
+function actOf(world: OrderWorld, subject: ModelSubject, signer: number, electorate: TestElectorate): Act | undefined {
   const record = recordIn(world, electorate)
   const inHarbour = (act: Act): Act | undefined => (electorate === 'Harbour' ? act : undefined)
   switch (subject) {
@@ -67,14 +67,14 @@ function actOf(world: World, subject: Subject, signer: number, electorate: Elect
   }
 }
 
-function termsAt({ state: { head } }: World): Omit<Request, 'parts'> {
+function termsAt({ state: { head } }: OrderWorld): Omit<Request, 'parts'> {
   return { reason: 'The board has decided so', expiresAt: head.time - (head.time % DAY_MS) + 3 * DAY_MS }
 }
 
 /**
  * Signs a subject as the office does: for the present figures, and under a request that waits, if any does.
  */
-export function signing(world: World, subject: Subject, signer: number): readonly Sent[] {
+export function signing(world: OrderWorld, subject: ModelSubject, signer: number): readonly SentTransaction[] {
   const parts = ELECTORATES.flatMap((electorate) => {
     const act = actOf(world, subject, signer, electorate)
     return act === undefined ? [] : [{ uuid: world.poll.uuids[electorate], act }]
@@ -96,7 +96,7 @@ export function signing(world: World, subject: Subject, signer: number): readonl
   })
 }
 
-export function retracting(world: World, signed: Signature): readonly Sent[] {
+export function retracting(world: OrderWorld, signed: ModelSignature): readonly SentTransaction[] {
   const { subject, signer, id } = signed
   // The retraction of a strike names the signer's present step.
   const { request } = id === 'strike' ? signing(world, subject, signer)[0]!.signature! : signed
@@ -104,7 +104,7 @@ export function retracting(world: World, signed: Signature): readonly Sent[] {
 }
 
 /** Returns a registrar's signature under totals that differ from those of `signing`. */
-export function correcting(world: World, signer: number): readonly Sent[] {
+export function correcting(world: OrderWorld, signer: number): readonly SentTransaction[] {
   const act = { kind: 'totals', totals: paperTotals(2) } as const
   return Object.values(world.poll.uuids).flatMap((uuid) => {
     const request = { ...termsAt(world), parts: [{ uuid, act }] }
@@ -112,7 +112,7 @@ export function correcting(world: World, signer: number): readonly Sent[] {
   })
 }
 
-function sent(world: World, signed: Signature): readonly Sent[] {
+function sent(world: OrderWorld, signed: ModelSignature): readonly SentTransaction[] {
   const { signer, request, isRetraction } = signed
   const transaction: Transaction | undefined =
     world.poll.version < 5
@@ -122,7 +122,7 @@ function sent(world: World, signed: Signature): readonly Sent[] {
 }
 
 /** Version 4 has no release, declaration or succession, and retracts only changes of plans. */
-function olderForm(world: World, { signer, request, isRetraction }: Signature): Transaction | undefined {
+function olderForm(world: OrderWorld, { signer, request, isRetraction }: ModelSignature): Transaction | undefined {
   const { parts, ...terms } = request
   const { uuid, act } = parts[0]!
   const common = { uuid, registrar: registrarKey(signer), signature }

@@ -2,12 +2,12 @@
 import { addFigures, recordFigures } from '../../../client/records/figures.ts'
 import { decide } from '../../../client/verdict/index.ts'
 import { type ElectionRecord, statusOf } from '../../../core/ledger/index.ts'
-import type { World } from './network.ts'
+import type { OrderWorld } from './network.ts'
 import { recordIn } from './network.ts'
-import { ELECTORATES, type Electorate } from './poll.ts'
+import { ELECTORATES, type TestElectorate } from './poll.ts'
 
 export interface PartView {
-  readonly electorate: Electorate
+  readonly electorate: TestElectorate
   readonly status: string
   readonly voted: number
   /** Whether the trustee may decrypt, or has done so. */
@@ -19,13 +19,13 @@ export interface PartView {
   readonly facts: readonly string[]
 }
 
-export interface View {
+export interface PublicView {
   readonly parts: readonly PartView[]
   /** Undefined if the client gives none. */
   readonly verdict: 'carried' | 'failed' | undefined
 }
 
-function partView(record: ElectionRecord, electorate: Electorate): PartView {
+function partView(record: ElectionRecord, electorate: TestElectorate): PartView {
   const { phase, course, ending, changes, paper, safeguards, requests, result } = record
   const made = {
     cancellation: course?.cancelledAt,
@@ -48,7 +48,7 @@ function partView(record: ElectionRecord, electorate: Electorate): PartView {
   }
 }
 
-export function viewOf(world: World): View {
+export function viewOf(world: OrderWorld): PublicView {
   const records = ELECTORATES.map((electorate) => recordIn(world, electorate))
   const figures = records.some(({ result }) => result) ? addFigures(records.map(recordFigures)) : undefined
   const verdict = figures && decide(figures).questions[0]!.verdict

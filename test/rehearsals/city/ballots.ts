@@ -23,7 +23,7 @@ import { numbersText } from '../../../core/election/numbers/verify.ts'
 import { encodeTransaction } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { systemRandom } from '../../../node/random.ts'
-import { cast, type Daemons } from '../../bench/daemons.ts'
+import { cast, type BenchDaemons } from '../../bench/daemons.ts'
 
 /** Number of ballots whose points share one inversion. */
 const BATCH = 200
@@ -83,7 +83,7 @@ export async function ballotsWithPoints(
 }
 
 /** Casts each wave when the last one is final. A fixed rate would overload the daemons on a slow machine. */
-export async function castInWaves(daemons: Daemons, all: readonly OfferedTransaction[]): Promise<void> {
+export async function castInWaves(daemons: BenchDaemons, all: readonly OfferedTransaction[]): Promise<void> {
   for (let from = 0, size = WAVE.least; from < all.length; ) {
     const ballots = all.slice(from, from + size)
     const began = performance.now()

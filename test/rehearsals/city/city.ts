@@ -15,16 +15,16 @@ import { electionOf, resultOf } from '../../../core/ledger/index.ts'
 import { MAX_BLOCK_MIXED } from '../../../core/ledger/limits.ts'
 import { hashNatively } from '../../../node/native-hasher.ts'
 import { type BareSteps, bareMixingSeconds, measureBareSteps } from '../../bench/bare-mixing.ts'
-import { type Daemons, withDaemons } from '../../bench/daemons.ts'
+import { type BenchDaemons, withDaemons } from '../../bench/daemons.ts'
 import { fillingCredentials, withNetwork } from '../../bench/made-network.ts'
 import { measured } from '../../bench/measured.ts'
 import { beleniosTool } from '../../support/programs/belenios-tool.ts'
-import { Checks } from '../newspaper.ts'
+import { NewspaperChecks } from '../newspaper.ts'
 import { castInWaves, rankedBallots } from './ballots.ts'
-import { type Count, closeAndCount, type Kill } from './count.ts'
-import { Meter, type Step, stepsText, together, told } from './meter.ts'
+import { type CityCount, closeAndCount, type TrusteeKill } from './count.ts'
+import { ProcessMeter, type MeteredStep, stepsText, together, told } from './meter.ts'
 import { networkOptions, openElection } from './office.ts'
-import { inventedRankings, type Rankings, rankingsIn, ranksOf } from './rankings.ts'
+import { inventedRankings, type CityRankings, rankingsIn, ranksOf } from './rankings.ts'
 import { audit, countRounds, verifyOfficially } from './recount.ts'
 import { openReferendum } from './referendum.ts'
 
@@ -34,7 +34,7 @@ export interface CityOptions {
   readonly rankings?: string | undefined
   readonly ballots?: number | undefined
   readonly roll?: number | undefined
-  readonly kill?: Kill['when'] | undefined
+  readonly kill?: TrusteeKill['when'] | undefined
   readonly 'stay-dead'?: boolean
   readonly meanwhile?: boolean
   readonly 'no-tool'?: boolean
@@ -43,13 +43,13 @@ export interface CityOptions {
 
 interface Scene {
   readonly options: CityOptions
-  readonly rankings: Rankings
+  readonly rankings: CityRankings
   readonly credentials: readonly Uint8Array[]
   readonly bare: BareSteps
   /** What the scenario prints at its end. */
-  readonly steps: Step[]
+  readonly steps: MeteredStep[]
   readonly facts: (readonly [string, string | number])[]
-  readonly checks: Checks
+  readonly checks: NewspaperChecks
 }
 
 /** Maximum number of ballots with which the bare steps are measured. */
@@ -64,7 +64,7 @@ export async function city(options: CityOptions): Promise<void> {
   const { length } = rankings.orders
   const credentials = fillingCredentials(options.roll ?? length)
   const bare = measureBareSteps(Math.min(length, BARE_BALLOTS_MAX))
-  const scene: Scene = { options, rankings, credentials, bare, steps: [], facts: [], checks: new Checks() }
+  const scene: Scene = { options, rankings, credentials, bare, steps: [], facts: [], checks: new NewspaperChecks() }
   const { steps, facts, checks } = scene
   await withNetwork({ validators, protocolVersion: 4, logLevel: 'info' }, async (network) => {
     const archive = await withDaemons(network, (daemons) => hold(daemons, scene)).finally(async () => {
@@ -83,7 +83,7 @@ export async function city(options: CityOptions): Promise<void> {
   checks.print('A city ranks its candidates', [['voters', credentials.length], ['ballots', length], ...facts])
 }
 
-function problemOf(options: CityOptions, { candidates, orders: { length } }: Rankings): string | undefined {
+function problemOf(options: CityOptions, { candidates, orders: { length } }: CityRankings): string | undefined {
   const { roll = length, kill, validators } = options
   if (length < MIN_EARLY_VOTERS) return `${length} ballots are too few; give at least ${MIN_EARLY_VOTERS}`
   if (roll < length) return `a roll of ${roll} is too short for ${length} ballots`
@@ -95,12 +95,12 @@ function problemOf(options: CityOptions, { candidates, orders: { length } }: Ran
 }
 
 /** Holds the election, and returns the path of its archive. */
-async function hold(daemons: Daemons, scene: Scene): Promise<string> {
+async function hold(daemons: BenchDaemons, scene: Scene): Promise<string> {
   const { options, rankings, bare, facts, checks } = scene
   const referendum = options.meanwhile ? await openReferendum(daemons, checks) : undefined
   const uuid = await vote(daemons, scene)
   const stops: (() => Promise<void>)[] = []
-  const kill: Kill | undefined = options.kill && {
+  const kill: TrusteeKill | undefined = options.kill && {
     when: options.kill,
     staysDead: options['stay-dead'] === true,
     shuffleSeconds: bare.shuffle * rankings.orders.length,
@@ -118,12 +118,12 @@ async function hold(daemons: Daemons, scene: Scene): Promise<string> {
 }
 
 /** Opens the election and casts all ballots. Returns its uuid. */
-async function vote(daemons: Daemons, { rankings, credentials, steps }: Scene): Promise<string> {
+async function vote(daemons: BenchDaemons, { rankings, credentials, steps }: Scene): Promise<string> {
   const { candidates: answers } = rankings
   const settings = { answers: answers.length }
   const extra = methodExtra({ method: 'instant-runoff', settings, grades: [], isBlankAllowed: true })
   const question = { type: 'NonHomomorphic', question: 'Who shall be mayor?', answers, extra } as const
-  const meter = new Meter(daemons.pids)
+  const meter = new ProcessMeter(daemons.pids)
   await meter.enter('making the key, and taking the roll')
   const { record, roll } = await openElection(daemons, [question], () => credentials)
   await meter.enter('waiting while the ballots are made')
@@ -135,7 +135,7 @@ async function vote(daemons: Daemons, { rankings, credentials, steps }: Scene): 
 }
 
 /** Compares the count's result with the cast rankings, and its time with the bare arithmetic. */
-function judge(count: Count, { options, rankings, bare, steps, facts, checks }: Scene): void {
+function judge(count: CityCount, { options, rankings, bare, steps, facts, checks }: Scene): void {
   const { record, hasKilled } = count
   const hashOf = (rows: readonly unknown[] = []): string => sha256Hex(utf8(rows.map(String).sort().join(' ')))
   checks.equal(
@@ -172,10 +172,10 @@ function judge(count: Count, { options, rankings, bare, steps, facts, checks }: 
   )
 }
 
-async function exportArchive(daemons: Daemons, uuid: string, { steps, facts }: Scene): Promise<string> {
+async function exportArchive(daemons: BenchDaemons, uuid: string, { steps, facts }: Scene): Promise<string> {
   const archive = join(daemons.network.directory, 'archive', `${uuid}.bel`)
   await mkdir(dirname(archive))
-  const meter = new Meter(daemons.pids)
+  const meter = new ProcessMeter(daemons.pids)
   await meter.enter('serving the archive')
   const command = ['export', uuid, '--out', archive, ...networkOptions(daemons)]
   const { answer, ...used } = await measured<{ readonly bytes: number }>(command)

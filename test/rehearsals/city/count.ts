@@ -2,14 +2,14 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { startDaemons } from '../../../apps/cli/daemons.ts'
 import { type ElectionRecord, placeOfOwner } from '../../../core/ledger/index.ts'
-import { type Daemons, PSEPHOS } from '../../bench/daemons.ts'
+import { type BenchDaemons, PSEPHOS } from '../../bench/daemons.ts'
 import { say } from '../steps.ts'
-import { Meter, type Step } from './meter.ts'
+import { ProcessMeter, type MeteredStep } from './meter.ts'
 import { request, TIMEOUT_S } from './office.ts'
 
 export const KILLS = ['making', 'sending'] as const
 
-export interface Kill {
+export interface TrusteeKill {
   readonly when: (typeof KILLS)[number]
   readonly staysDead: boolean
   /** The bare time of one shuffle. */
@@ -18,9 +18,9 @@ export interface Kill {
   readonly onRestart: (stop: () => Promise<void>) => void
 }
 
-export interface Count {
+export interface CityCount {
   readonly record: ElectionRecord
-  readonly steps: readonly Step[]
+  readonly steps: readonly MeteredStep[]
   readonly hasKilled: boolean
   /** The daemons that run at the end. */
   readonly pids: readonly number[]
@@ -29,8 +29,8 @@ export interface Count {
 /** How long to wait between two reads of the record. Each read costs the daemons some time. */
 const LOOK_MS = { usual: 500, beforeKill: 100 }
 
-export async function closeAndCount(daemons: Daemons, uuid: string, kill?: Kill): Promise<Count> {
-  const meter = new Meter(daemons.pids)
+export async function closeAndCount(daemons: BenchDaemons, uuid: string, kill?: TrusteeKill): Promise<CityCount> {
+  const meter = new ProcessMeter(daemons.pids)
   await request(daemons, uuid, 'close')
   let hasKilled = false
   for (;;) {
@@ -59,17 +59,17 @@ function stepOf({ phase, mixing, review }: ElectionRecord): string {
   return `${waiting ? 'verifying' : arriving ? 'sending' : 'making'} ${shuffle}`
 }
 
-function isDue({ when, shuffleSeconds }: Kill, record: ElectionRecord, seconds: number): boolean {
+function isDue({ when, shuffleSeconds }: TrusteeKill, record: ElectionRecord, seconds: number): boolean {
   if (!stepOf(record).startsWith(`${when} shuffle`)) return false
   // The first turn also includes the trustee's check of the board.
   return when === 'sending' || (record.mixing!.shuffles.length > 0 && seconds > shuffleSeconds / 2)
 }
 
 async function killDaemon(
-  { pids, network }: Daemons,
+  { pids, network }: BenchDaemons,
   place: number,
-  kill: Kill,
-  meter: Meter,
+  kill: TrusteeKill,
+  meter: ProcessMeter,
 ): Promise<void> {
   const [pid, node] = [pids[place]!, network.nodes[place]!]
   meter.forget(pid)

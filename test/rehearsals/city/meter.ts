@@ -3,7 +3,7 @@ import { table } from '../../../apps/office/text.ts'
 import { cpuMsOf, residentMemory } from '../../bench/daemons.ts'
 import { say } from '../steps.ts'
 
-export interface Step {
+export interface MeteredStep {
   readonly name: string
   readonly seconds: number
   /** Of all processes together. */
@@ -16,8 +16,8 @@ export interface Step {
 
 const SAMPLE_MS = 250
 
-export class Meter {
-  readonly #steps: Step[] = []
+export class ProcessMeter {
+  readonly #steps: MeteredStep[] = []
   /** Each process' totals at the last sample. */
   readonly #totals = new Map<number, { cpuMs: number; peak: number }>()
   // `enter` reports a process that has ended.
@@ -50,7 +50,7 @@ export class Meter {
     return (performance.now() - began) / 1000
   }
 
-  async stop(): Promise<readonly Step[]> {
+  async stop(): Promise<readonly MeteredStep[]> {
     clearInterval(this.#timer)
     await this.#sample()
     this.#endStep()
@@ -83,13 +83,13 @@ export class Meter {
 }
 
 /** Prints a step that has ended, and returns it. */
-export function told<T extends Step>(step: T): T {
+export function told<T extends MeteredStep>(step: T): T {
   const [name, seconds, cpu, peak, own] = cellsOf(step)
   say(`${name}: ${seconds} s, ${cpu} s of a core, ${peak} MB${own && ` (${own} without files)`}`)
   return step
 }
 
-export function together(name: string, steps: readonly Step[]): Step {
+export function together(name: string, steps: readonly MeteredStep[]): MeteredStep {
   const sum = (of: 'seconds' | 'cpuMs'): number => steps.reduce((all, step) => all + step[of], 0)
   return {
     name,
@@ -100,10 +100,10 @@ export function together(name: string, steps: readonly Step[]): Step {
   }
 }
 
-export function stepsText(steps: readonly Step[]): string {
+export function stepsText(steps: readonly MeteredStep[]): string {
   return table([['step', 'seconds', 'of a core', 'peak MB', 'without files'], ...steps.map(cellsOf)])
 }
 
-function cellsOf({ name, seconds, cpuMs, peak, own }: Step): readonly string[] {
+function cellsOf({ name, seconds, cpuMs, peak, own }: MeteredStep): readonly string[] {
   return [name, seconds.toFixed(1), (cpuMs / 1000).toFixed(1), peak.toFixed(0), own?.toFixed(0) ?? '']
 }

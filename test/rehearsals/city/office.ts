@@ -6,7 +6,7 @@ import { send, sendAndWait } from '../../../apps/office/transact.ts'
 import { type AnyQuestion, publicCredentialsJson } from '../../../core/election/index.ts'
 import { MIN_EARLY_VOTERS } from '../../../core/election/rules/limits.ts'
 import { type AccompaniedDraft, draftBody, type ElectionRecord } from '../../../core/ledger/index.ts'
-import { type Daemons, draftFor } from '../../bench/daemons.ts'
+import { type BenchDaemons, draftFor } from '../../bench/daemons.ts'
 import { type Measured, measured } from '../../bench/measured.ts'
 import { keyOf, privateKeyOf, signed } from '../../support/basics/parties.ts'
 import { aRequest } from '../../support/ledger/changes.ts'
@@ -19,7 +19,7 @@ const REGISTRAR = 'registrar 1'
 
 /** Drafts an election, publishes its roll with the command, and opens it. */
 export async function openElection(
-  daemons: Daemons,
+  daemons: BenchDaemons,
   questions: readonly AnyQuestion[],
   credentialsOf: (uuid: string) => readonly Uint8Array[],
 ): Promise<{ readonly record: ElectionRecord; readonly roll: Measured }> {
@@ -38,7 +38,7 @@ export async function openElection(
   return { record: await reached(daemons, uuid, 'open'), roll }
 }
 
-export async function sendDraft(daemons: Daemons, draft: AccompaniedDraft): Promise<void> {
+export async function sendDraft(daemons: BenchDaemons, draft: AccompaniedDraft): Promise<void> {
   const drafted = signed(
     daemons.trust.networkId,
     draftBody(draft, keyOf('administrator 1')),
@@ -49,7 +49,7 @@ export async function sendDraft(daemons: Daemons, draft: AccompaniedDraft): Prom
 
 /** Publishes and signs a roll with the command. */
 export async function publishRoll(
-  daemons: Daemons,
+  daemons: BenchDaemons,
   uuid: string,
   credentials: readonly Uint8Array[],
 ): Promise<Measured> {
@@ -61,20 +61,20 @@ export async function publishRoll(
   return measured(['roll', 'publish', uuid, list, '--key', key, ...networkOptions(daemons)])
 }
 
-export function request(daemons: Daemons, uuid: string, kind: 'open' | 'close'): Promise<void> {
+export function request(daemons: BenchDaemons, uuid: string, kind: 'open' | 'close'): Promise<void> {
   const request = aRequest({ kind }, { expiresAt: Date.now() + DAY_MS })
   const body = { kind: 'change', uuid, registrar: keyOf(REGISTRAR), request, isRetraction: false } as const
   return send(daemons, [signed(daemons.trust.networkId, body, REGISTRAR)])
 }
 
 export async function reached(
-  { client }: Daemons,
+  { client }: BenchDaemons,
   uuid: string,
   phase: ElectionRecord['phase'],
 ): Promise<ElectionRecord> {
   return (await client.waitFor(uuid, (record) => record.phase === phase, 1000 * TIMEOUT_S)).record
 }
 
-export function networkOptions({ network: { genesisPath, nodes } }: Daemons): readonly string[] {
+export function networkOptions({ network: { genesisPath, nodes } }: BenchDaemons): readonly string[] {
   return ['--genesis', genesisPath, '--peer', ...nodes.map(({ address }) => address)]
 }

@@ -1,20 +1,20 @@
 /** Reads or invents the rankings of a city, and counts them without the product's counting methods. */
 import { readFileSync } from 'node:fs'
 import { ofFile } from '../../../apps/office/error.ts'
-import { prepared } from '../../../apps/office/reading/ballots/known.ts'
+import { prepareKnownBallots } from '../../../apps/office/reading/ballots/known.ts'
 import { readRankings } from '../../../apps/office/reading/ballots/read.ts'
 import { preferencesOf } from '../../../core/election/counting/index.ts'
 import { seededRandom } from '../../support/basics/parties.ts'
 import { say } from '../steps.ts'
 
-export interface Rankings {
+export interface CityRankings {
   readonly candidates: readonly string[]
   /** For each voter, the indexes of the ranked candidates, best first. */
   readonly orders: readonly (readonly number[])[]
 }
 
 /** Each candidate's votes in one round; null for a candidate who is out. */
-export type Votes = readonly (number | null)[]
+export type RunoffVotes = readonly (number | null)[]
 
 /** Minneapolis passes over an overvote and over one empty place. */
 const RULES = { method: 'instant-runoff', mistakes: 'skip-all', skipAtMost: 1 } as const
@@ -25,9 +25,9 @@ const MINNEAPOLIS = { ballots: 105_928, candidates: 18, places: 3 }
  * Reads any file that `psephos count` reads. A spoiled ballot becomes a blank one, because a device cannot
  * cast it. With `count`, ballots are left out or repeated evenly.
  */
-export function rankingsIn(path: string, count?: number): Rankings {
+export function rankingsIn(path: string, count?: number): CityRankings {
   const read = ofFile(path, readRankings(readFileSync(path), RULES))
-  const { answers, ballots, spoiled, account, warnings } = prepared(read, { ...RULES, answers: read.answers })
+  const { answers, ballots, spoiled, account, warnings } = prepareKnownBallots(read, { ...RULES, answers: read.answers })
   for (const line of [...account, ...warnings]) say(line)
   const all = [
     ...ballots.map((ballot) => preferencesOf(ballot, RULES.mistakes, read.withdrawn) ?? []),
@@ -41,7 +41,7 @@ export function rankingsIn(path: string, count?: number): Rankings {
 }
 
 /** Invents the same rankings in every run. A few candidates get most of the votes. */
-export function inventedRankings(count: number = MINNEAPOLIS.ballots): Rankings {
+export function inventedRankings(count: number = MINNEAPOLIS.ballots): CityRankings {
   const random = seededRandom('city')
   const candidateOf = (byte: number): number => Math.floor(MINNEAPOLIS.candidates ** (byte / 255)) - 1
   return {
@@ -51,14 +51,14 @@ export function inventedRankings(count: number = MINNEAPOLIS.ballots): Rankings 
 }
 
 /** Returns what each voter encrypts: a rank for each candidate, or 0. */
-export function ranksOf({ candidates, orders }: Rankings): readonly (readonly number[])[] {
+export function ranksOf({ candidates, orders }: CityRankings): readonly (readonly number[])[] {
   return orders.map((order) => candidates.map((_, candidate) => order.indexOf(candidate) + 1))
 }
 
 /** Counts an instant runoff. Of tied candidates, the last one drops out. */
-export function plainRounds({ candidates, orders }: Rankings): readonly Votes[] {
+export function plainRounds({ candidates, orders }: CityRankings): readonly RunoffVotes[] {
   const running = new Set(orders.flat())
-  const rounds: Votes[] = []
+  const rounds: RunoffVotes[] = []
   while (running.size > 0) {
     const firsts = orders.flatMap((order) => order.find((one) => running.has(one)) ?? [])
     const votes = candidates.map((_, one) =>

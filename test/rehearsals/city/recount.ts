@@ -6,23 +6,23 @@ import type { AuditSummary } from '../../../apps/office/reading/archives/timed-a
 import { table } from '../../../apps/office/text.ts'
 import { measured } from '../../bench/measured.ts'
 import { beleniosTool } from '../../support/programs/belenios-tool.ts'
-import type { Checks } from '../newspaper.ts'
-import { Meter, type Step, told } from './meter.ts'
-import { plainRounds, type Rankings, type Votes } from './rankings.ts'
+import type { NewspaperChecks } from '../newspaper.ts'
+import { ProcessMeter, type MeteredStep, told } from './meter.ts'
+import { plainRounds, type CityRankings, type RunoffVotes } from './rankings.ts'
 
 interface Runoff {
   readonly winners: readonly string[]
-  readonly rounds: readonly { readonly votes: Votes }[]
+  readonly rounds: readonly { readonly votes: RunoffVotes }[]
 }
 
-export async function audit(archive: string, { orders }: Rankings, checks: Checks): Promise<Step> {
+export async function audit(archive: string, { orders }: CityRankings, checks: NewspaperChecks): Promise<MeteredStep> {
   const { answer, ...used } = await measured<AuditSummary>(['audit', archive])
   checks.equal('the audit accepts every ballot', [answer.ok, answer.ballots], [true, orders.length])
   return told({ name: 'psephos audit', ...used })
 }
 
 /** Counts the archive, prints the rounds, and compares them with a plain count. */
-export async function countRounds(archive: string, rankings: Rankings, checks: Checks): Promise<Step> {
+export async function countRounds(archive: string, rankings: CityRankings, checks: NewspaperChecks): Promise<MeteredStep> {
   const { answer, ...used } = await measured<Runoff>(['count', archive])
   const rounds = answer.rounds.map(({ votes }) => votes)
   checks.equal('every round equals a plain count of the rankings', rounds, plainRounds(rankings))
@@ -35,8 +35,8 @@ export async function countRounds(archive: string, rankings: Rankings, checks: C
 }
 
 /** Runs the official tool. The archive must be the only one in its directory. */
-export async function verifyOfficially(archive: string, checks: Checks): Promise<Step> {
-  const meter = new Meter()
+export async function verifyOfficially(archive: string, checks: NewspaperChecks): Promise<MeteredStep> {
+  const meter = new ProcessMeter()
   await meter.enter('belenios-tool election verify')
   const running = promisify(execFile)(beleniosTool!, ['election', 'verify'], {
     cwd: dirname(archive),

@@ -3,10 +3,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { createCredential, credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import { MIN_EARLY_VOTERS } from '../../../core/election/rules/limits.ts'
 import { systemRandom } from '../../../node/random.ts'
-import type { Daemons } from '../../bench/daemons.ts'
+import type { BenchDaemons } from '../../bench/daemons.ts'
 import { YES_OR_NO } from '../../bench/made-network.ts'
 import { median } from '../../bench/report.ts'
-import type { Checks } from '../newspaper.ts'
+import type { NewspaperChecks } from '../newspaper.ts'
 import { openElection, reached, request, TIMEOUT_S } from './office.ts'
 
 /** In a long count, these voters vote again. */
@@ -16,7 +16,7 @@ const PAUSE_MS = 1000
 /** Lets one voter after the other vote until `count` ends, and checks the result. Describes their waiting. */
 export type Referendum = (count: Promise<unknown>) => Promise<string>
 
-export async function openReferendum(daemons: Daemons, checks: Checks): Promise<Referendum> {
+export async function openReferendum(daemons: BenchDaemons, checks: NewspaperChecks): Promise<Referendum> {
   const codes = Array.from({ length: VOTERS }, () => createCredential(systemRandom))
   const { record } = await openElection(daemons, YES_OR_NO, (uuid) =>
     codes.map((code) => publicCredential(credentialSecret(uuid, code))),

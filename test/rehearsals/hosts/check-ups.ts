@@ -1,15 +1,15 @@
 /** Runs `psephos doctor` outside the hosts. */
 import { strict as assert } from 'node:assert'
-import { type CommandRun, MAIN, psephos, until } from '../../e2e/processes.ts'
+import { type ProcessRun, MAIN, psephos, until } from '../../e2e/processes.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
 import { say } from '../steps.ts'
-import { type Host, runOn } from './internet.ts'
+import { type NamespaceHost, runOn } from './internet.ts'
 
-const doctor = (...args: readonly string[]): Promise<CommandRun> =>
+const doctor = (...args: readonly string[]): Promise<ProcessRun> =>
   psephos(['doctor', ...args], { program: MAIN })
 
 /** Expects that every check is made and passes. It asks again, because a busy machine makes a node warn. */
-export async function expectClean(host: Host, network: string): Promise<void> {
+export async function expectClean(host: NamespaceHost, network: string): Promise<void> {
   const backup = `${host.home}-backup`
   await runOn(host, 'backup', '--out', backup)
   await until(`the doctor finds nothing at ${host.name}`, async () => {
@@ -27,7 +27,7 @@ export async function expectClean(host: Host, network: string): Promise<void> {
   })
 }
 
-export async function expectFaultsFound({ domain }: Host): Promise<void> {
+export async function expectErrorsFound({ domain }: NamespaceHost): Promise<void> {
   const expect = async (address: string, fault: RegExp): Promise<void> => {
     const { exitCode, stdout } = await doctor(address)
     assert.match(stdout, fault)

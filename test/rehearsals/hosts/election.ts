@@ -3,20 +3,20 @@ import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { letterLink } from '../../../client/index.ts'
-import { type Clerk, PASSPHRASE } from '../../browser/desk/clerk.ts'
+import { type BrowserClerk, PASSPHRASE } from '../../browser/desk/clerk.ts'
 import { until } from '../../e2e/processes.ts'
 import { bringList, makeCodes, printLetters, publish, saved, say, toTasks } from '../steps.ts'
 import { aTelephone, voteByTelephone } from '../voters.ts'
-import type { Host } from './internet.ts'
-import { admit, PATIENCE_MS, type Setup } from './operators.ts'
+import type { NamespaceHost } from './internet.ts'
+import { admit, PATIENCE_MS, type HostsSetup } from './operators.ts'
 
 const ELECTION = { name: 'The old bridge', begins: 1, ends: 3 }
 
 /** The clerk opens the invitation and replies. The validators admit the clerk, who then copies the keys. */
 export async function inviteClerk(
-  clerk: Clerk,
-  validators: readonly Host[],
-  { invitation, network }: Setup,
+  clerk: BrowserClerk,
+  validators: readonly NamespaceHost[],
+  { invitation, network }: HostsSetup,
 ): Promise<void> {
   const { page } = clerk
   await clerk.click('I have an invitation')
@@ -45,12 +45,12 @@ export async function inviteClerk(
   say('the clerk has opened the invitation, and is admitted')
 }
 
-export interface Election {
+export interface HostsElection {
   readonly uuid: string
   readonly codes: readonly string[]
 }
 
-export async function prepareElection(clerk: Clerk, directory: string, voters: number): Promise<Election> {
+export async function prepareElection(clerk: BrowserClerk, directory: string, voters: number): Promise<HostsElection> {
   const list = join(directory, 'voters.csv')
   writeFileSync(list, ['Name', ...Array.from({ length: voters }, (_, i) => `Voter ${i + 1}`)].join('\n'))
   await publish(clerk, ELECTION)
@@ -65,9 +65,9 @@ export async function prepareElection(clerk: Clerk, directory: string, voters: n
 
 /** One voter votes at each host: the first one No, the others Yes. */
 export async function voteAndCount(
-  clerk: Clerk,
-  hosts: readonly Host[],
-  { uuid, codes }: Election,
+  clerk: BrowserClerk,
+  hosts: readonly NamespaceHost[],
+  { uuid, codes }: HostsElection,
 ): Promise<void> {
   const browser = clerk.page.context().browser()!
   const api = `https://${hosts.at(-1)!.domain}/api/elections/${uuid}`

@@ -18,7 +18,7 @@ const AUTHORITY = 'vote.town.example'
 export const ACME_DIRECTORY: string = `https://${AUTHORITY}:14000/dir`
 const LIFETIME_S = 180
 
-export interface Host {
+export interface NamespaceHost {
   readonly name: string
   /** Its public name. All names below it lead to the host, too. */
   readonly domain: string
@@ -27,7 +27,7 @@ export interface Host {
 }
 
 export interface Internet {
-  readonly hosts: readonly Host[]
+  readonly hosts: readonly NamespaceHost[]
   /** The authority's root certificate. Browsers and commands that start from now on trust it. */
   readonly root: string
 }
@@ -56,7 +56,7 @@ export async function buildInternet(directory: string, names: readonly string[])
   return { hosts, root }
 }
 
-function connectHosts(hosts: readonly Host[]): void {
+function connectHosts(hosts: readonly NamespaceHost[]): void {
   const ip = (command: string): unknown => execFileSync('ip', command.split(' '))
   // `ip` keeps the names of namespaces in /run. A private one leaves the machine's own untouched.
   execFileSync('mount', ['-t', 'tmpfs', 'tmpfs', '/run'])
@@ -72,7 +72,7 @@ function connectHosts(hosts: readonly Host[]): void {
   }
 }
 
-function startNameServer(directory: string, records: readonly Pick<Host, 'domain' | 'ip'>[]): void {
+function startNameServer(directory: string, records: readonly Pick<NamespaceHost, 'domain' | 'ip'>[]): void {
   const file = join(directory, 'resolv.conf')
   writeFileSync(file, `nameserver ${BRIDGE}\n`)
   // With systemd-resolved, /etc/resolv.conf is a link into /run, which is empty here.
@@ -95,7 +95,7 @@ function trustRoot(file: string, root: string): void {
 }
 
 /** Runs `psephos` on a host with that host's home, and returns its JSON. Fails if the command does. */
-export async function runOn<T>({ name, home }: Host, ...args: readonly string[]): Promise<T> {
+export async function runOn<T>({ name, home }: NamespaceHost, ...args: readonly string[]): Promise<T> {
   const command = ['netns', 'exec', name, process.execPath, MAIN, ...args, '--home', home, '--json']
   const { stdout } = await promisify(execFile)('ip', command, { timeout: MAX_WAIT_MS })
   return JSON.parse(stdout) as T

@@ -9,16 +9,16 @@ import { startChromium } from '../../browser/chromium.ts'
 import { aClerk, openDesk } from '../../browser/desk/clerk.ts'
 import { nextCertificate } from '../../e2e/served-certificate.ts'
 import { say } from '../steps.ts'
-import { expectClean, expectFaultsFound } from './check-ups.ts'
+import { expectClean, expectErrorsFound } from './check-ups.ts'
 import { inviteClerk, prepareElection, voteAndCount } from './election.ts'
-import { buildInternet, type Host, runOn } from './internet.ts'
+import { buildInternet, type NamespaceHost, runOn } from './internet.ts'
 import { beginAlone, foundTogether, joinLater, PATIENCE_MS } from './operators.ts'
 
 const [directory = '', way] = process.argv.slice(2)
 const { hosts, root } = await buildInternet(directory, ['city', 'university', 'newspaper', 'court'])
 const clerk = await aClerk(await startChromium(), (await openDesk(join(directory, 'desk'))).url, true)
 
-function certificateOf({ domain, ip }: Host, old?: string): Promise<string> {
+function certificateOf({ domain, ip }: NamespaceHost, old?: string): Promise<string> {
   return nextCertificate({ host: ip, port: 443, servername: domain, ca: root }, old, PATIENCE_MS)
 }
 
@@ -35,7 +35,7 @@ async function tell(): Promise<void> {
   const serials = await Promise.all(hosts.map((host) => certificateOf(host)))
   say('each host has a certificate')
   const election = await prepareElection(clerk, directory, hosts.length)
-  await expectFaultsFound(first)
+  await expectErrorsFound(first)
   await voteAndCount(clerk, hosts, election)
   const shown = JSON.stringify(await runOn(first, 'election', 'show', election.uuid))
   for (const { name } of hosts) assert.ok(shown.includes(`"${name}"`), `${name} is a trustee`)

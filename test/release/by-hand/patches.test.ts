@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { ROOT } from '../../../scripts/build/settings.ts'
-import { PATCHES, type Patch } from '../../support/network/patches.ts'
+import { PATCHES, type Libp2pPatch } from '../../support/network/patches.ts'
 
 /** Without its patch, many a test waits for something that never happens. */
 const WAIT_MS = 15_000
@@ -21,7 +21,7 @@ const UNPATCHED: Readonly<Record<string, string>> = {
 }
 
 /** Runs a patch's test with `code` at the start of the patch, and counts the tests that pass and fail. */
-function run({ file, name, test, title }: Patch, code: string): { passes: number; failures: number } {
+function run({ file, name, test, title }: Libp2pPatch, code: string): { passes: number; failures: number } {
   const hook = join(import.meta.dirname, 'without-patch.js')
   const options = ['--require', hook, '--exit', '--bail', '--timeout', `${WAIT_MS}`, '--reporter', 'dot']
   const { stdout, stderr } = spawnSync(

@@ -3,10 +3,10 @@ import { strict as assert } from 'node:assert'
 import { readdirSync } from 'node:fs'
 import { until } from '../../e2e/processes.ts'
 import type { SetHour } from '../../support/basics/shifted-clock.ts'
-import type { Browser } from '../../support/desk/desk.ts'
-import { ANSWERS, addressOf, HOME, type Ids, letterOf, REGISTRAR, START_NOTARY, voting } from './plan.ts'
+import type { DeskBrowser } from '../../support/desk/desk.ts'
+import { ANSWERS, addressOf, HOME, type TownIds, letterOf, REGISTRAR, START_NOTARY, voting } from './plan.ts'
 import { theDesk, theProvider, untilReady } from './prepare.ts'
-import type { Stage } from './stage.ts'
+import type { ReleaseStage } from './stage.ts'
 
 /** The electronic results. Ada voted on paper in one election, and has five votes in another one. */
 const RESULTS = {
@@ -20,8 +20,8 @@ const RESULTS = {
 }
 
 /** Begins at hour 4, with all processes stopped. */
-export async function carryOn(stage: Stage, setHour: SetHour): Promise<void> {
-  const ids = JSON.parse(stage.read('ids.json')) as Ids
+export async function carryOn(stage: ReleaseStage, setHour: SetHour): Promise<void> {
+  const ids = JSON.parse(stage.read('ids.json')) as TownIds
   await readFiles(stage)
   const provider = await theProvider()
   try {
@@ -31,7 +31,7 @@ export async function carryOn(stage: Stage, setHour: SetHour): Promise<void> {
     const browser = await theDesk(stage)
     await openTheDesk(browser, ids)
     for (const [name, [, answers]] of Object.entries(ANSWERS))
-      await stage.run(voting(ids[name as keyof Ids], letterOf(name, 1), answers))
+      await stage.run(voting(ids[name as keyof TownIds], letterOf(name, 1), answers))
     await exchange(stage, ids, setHour)
     setHour(12)
     await count(stage, ids)
@@ -42,7 +42,7 @@ export async function carryOn(stage: Stage, setHour: SetHour): Promise<void> {
   }
 }
 
-async function readFiles(stage: Stage): Promise<void> {
+async function readFiles(stage: ReleaseStage): Promise<void> {
   await stage.run(`db check ${HOME}`)
   await stage.run(`db stat ${HOME}`)
   await stage.run('receipt verify ./ranked.receipt --genesis ./town/genesis.json')
@@ -54,7 +54,7 @@ async function readFiles(stage: Stage): Promise<void> {
 }
 
 /** Checks that the desk still has its keys, draft, list and letters. */
-export async function openTheDesk(browser: Browser, { plain, unpublished }: Ids): Promise<void> {
+export async function openTheDesk(browser: DeskBrowser, { plain, unpublished }: TownIds): Promise<void> {
   for (const [page, text] of [
     ['keys', /You hold this role/],
     [`draft?election=${unpublished}`, /value="unpublished"/],
@@ -65,7 +65,7 @@ export async function openTheDesk(browser: Browser, { plain, unpublished }: Ids)
 }
 
 /** Ends both exchanges, and has Ada and Ben vote with the credentials that come out. */
-async function exchange(stage: Stage, ids: Ids, setHour: SetHour): Promise<void> {
+async function exchange(stage: ReleaseStage, ids: TownIds, setHour: SetHour): Promise<void> {
   const letter = `--letter ./${letterOf('lettersExchange', 1)} --out ./letters-Ben.txt --keep ./kept`
   await stage.run(`credentials exchange ${ids.lettersExchange} ${letter} ${HOME}`)
   const made = await stage.run<{ rolls: { roll: string }[] }>(
@@ -89,9 +89,9 @@ async function exchange(stage: Stage, ids: Ids, setHour: SetHour): Promise<void>
     for (const voter of ['Ada', 'Ben']) await stage.run(voting(ids[name], `${name}-${voter}.txt`, '[[1,0]]'))
 }
 
-async function count(stage: Stage, ids: Ids): Promise<void> {
+async function count(stage: ReleaseStage, ids: TownIds): Promise<void> {
   for (const [name, expected] of Object.entries(RESULTS)) {
-    const uuid = ids[name as keyof Ids]
+    const uuid = ids[name as keyof TownIds]
     await stage.reach(HOME, 'tallied', uuid)
     assert.deepEqual(await stage.outcome(HOME, uuid, name), expected, name)
   }
@@ -101,7 +101,7 @@ async function count(stage: Stage, ids: Ids): Promise<void> {
 }
 
 /** Runs the commands and requests the routes that only read, so that the observer sees their answers. */
-async function askEverything(stage: Stage, ids: Ids): Promise<void> {
+async function askEverything(stage: ReleaseStage, ids: TownIds): Promise<void> {
   for (const line of [
     `election show ${ids.paper}`,
     `records ${ids.paper}`,
@@ -118,7 +118,7 @@ async function askEverything(stage: Stage, ids: Ids): Promise<void> {
   ])
     await stage.run(line)
 
-  await askTheNode(stage)
+  await queryTheNode(stage)
   const [translations = ''] = readdirSync(stage.path('town/node-1/translations'))
   assert.match(
     await stage.get('pages /translations', `${addressOf('pages')}translations/${translations}`),
@@ -138,7 +138,7 @@ async function askEverything(stage: Stage, ids: Ids): Promise<void> {
 }
 
 /** Runs the commands and requests the routes that are about the node and its network. */
-export async function askTheNode(stage: Stage): Promise<void> {
+export async function queryTheNode(stage: ReleaseStage): Promise<void> {
   for (const line of [
     'status',
     'top --once',

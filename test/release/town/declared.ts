@@ -2,7 +2,7 @@
 import { mkdirSync } from 'node:fs'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
 import { HOME, voting } from './plan.ts'
-import type { Stage } from './stage.ts'
+import type { ReleaseStage } from './stage.ts'
 import { ADMINISTRATOR, codeOf, holdMotion, MOTION, SIGNED } from './version-4.ts'
 
 const ONE = { min: 1, max: 1 }
@@ -115,7 +115,7 @@ interface Published {
 }
 
 /** Drafts an election, a poll or a series, publishes its rolls, and waits for its keys. */
-export async function publish(stage: Stage, name: string, draft: object): Promise<Published> {
+export async function publish(stage: ReleaseStage, name: string, draft: object): Promise<Published> {
   stage.write(`${name}.json`, { name, ...TERMS, ...draft })
   const { election, poll, electorates, papers } = await stage.run<{
     election: string
@@ -134,7 +134,7 @@ export async function publish(stage: Stage, name: string, draft: object): Promis
   return { id: poll ?? election, parts }
 }
 
-async function makeRoll(stage: Stage, name: string, id: string, list: string, roll: string): Promise<void> {
+async function makeRoll(stage: ReleaseStage, name: string, id: string, list: string, roll: string): Promise<void> {
   stage.write(`${name}-shown.json`, await stage.run<object>(`election show ${id} ${HOME}`, `new ${name}`))
   const from = `--voters ./${list} --election ${id} --draft ./${name}-shown.json`
   await stage.run(`credentials generate ${from} --out ./${name} --yes`, name)
@@ -143,7 +143,7 @@ async function makeRoll(stage: Stage, name: string, id: string, list: string, ro
 }
 
 /** Goes from hour 0 to hour 4, and writes each declaration in each language into `declarations/`. */
-export async function declareEachShape(stage: Stage, setHour: SetHour): Promise<Record<string, string>> {
+export async function declareEachShape(stage: ReleaseStage, setHour: SetHour): Promise<Record<string, string>> {
   const all = await Promise.all(
     Object.entries(SHAPES).map(async ([name, shape]) => {
       return { name, ...shape, ...(await publish(stage, name, shape.draft)) }

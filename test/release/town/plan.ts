@@ -67,7 +67,7 @@ export const ANSWERS = {
 } as const
 
 /** The content of `ids.json`: ids of the elections, of the two exchanges, and of a poll. */
-export type Ids = Readonly<
+export type TownIds = Readonly<
   Record<
     | keyof typeof ANSWERS
     | 'past'

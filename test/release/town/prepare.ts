@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync } from 'node:fs'
 import { psephos, until } from '../../e2e/processes.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
-import { aBrowser, type Browser } from '../../support/desk/desk.ts'
+import { aBrowser, type DeskBrowser } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import {
@@ -19,7 +19,7 @@ import {
   addressOf,
   DRAFTS,
   HOME,
-  type Ids,
+  type TownIds,
   letterOf,
   PASSPHRASE,
   PORTS,
@@ -28,7 +28,7 @@ import {
   VOTERS,
   voting,
 } from './plan.ts'
-import type { Drafted, Stage } from './stage.ts'
+import type { DraftedIds, ReleaseStage } from './stage.ts'
 
 /** Starts the identity provider of the town. */
 export function theProvider(): Promise<IdentityProvider> {
@@ -37,14 +37,14 @@ export function theProvider(): Promise<IdentityProvider> {
 }
 
 /** Starts a clerk's desk, and opens it. */
-export async function theDesk(stage: Stage, folder = 'desk'): Promise<Browser> {
+export async function theDesk(stage: ReleaseStage, folder = 'desk'): Promise<DeskBrowser> {
   return aBrowser(JSON.parse((await stage.start(`desk ./${folder}`)).ready).url)
 }
 
 /** Leaves the town's processes running. */
-export async function prepare(stage: Stage, setHour: SetHour): Promise<void> {
+export async function prepare(stage: ReleaseStage, setHour: SetHour): Promise<void> {
   const { network, notary } = await found(stage)
-  const ids = { ...(await draftAll(stage, notary)), ...(await workAtTheDesk(stage, network)) } as Ids
+  const ids = { ...(await draftAll(stage, notary)), ...(await workAtTheDesk(stage, network)) } as TownIds
   stage.write('ids.json', ids)
   const rolls = ['past', 'weighted', 'lists', 'ranked', 'paper', 'lettersExchange'] as const
   const publishing = rolls.map(async (name) => {
@@ -62,7 +62,7 @@ export async function prepare(stage: Stage, setHour: SetHour): Promise<void> {
   await stage.run(voting(ids.past, letterOf('past', 0), '[[1,0]]'))
   for (const [name, [answers]] of Object.entries(ANSWERS))
     await stage.run(
-      `${voting(ids[name as keyof Ids], letterOf(name, 0), answers)} --receipt ./${name}.receipt`,
+      `${voting(ids[name as keyof TownIds], letterOf(name, 0), answers)} --receipt ./${name}.receipt`,
       'receipt',
     )
   const letter = `--letter ./${letterOf('lettersExchange', 0)} --out ./letters-Ada.txt --keep ./kept`
@@ -78,7 +78,7 @@ export async function prepare(stage: Stage, setHour: SetHour): Promise<void> {
   await stage.run('enrolment export --config ./enrolment.yaml --out ./desk.evidence')
 }
 
-async function found(stage: Stage): Promise<{ readonly network: string; readonly notary: object }> {
+async function found(stage: ReleaseStage): Promise<{ readonly network: string; readonly notary: object }> {
   const options = `--validators 1 --protocol 3 --base-port ${PORTS.node}`
   const { network } = await stage.run<{ network: string }>(`testnet ./town ${options}`)
   const pages = {
@@ -101,8 +101,8 @@ async function found(stage: Stage): Promise<{ readonly network: string; readonly
 }
 
 /** Both trustees must decrypt. The notary has a key of its own in one election, and a share in the others. */
-async function draftAll(stage: Stage, notary: object): Promise<Partial<Ids>> {
-  const draft = (name: string, file: object): Promise<Drafted> => {
+async function draftAll(stage: ReleaseStage, notary: object): Promise<Partial<TownIds>> {
+  const draft = (name: string, file: object): Promise<DraftedIds> => {
     stage.write(`${name}.json`, { name, ...file })
     return stage.run(`election draft ./${name}.json --key ./town/administrator.key --yes ${HOME}`, name)
   }
@@ -121,12 +121,12 @@ async function draftAll(stage: Stage, notary: object): Promise<Partial<Ids>> {
 
 /** The clerk holds the plain election, and begins to write another one. */
 export async function workAtTheDesk(
-  stage: Stage,
+  stage: ReleaseStage,
   network: string,
   fields: Readonly<Record<string, string>> = {},
-): Promise<Partial<Ids>> {
+): Promise<Partial<TownIds>> {
   const browser = await theDesk(stage)
-  const send = async (...form: Parameters<Browser['send']>): Promise<string> => {
+  const send = async (...form: Parameters<DeskBrowser['send']>): Promise<string> => {
     const { status, text } = await browser.send(...form)
     assert.equal(status, 200, text)
     return text
@@ -167,7 +167,7 @@ export async function workAtTheDesk(
 }
 
 /** Ada and Ben log in at the enrolment server. */
-async function enrolByLogIn(stage: Stage, { logIn }: Ids): Promise<void> {
+async function enrolByLogIn(stage: ReleaseStage, { logIn }: TownIds): Promise<void> {
   const provider = await theProvider()
   try {
     await stage.run(`enrolment key ${logIn} --out ./enrolment.key ${REGISTRAR}`)
@@ -199,7 +199,7 @@ async function enrolByLogIn(stage: Stage, { logIn }: Ids): Promise<void> {
   }
 }
 
-async function logInAs(stage: Stage, name: string, election: string): Promise<void> {
+async function logInAs(stage: ReleaseStage, name: string, election: string): Promise<void> {
   const browse = async (door: string): Promise<void> => {
     const { origin, pathname, hash } = await logInByForm(door, name)
     await fetch(origin + pathname, { method: 'POST', body: hash })
@@ -220,7 +220,7 @@ async function logInAs(stage: Stage, name: string, election: string): Promise<vo
 }
 
 /** Waits until the node calls itself ready. */
-export async function untilReady(stage: Stage): Promise<void> {
+export async function untilReady(stage: ReleaseStage): Promise<void> {
   const readiness = (): Promise<string | undefined> =>
     stage.get('node /readyz', `${addressOf('http')}readyz`).catch(() => undefined)
   await until('the node is ready', readiness)

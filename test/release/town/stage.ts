@@ -10,10 +10,10 @@ import { HERE, MAIN, type NodeProcess, psephosJson, startProcess, until } from '
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 
 /** Gets the name of a command or a route, and its answer: an object for JSON, otherwise the text. */
-export type Observer = (name: string, answer: unknown) => void
+export type StageObserver = (name: string, answer: unknown) => void
 
 /** What `election draft` prints. */
-export interface Drafted {
+export interface DraftedIds {
   readonly election: string
   readonly poll: string
   readonly exchanges?: readonly { readonly uuid: string }[]
@@ -32,13 +32,13 @@ interface Shown {
   readonly ceremony?: { readonly step: string }
 }
 
-export class Stage {
+export class ReleaseStage {
   readonly directory: string
   readonly program: string
-  readonly #observe: Observer
+  readonly #observe: StageObserver
   readonly #running: NodeProcess[] = []
 
-  constructor(directory: string, program: string, observe: Observer = () => {}) {
+  constructor(directory: string, program: string, observe: StageObserver = () => {}) {
     this.directory = directory
     this.program = program
     this.#observe = observe

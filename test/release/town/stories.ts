@@ -2,23 +2,23 @@
 import type { SetHour } from '../../support/basics/shifted-clock.ts'
 import { carryOn } from './carry-on.ts'
 import { prepare } from './prepare.ts'
-import type { Stage } from './stage.ts'
+import type { ReleaseStage } from './stage.ts'
 import { carryOnVersion4, prepareVersion4 } from './version-4.ts'
 import { carryOnVersion5, prepareVersion5 } from './version-5.ts'
 import { carryOnVillage, prepareVillage } from './village.ts'
 
-export type Part = (stage: Stage, setHour: SetHour) => Promise<void>
+export type StoryPart = (stage: ReleaseStage, setHour: SetHour) => Promise<void>
 
-export interface Story {
-  readonly before: readonly Part[]
+export interface ReleaseStory {
+  readonly before: readonly StoryPart[]
   /** The hour at which the packed files are opened. */
   readonly hour: number
-  readonly after: readonly Part[]
+  readonly after: readonly StoryPart[]
 }
 
 export type TownRelease = '30508cf' | '48e3addb' | 'ea5e889f9'
 
-export const STORIES: Readonly<Record<TownRelease, Story>> = {
+export const STORIES: Readonly<Record<TownRelease, ReleaseStory>> = {
   '30508cf': { before: [prepare], hour: 4.5, after: [carryOn] },
   '48e3addb': {
     before: [prepareVersion4, prepareVillage],

@@ -9,10 +9,10 @@ import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
 import { codesIn } from '../../support/desk/spares.ts'
 import { rowsIn } from '../../support/office/check-numbers.ts'
 import { ROOT } from '../../support/source/source-files.ts'
-import { askTheNode, openTheDesk } from './carry-on.ts'
+import { queryTheNode, openTheDesk } from './carry-on.ts'
 import { addressOf, HOME, letterOf, PORTS, REGISTRAR, voting } from './plan.ts'
 import { theDesk, untilReady, workAtTheDesk } from './prepare.ts'
-import type { Stage } from './stage.ts'
+import type { ReleaseStage } from './stage.ts'
 
 export const ADMINISTRATOR: string = `--key ./town/administrator.key --yes ${HOME}`
 export const SIGNED: string = `--yes ${REGISTRAR}`
@@ -96,7 +96,7 @@ const PAPERS = [
 type Ids = Readonly<Record<keyof typeof DRAFTS | 'papers' | 'bridge' | 'meeting' | 'roster', string>>
 
 /** Founds the town, and leaves its processes running. */
-export async function prepareVersion4(stage: Stage, setHour: SetHour): Promise<void> {
+export async function prepareVersion4(stage: ReleaseStage, setHour: SetHour): Promise<void> {
   // Return codes need two validators. Their four ports come before those of the pages.
   const options = `--validators 2 --protocol 4 --pages --base-port ${PORTS.pages - 4}`
   const { network } = await stage.run<{ network: string }>(`testnet ./town ${options}`)
@@ -146,7 +146,7 @@ export async function prepareVersion4(stage: Stage, setHour: SetHour): Promise<v
   await stage.run(`export ${ids.decided} --out ./decided.bel ${HOME}`, 'decided')
 }
 
-export async function startNodes(stage: Stage): Promise<void> {
+export async function startNodes(stage: ReleaseStage): Promise<void> {
   await Promise.all([1, 2].map((node) => stage.start(`start --home ./town/node-${node}`)))
   await untilReady(stage)
 }
@@ -156,12 +156,12 @@ interface Drafted {
   readonly papers: readonly { readonly election: string }[]
 }
 
-function draft(stage: Stage, name: string, file: object): Promise<Drafted> {
+function draft(stage: ReleaseStage, name: string, file: object): Promise<Drafted> {
   stage.write(`${name}.json`, { name, ...file })
   return stage.run(`election draft ./${name}.json ${ADMINISTRATOR}`, name)
 }
 
-async function makeRoll(stage: Stage, name: string, id: string, roll = 'roll.json'): Promise<void> {
+async function makeRoll(stage: ReleaseStage, name: string, id: string, roll = 'roll.json'): Promise<void> {
   stage.write(`${name}-shown.json`, await stage.run<object>(`election show ${id} ${HOME}`, `new ${name}`))
   const spares = name === 'ruled' ? ` --spares ${RULED.spares}` : ''
   const from = `--voters ./wards.csv --election ${id} --draft ./${name}-shown.json`
@@ -170,18 +170,18 @@ async function makeRoll(stage: Stage, name: string, id: string, roll = 'roll.jso
   await stage.run(`roll publish ${id} ./${name}/${roll} --voters ./wards.csv ${checked}`, name)
 }
 
-function printLetters(stage: Stage, name: string): Promise<unknown> {
+function printLetters(stage: ReleaseStage, name: string): Promise<unknown> {
   const texts = `--draft ./${name}-shown.json --where Hall --contact 555-0100`
   return stage.run(`credentials letters ./${name} ${texts} --out ./${name}.html ${HOME}`)
 }
 
-async function draftPapers(stage: Stage): Promise<Partial<Ids>> {
+async function draftPapers(stage: ReleaseStage): Promise<Partial<Ids>> {
   const { election: series, papers } = await draft(stage, 'papers', { ...TIMES, papers: PAPERS })
   await makeRoll(stage, 'papers', series, 'registers.zip')
   return { papers: series, bridge: papers[0]!.election }
 }
 
-async function beginMeeting(stage: Stage): Promise<Partial<Ids>> {
+async function beginMeeting(stage: ReleaseStage): Promise<Partial<Ids>> {
   stage.write('meeting.json', { name: 'meeting', ...TIMES, motions: 2, spares: 1 })
   const { meeting, roster } = await stage.run<Ids>(`meeting draft ./meeting.json ${ADMINISTRATOR}`)
   await makeRoll(stage, 'roster', roster)
@@ -190,7 +190,7 @@ async function beginMeeting(stage: Stage): Promise<Partial<Ids>> {
 }
 
 /** Begins with all processes stopped. */
-export async function carryOnVersion4(stage: Stage, setHour: SetHour): Promise<void> {
+export async function carryOnVersion4(stage: ReleaseStage, setHour: SetHour): Promise<void> {
   const ids = JSON.parse(stage.read('ids-4.json')) as Ids
   await stage.run(`db check ${HOME}`)
   await startNodes(stage)
@@ -227,21 +227,21 @@ export async function carryOnVersion4(stage: Stage, setHour: SetHour): Promise<v
   await askEverything(stage, ids)
 }
 
-async function visitTheDesk(stage: Stage): Promise<void> {
+async function visitTheDesk(stage: ReleaseStage): Promise<void> {
   const ids = JSON.parse(stage.read('ids.json'))
   await openTheDesk(await theDesk(stage), ids)
   await stage.run(voting(ids.plain, letterOf('plain', 0), '[[1,0]]'))
 }
 
 /** Saves one of the codes in a file, from 0, and returns the name of the new file. */
-export function codeOf(stage: Stage, file: string, place: number): string {
+export function codeOf(stage: ReleaseStage, file: string, place: number): string {
   const name = `${file.replace('/', '-')}-${place}.txt`
   stage.write(name, codesIn(stage.path(file))[place] ?? '')
   return name
 }
 
 /** Ends the hold. Ben's ballot counts, and so do the spares of Ada, Eve and Cy's proxy. */
-async function reopen(stage: Stage, { ruled }: Ids): Promise<void> {
+async function reopen(stage: ReleaseStage, { ruled }: Ids): Promise<void> {
   assert.ok('heldUntil' in (await stage.run<object>(`election show ${ruled} ${HOME}`, 'on hold')))
   await stage.run(`change closing ${ruled} --to ${atHour(18)} ${CHANGE}`)
   await stage.run(`change proxy ${ruled} Cy ${REGISTER} ${CHANGE}`)
@@ -256,7 +256,7 @@ async function reopen(stage: Stage, { ruled }: Ids): Promise<void> {
   assert.deepEqual(await stage.outcome(HOME, ruled, 'ruled'), [[3, 1], [3, 1, 0], [3, 1], [3, 1], ['North']])
 }
 
-export async function holdMotion(stage: Stage, { meeting }: Pick<Ids, 'meeting'>): Promise<void> {
+export async function holdMotion(stage: ReleaseStage, { meeting }: Pick<Ids, 'meeting'>): Promise<void> {
   const { motions } = await stage.run<{ motions: readonly Drafted[] }>(
     `meeting word ${meeting} Adjourn? --majority "more than 1/2 of valid votes" ${ADMINISTRATOR}`,
   )
@@ -272,7 +272,7 @@ export async function holdMotion(stage: Stage, { meeting }: Pick<Ids, 'meeting'>
 }
 
 /** Drafts the copy of the cancelled election, with the old codes. Returns its uuid. */
-async function correct(stage: Stage): Promise<string> {
+async function correct(stage: ReleaseStage): Promise<string> {
   stage.write('copy.yaml', stage.read('copy.yaml').replace(/^opensAt:.*/m, `opensAt: ${atHour(14)}`))
   const { election } = await stage.run<Drafted>(`election draft ./copy.yaml ${ADMINISTRATOR}`, 'copy')
   await stage.run(
@@ -283,7 +283,7 @@ async function correct(stage: Stage): Promise<string> {
   return election
 }
 
-async function askEverything(stage: Stage, ids: Ids): Promise<void> {
+async function askEverything(stage: ReleaseStage, ids: Ids): Promise<void> {
   for (const command of ['election show', 'change list', 'records', 'verify'])
     await stage.run(`${command} ${ids.ruled} ${HOME}`, 'ruled')
   await stage.run(`election show ${ids.cancelled} ${HOME}`, 'cancelled')
@@ -291,7 +291,7 @@ async function askEverything(stage: Stage, ids: Ids): Promise<void> {
   await stage.run(`election files ${ids.ruled} --out ./files ${HOME}`)
   assert.ok(readdirSync(stage.path('files')).some((name) => stage.read(`files/${name}`) === NOTICE))
   await stage.run(`credentials forget ./coded --keep-register --yes ${HOME}`)
-  await askTheNode(stage)
+  await queryTheNode(stage)
   for (const route of ['site.json', 'api/elections.json', 'api/elections.csv'])
     await stage.get(`pages /${route}`, addressOf('pages') + route)
   for (const route of ['.json', '/result.json', '/result.csv', '/companion.json', '/proofs.json'])

@@ -9,14 +9,14 @@ import { trustOf } from '../../../apps/office/network.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
 import { psephos, until } from '../../e2e/processes.ts'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
-import type { Browser } from '../../support/desk/desk.ts'
+import type { DeskBrowser } from '../../support/desk/desk.ts'
 import { agreeToColumns } from '../../support/desk/lists.ts'
 import { seenIn } from '../../support/desk/registrar.ts'
-import { askTheNode, openTheDesk } from './carry-on.ts'
+import { queryTheNode, openTheDesk } from './carry-on.ts'
 import { declareEachShape, publish } from './declared.ts'
 import { addressOf, HOME, PORTS, PASSPHRASE as passphrase, voting } from './plan.ts'
 import { theDesk, untilReady, workAtTheDesk } from './prepare.ts'
-import type { Stage } from './stage.ts'
+import type { ReleaseStage } from './stage.ts'
 import { codeOf, SIGNED, startNodes } from './version-4.ts'
 
 const SECOND = '--home ./town/node-2'
@@ -26,7 +26,7 @@ const BACKUP = '--backup-passphrase-file ./passphrase.txt'
 type Ids = Readonly<Record<'network' | 'plain' | 'scaled' | 'lot' | 'poll' | 'meeting', string>>
 
 /** Founds the town, and leaves its processes running. */
-export async function prepareVersion5(stage: Stage, setHour: SetHour): Promise<void> {
+export async function prepareVersion5(stage: ReleaseStage, setHour: SetHour): Promise<void> {
   const network = await found(stage)
   stage.write('voters.csv', 'name\nAda\nBen\nCy\n')
   stage.write('members.csv', 'name\nAda\nBen\nCy\nDee\n')
@@ -47,7 +47,7 @@ export async function prepareVersion5(stage: Stage, setHour: SetHour): Promise<v
   await saveAtTheDesk(stage, await theDesk(stage), plain)
 }
 
-async function found(stage: Stage): Promise<string> {
+async function found(stage: ReleaseStage): Promise<string> {
   const options = `--validators 2 --registrars 2 --protocol 5 --pages --base-port ${PORTS.pages - 4}`
   const { network } = await stage.run<{ network: string }>(`testnet ./town ${options}`)
   stage.write('passphrase.txt', passphrase)
@@ -69,12 +69,12 @@ async function found(stage: Stage): Promise<string> {
   return network
 }
 
-function vote(stage: Stage, uuid: string, voter: number, answers: string): string {
+function vote(stage: ReleaseStage, uuid: string, voter: number, answers: string): string {
   return voting(uuid, codeOf(stage, 'scaled/credentials.csv', voter), answers)
 }
 
 /** The first registrar strikes off Cy, and saves the files for the second one and copies of the keys. */
-async function saveAtTheDesk(stage: Stage, browser: Browser, election: string): Promise<void> {
+async function saveAtTheDesk(stage: ReleaseStage, browser: DeskBrowser, election: string): Promise<void> {
   const list = readFileSync(stage.path('on-paper.csv'))
   const { text } = await agreeToColumns(
     browser,
@@ -94,7 +94,7 @@ async function saveAtTheDesk(stage: Stage, browser: Browser, election: string): 
 }
 
 /** Begins with all processes stopped. */
-export async function carryOnVersion5(stage: Stage, setHour: SetHour): Promise<void> {
+export async function carryOnVersion5(stage: ReleaseStage, setHour: SetHour): Promise<void> {
   const ids = JSON.parse(stage.read('ids.json'))
   await stage.run(`db check ${HOME}`)
   await stage.start(`start ${HOME}`)
@@ -116,7 +116,7 @@ export async function carryOnVersion5(stage: Stage, setHour: SetHour): Promise<v
   await askEverything(stage, ids)
 }
 
-async function readFiles(stage: Stage, { scaled }: Ids): Promise<void> {
+async function readFiles(stage: ReleaseStage, { scaled }: Ids): Promise<void> {
   await stage.run(`receipt verify ./scaled.receipt ${GENESIS} --checkpoint ./checkpoint.json`)
   await stage.run(
     `verify ./declarations/lot-en.html ${GENESIS} --checkpoint ./checkpoint.json`,
@@ -134,10 +134,10 @@ async function readFiles(stage: Stage, { scaled }: Ids): Promise<void> {
 }
 
 /** A new desk takes the copy of a key, and the first desk's paper voters. Its signature completes the strike. */
-async function workAtASecondDesk(stage: Stage, { network, plain: election }: Ids): Promise<void> {
+async function workAtASecondDesk(stage: ReleaseStage, { network, plain: election }: Ids): Promise<void> {
   const browser = await theDesk(stage, 'second-desk')
   const read = (name: string): Buffer => readFileSync(stage.path(name))
-  const send: Browser['send'] = async (page, fields) => {
+  const send: DeskBrowser['send'] = async (page, fields) => {
     const reply = await browser.send(page, fields)
     assert.equal(reply.status, 200, reply.text)
     return reply
@@ -153,7 +153,7 @@ async function workAtASecondDesk(stage: Stage, { network, plain: election }: Ids
 }
 
 /** Opens the file with the roll as a desk does. No page takes it while the election is open. */
-async function openRollFile(stage: Stage, { plain: election }: Ids): Promise<void> {
+async function openRollFile(stage: ReleaseStage, { plain: election }: Ids): Promise<void> {
   const { networkId, genesis } = await trustOf({ genesis: stage.path('town/genesis.json') })
   const registrars = genesis.registrars.map(({ publicKey }) => publicKey)
   const privateKey = await loadKey(stage.path('town/registrar-2.key'), 'registrar', async () => passphrase)
@@ -164,14 +164,14 @@ async function openRollFile(stage: Stage, { plain: election }: Ids): Promise<voi
   assert.match(Buffer.from(parts['register.csv']!).toString(), /Ada/)
 }
 
-async function askEverything(stage: Stage, { lot, poll, meeting }: Ids): Promise<void> {
+async function askEverything(stage: ReleaseStage, { lot, poll, meeting }: Ids): Promise<void> {
   for (const command of ['election show', 'election result', 'change list', 'records', 'verify'])
     await stage.run(`${command} ${lot} ${HOME}`, 'declared')
   for (const command of ['election result', 'verify']) await stage.run(`${command} ${poll} ${HOME}`, 'poll')
   await stage.run(`records ${lot} --declaration ./again.html ${HOME}`, 'declaration')
   await stage.run(`meeting show ${meeting} ${HOME}`)
   await stage.run(`trustee forget ${HOME}`)
-  await askTheNode(stage)
+  await queryTheNode(stage)
   for (const route of ROUTES)
     await stage.get(`pages /${route}`, addressOf('pages') + route.replace('UUID', lot).replace('POLL', poll))
   stage.write('forged.html', stage.read('again.html').replace('Kim', 'Tim'))

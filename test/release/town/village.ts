@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { until } from '../../e2e/processes.ts'
 import { PASSPHRASE, PORTS } from './plan.ts'
 import { theDesk } from './prepare.ts'
-import type { Stage } from './stage.ts'
+import type { ReleaseStage } from './stage.ts'
 
 const START = 'start --home ./village --passphrase-file ./village.passphrase'
 
@@ -13,7 +13,7 @@ const optionsOf = (name: 'village' | 'school'): string =>
   '--tls none --service none --yes'
 
 /** Leaves an invitation, and a clerk's reply that is not admitted yet. */
-export async function prepareVillage(stage: Stage): Promise<void> {
+export async function prepareVillage(stage: ReleaseStage): Promise<void> {
   const { network } = await stage.run<{ network: string }>(
     `setup alone --network Votes --notice 2 ${optionsOf('village')}`,
   )
@@ -32,7 +32,7 @@ export async function prepareVillage(stage: Stage): Promise<void> {
 }
 
 /** Goes on with the stored passphrase and choices, the reply and the invitation. */
-export async function carryOnVillage(stage: Stage): Promise<void> {
+export async function carryOnVillage(stage: ReleaseStage): Promise<void> {
   const { network, check } = JSON.parse(stage.read('village.json'))
   await stage.start(START)
   assert.equal((await stage.run<{ waitsFor: string }>('setup --home ./village')).waitsFor, 'clerk')

@@ -7,10 +7,10 @@
  */
 import type { BlockId } from '../../../consensus/index.ts'
 import { decodeBlock } from '../../../core/ledger/index.ts'
-import type { Adversary, AdversaryKind, CreateAdversary, Dice, Hands, MadeBallot, Sending } from '../types.ts'
+import type { SimulatedAdversary, AdversaryKind, CreateAdversary, Dice, Hands, SimulatedBallot, Sending } from '../types.ts'
 import { Friends } from './friends.ts'
 import { setBounded } from './recollection.ts'
-import { idOf, read, readOwn, type Said, send, sign, votes, write } from './speech.ts'
+import { idOf, read, readOwn, type MessageWithBlock, send, sign, votes, write } from './speech.ts'
 
 /** The silence begins so long before the closing, and lasts so long after it. */
 const SILENCE_BEFORE_MS = 300
@@ -30,7 +30,7 @@ export const backdater: AdversaryKind = {
     const friends = new Friends()
     const silenceMs = dice.between(...SILENCE_AFTER_MS)
     let closesAt = Number.POSITIVE_INFINITY
-    const create = (): Adversary =>
+    const create = (): SimulatedAdversary =>
       aBackdater(friends, (hands) => {
         closesAt = hands.closesAt
       })
@@ -41,9 +41,9 @@ export const backdater: AdversaryKind = {
   },
 }
 
-function aBackdater(friends: Friends, look: (hands: Hands) => void): Adversary {
+function aBackdater(friends: Friends, look: (hands: Hands) => void): SimulatedAdversary {
   const forged = new Map<BlockId, Forged | undefined>()
-  let ballot: MadeBallot | undefined
+  let ballot: SimulatedBallot | undefined
   const forge = async (block: Uint8Array, hands: Hands): Promise<Forged | undefined> => {
     const decoded = decodeBlock(block)
     if (!decoded.ok || decoded.value.header.time < hands.closesAt) return undefined
@@ -78,7 +78,7 @@ function aBackdater(friends: Friends, look: (hands: Hands) => void): Adversary {
 }
 
 /** The same statement about the backdated block. */
-function inPlaceOf({ message }: Said, { id, block }: Forged, hands: Hands): readonly Sending[] {
+function inPlaceOf({ message }: MessageWithBlock, { id, block }: Forged, hands: Hands): readonly Sending[] {
   const { height, round } = message.signed.statement
   const own = votes(hands, { height, round, blockId: id }, hands.others)
   if (message.kind !== 'proposal') return own

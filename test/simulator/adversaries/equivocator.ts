@@ -7,10 +7,10 @@
  * blocks.
  */
 import { type BlockId, type Message, quorum } from '../../../consensus/index.ts'
-import type { Adversary, AdversaryKind, Gossiped, Hands, Sending } from '../types.ts'
+import type { SimulatedAdversary, AdversaryKind, Gossiped, Hands, Sending } from '../types.ts'
 import { Camps } from './camps.ts'
 import { Recollection } from './recollection.ts'
-import { inventedId, read, readOwn, type Said, type Slot, send, sign, some, votes, write } from './speech.ts'
+import { inventedId, read, readOwn, type MessageWithBlock, type BlockSlot, send, sign, some, votes, write } from './speech.ts'
 
 /** How often votes for both blocks go to both camps. */
 const BOTH_TO_BOTH = 0.25
@@ -26,7 +26,7 @@ export const equivocator: AdversaryKind = {
   },
 }
 
-function anEquivocator(camps: Camps): Adversary {
+function anEquivocator(camps: Camps): SimulatedAdversary {
   const known = new Recollection()
   return {
     hear: (_from, message, hands) => {
@@ -61,7 +61,7 @@ function supportRivals({ signed }: Message & { kind: 'proposal' }, camps: Camps,
 }
 
 async function twoProposals(
-  said: Said & { readonly message: Message & { kind: 'proposal' } },
+  said: MessageWithBlock & { readonly message: Message & { kind: 'proposal' } },
   camps: Camps,
   known: Recollection,
   hands: Hands,
@@ -119,7 +119,7 @@ function twoVotes(
   ]
 }
 
-function votesForBoth(slot: Slot, rivalId: BlockId, camps: Camps, hands: Hands): readonly Sending[] {
+function votesForBoth(slot: BlockSlot, rivalId: BlockId, camps: Camps, hands: Hands): readonly Sending[] {
   const { height, round, blockId } = slot
   const isForAll = hands.dice.chance(BOTH_TO_BOTH)
   const [first, second] = camps.of(blockId, height, hands)

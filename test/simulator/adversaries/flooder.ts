@@ -9,7 +9,7 @@
 import { MAX_HEIGHT, MAX_ROUND, type Message } from '../../../consensus/index.ts'
 import { decodeBlock, encodeBlock } from '../../../core/ledger/index.ts'
 import { encodeTransactionBatch } from '../../../network/index.ts'
-import type { Adversary, AdversaryKind, Dice, Gossiped, Hands, Sending } from '../types.ts'
+import type { SimulatedAdversary, AdversaryKind, Dice, Gossiped, Hands, Sending } from '../types.ts'
 import { stuffed } from './blocks.ts'
 import { idOf, inventedId, read, send, sign, write } from './speech.ts'
 
@@ -32,7 +32,7 @@ export const flooder: AdversaryKind = {
   },
 }
 
-function aFlooder(isCrude: boolean): Adversary {
+function aFlooder(isCrude: boolean): SimulatedAdversary {
   let block: Uint8Array | undefined
   return {
     hear: (_from, message) => {

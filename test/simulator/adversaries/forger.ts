@@ -10,7 +10,7 @@
  */
 import { quorum } from '../../../consensus/index.ts'
 import { encodeTransactionBatch } from '../../../network/index.ts'
-import type { Adversary, AdversaryKind, Gossiped, Hands, Sending } from '../types.ts'
+import type { SimulatedAdversary, AdversaryKind, Gossiped, Hands, Sending } from '../types.ts'
 import { falseCertificate, falseJustification, falseVote, type Material, mutated } from './forgeries.ts'
 import { Recollection, setBounded } from './recollection.ts'
 import { idOf, read, readOwn, send } from './speech.ts'
@@ -29,7 +29,7 @@ export const forger: AdversaryKind = {
   conspire: () => aForger,
 }
 
-function aForger(): Adversary {
+function aForger(): SimulatedAdversary {
   const material: Material = { known: new Recollection(), blocks: new Map(), payloads: [] }
   return {
     hear: (_from, message, hands) => {

@@ -5,7 +5,7 @@
 import type { BlockId } from '../../../consensus/index.ts'
 import type { Hands } from '../types.ts'
 import { setBounded } from './recollection.ts'
-import { type Said, type Slot, votes } from './speech.ts'
+import { type MessageWithBlock, type BlockSlot, votes } from './speech.ts'
 
 const MAX_PROMOTED = 128
 
@@ -22,9 +22,9 @@ export class Friends {
   }
 
   /** Answers the proposal of a promoted block with a prepare and a commit; whether it was one. */
-  support({ message }: Said, hands: Hands): boolean {
+  support({ message }: MessageWithBlock, hands: Hands): boolean {
     if (message.kind !== 'proposal' || !this.isPromoted(message.signed.statement.blockId)) return false
-    const { height, round, blockId }: Slot = message.signed.statement
+    const { height, round, blockId }: BlockSlot = message.signed.statement
     hands.send(votes(hands, { height, round, blockId }, hands.others))
     return true
   }

@@ -8,7 +8,7 @@
  */
 import { type BlockId, type Message, proposerOf } from '../../../consensus/index.ts'
 import { type Block, decodeBlock, encodeBlock } from '../../../core/ledger/index.ts'
-import type { Adversary, AdversaryKind, Hands, Sending } from '../types.ts'
+import type { SimulatedAdversary, AdversaryKind, Hands, Sending } from '../types.ts'
 import {
   hollow,
   isBallot,
@@ -20,7 +20,7 @@ import {
 } from './blocks.ts'
 import { Friends } from './friends.ts'
 import { setBounded } from './recollection.ts'
-import { idOf, read, readOwn, type Said, send, sign, votes, write } from './speech.ts'
+import { idOf, read, readOwn, type MessageWithBlock, send, sign, votes, write } from './speech.ts'
 
 /** How often its proposals are good ones, so that some heights pass quickly. */
 const HONEST = 0.25
@@ -70,7 +70,7 @@ interface Memory {
   readonly times: Map<number, number>
 }
 
-function aProposerOfInvalidBlocks(friends: Friends): Adversary {
+function aProposerOfInvalidBlocks(friends: Friends): SimulatedAdversary {
   const memory: Memory = { flawed: new Map(), ballots: new Map(), times: new Map() }
   return {
     hear: (_from, message, hands) => {
@@ -108,7 +108,7 @@ function learn({ ballots, times }: Memory, bytes: Uint8Array): void {
 }
 
 async function flawedProposal(
-  said: Said & { readonly message: Message & { kind: 'proposal' } },
+  said: MessageWithBlock & { readonly message: Message & { kind: 'proposal' } },
   memory: Memory,
   friends: Friends,
   hands: Hands,

@@ -5,8 +5,8 @@
 import { MAX_ROUND, type Message, quorum, type Signed } from '../../../consensus/index.ts'
 import type { Hands } from '../types.ts'
 import type { Rival } from './camps.ts'
-import type { Prepared, Recollection } from './recollection.ts'
-import { indexOf, type Said, sign } from './speech.ts'
+import type { PreparedClaim, Recollection } from './recollection.ts'
+import { indexOf, type MessageWithBlock, sign } from './speech.ts'
 
 type RoundChange = Message & { kind: 'roundChange' }
 type Proposal = Message & { kind: 'proposal' }
@@ -15,21 +15,21 @@ const MAX_FAR_ROUNDS = 40
 
 /** A round change in the place of a true one; undefined where there is nothing to lie about. */
 export function aFalseClaim(
-  { message, block }: Said & { readonly message: RoundChange },
+  { message, block }: MessageWithBlock & { readonly message: RoundChange },
   known: Recollection,
   hands: Hands,
-): Said | undefined {
+): MessageWithBlock | undefined {
   const { dice } = hands
   const { height, round, prepared } = message.signed.statement
   const needed = quorum(hands.n)
-  const bare = (to: number): Said => ({
+  const bare = (to: number): MessageWithBlock => ({
     message: {
       kind: 'roundChange',
       signed: sign<'roundChange'>(hands, { kind: 'roundChange', height, round: to }),
       prepares: [],
     },
   })
-  const claim = (at: number, blockId: string, prepares: readonly Signed<'prepare'>[]): Said | undefined => {
+  const claim = (at: number, blockId: string, prepares: readonly Signed<'prepare'>[]): MessageWithBlock | undefined => {
     const bytes = known.block(blockId) ?? block
     if (bytes === undefined || at < 0 || at >= round) return undefined
     const statement = { kind: 'roundChange' as const, height, round, prepared: { round: at, blockId } }
@@ -129,12 +129,12 @@ function aPreparedBlock(
   { signed, prepares }: RoundChange,
   known: Recollection,
   hands: Hands,
-): Prepared | undefined {
+): PreparedClaim | undefined {
   const { height, round, prepared } = signed.statement
   if (prepared !== undefined) return { ...prepared, prepares }
   const candidates = known.prepared(height, round, 1)
   const own = indexOf(hands)
-  return candidates.reduce<Prepared | undefined>((best, one) => {
+  return candidates.reduce<PreparedClaim | undefined>((best, one) => {
     const others = one.prepares.filter(({ validator }) => validator !== own).length
     return others > (best?.prepares.length ?? 0) ? one : best
   }, undefined)

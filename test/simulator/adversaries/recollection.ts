@@ -4,7 +4,7 @@
  * verified; a forged one that another adversary planted makes its next lie a worse one.
  */
 import type { BlockId, Signed } from '../../../consensus/index.ts'
-import { idOf, type Said } from './speech.ts'
+import { idOf, type MessageWithBlock } from './speech.ts'
 
 /** Heights below the head, and from it on, that are remembered. */
 const HEIGHTS_BEHIND = 3
@@ -17,7 +17,7 @@ const MAX_PER_SLOT = 64
 const MAX_BLOCK_BYTES = 256 * 1024
 
 /** A claim that a block was prepared, with the prepares that show it. */
-export interface Prepared {
+export interface PreparedClaim {
   readonly round: number
   readonly blockId: BlockId
   readonly prepares: readonly Signed<'prepare'>[]
@@ -33,7 +33,7 @@ export class Recollection {
   readonly #blocks = new Map<BlockId, Uint8Array>()
 
   /** Takes note of a message, if it is of a height near the head. */
-  note({ message, block }: Said, head: number): void {
+  note({ message, block }: MessageWithBlock, head: number): void {
     const { height } = message.signed.statement
     if (height < head - HEIGHTS_BEHIND || height > head + HEIGHTS_AHEAD) return
     if (block !== undefined) this.#keepBlock(block)
@@ -91,8 +91,8 @@ export class Recollection {
   /**
    * What was prepared at a height by at least so many validators, in rounds below this one; the latest last.
    */
-  prepared(height: number, belowRound: number, atLeast: number): readonly Prepared[] {
-    const found: Prepared[] = []
+  prepared(height: number, belowRound: number, atLeast: number): readonly PreparedClaim[] {
+    const found: PreparedClaim[] = []
     for (const known of this.#prepares.values()) {
       const prepares = [...known.values()]
       const [first] = prepares

@@ -6,7 +6,7 @@
  * is new.
  */
 import { decodeEnvelope, encodeEnvelope } from '../../../network/index.ts'
-import type { Adversary, AdversaryKind, Dice, Gossiped, Sending } from '../types.ts'
+import type { SimulatedAdversary, AdversaryKind, Dice, Gossiped, Sending } from '../types.ts'
 import { send, some } from './speech.ts'
 
 /**
@@ -26,7 +26,7 @@ export const replayer: AdversaryKind = {
   conspire: () => aReplayer,
 }
 
-function aReplayer(): Adversary {
+function aReplayer(): SimulatedAdversary {
   const store: Gossiped[] = []
   const keep = (message: Gossiped, dice: Dice): void => {
     if (message.payload.length > MAX_PAYLOAD_BYTES) return

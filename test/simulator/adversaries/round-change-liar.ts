@@ -8,11 +8,11 @@
  * hopes that the others decide anew.
  */
 import type { Message } from '../../../consensus/index.ts'
-import type { Adversary, AdversaryKind, Hands, Sending } from '../types.ts'
+import type { SimulatedAdversary, AdversaryKind, Hands, Sending } from '../types.ts'
 import { Friends } from './friends.ts'
 import { aFalseClaim, aUsurpation } from './lies.ts'
 import { Recollection, setBounded } from './recollection.ts'
-import { idOf, read, readOwn, type Said, send, sign, some, votes, write } from './speech.ts'
+import { idOf, read, readOwn, type MessageWithBlock, send, sign, some, votes, write } from './speech.ts'
 
 /** How often a round change and a proposal of a later round are lies. */
 const LIE = 0.6
@@ -39,7 +39,7 @@ export const roundChangeLiar: AdversaryKind = {
   },
 }
 
-function aLiar(conspiracy: Conspiracy): Adversary {
+function aLiar(conspiracy: Conspiracy): SimulatedAdversary {
   const { friends, known } = conspiracy
   return {
     hear: (_from, message, hands) => {
@@ -78,7 +78,7 @@ function favouriteOf(height: number, { favourites }: Conspiracy, hands: Hands): 
 }
 
 function falseRoundChange(
-  said: Said & { readonly message: Message & { kind: 'roundChange' } },
+  said: MessageWithBlock & { readonly message: Message & { kind: 'roundChange' } },
   known: Recollection,
   hands: Hands,
 ): readonly Sending[] {
@@ -96,7 +96,7 @@ function falseRoundChange(
 }
 
 async function usurped(
-  said: Said & { readonly message: Message & { kind: 'proposal' } },
+  said: MessageWithBlock & { readonly message: Message & { kind: 'proposal' } },
   { friends, known }: Conspiracy,
   hands: Hands,
 ): Promise<readonly Sending[]> {

@@ -20,13 +20,13 @@ import { decodeEnvelope, encodeEnvelope } from '../../../network/index.ts'
 import type { Dice, Gossiped, Hands, Sending } from '../types.ts'
 
 /** A consensus message and the block that travels with it. */
-export interface Said {
+export interface MessageWithBlock {
   readonly message: Message
   readonly block?: Uint8Array | undefined
 }
 
 /** The consensus message of a payload, or undefined: another topic, or not to be understood. */
-export function read({ topic, payload }: Gossiped): Said | undefined {
+export function read({ topic, payload }: Gossiped): MessageWithBlock | undefined {
   if (topic !== 'consensus') return undefined
   const envelope = decodeEnvelope(payload)
   if (!envelope.ok) return undefined
@@ -35,7 +35,7 @@ export function read({ topic, payload }: Gossiped): Said | undefined {
 }
 
 /** What the puppet itself said, not what it passes on. */
-export function readOwn(message: Gossiped, hands: Hands): Said | undefined {
+export function readOwn(message: Gossiped, hands: Hands): MessageWithBlock | undefined {
   const said = read(message)
   return said?.message.signed.validator === hands.self.index ? said : undefined
 }
@@ -44,7 +44,7 @@ export function readOwn(message: Gossiped, hands: Hands): Said | undefined {
  * The payload of a consensus message. Another `repeat`, which is above 0, makes another payload of the same
  * message.
  */
-export function write({ message, block }: Said, repeat?: number): Gossiped {
+export function write({ message, block }: MessageWithBlock, repeat?: number): Gossiped {
   const envelope = {
     message: encodeMessage(message),
     ...(block === undefined ? {} : { block }),
@@ -68,21 +68,21 @@ export function indexOf(hands: Hands): number {
 }
 
 /** The block's place: where votes for it belong. */
-export interface Slot {
+export interface BlockSlot {
   readonly height: number
   readonly round: number
   readonly blockId: BlockId
 }
 
 /** Our prepare for a block. */
-export function prepare(hands: Hands, { height, round, blockId }: Slot): Said {
+export function prepare(hands: Hands, { height, round, blockId }: BlockSlot): MessageWithBlock {
   return {
     message: { kind: 'prepare', signed: sign<'prepare'>(hands, { kind: 'prepare', height, round, blockId }) },
   }
 }
 
 /** Our commit for a block, whatever was prepared. */
-export function commit(hands: Hands, { height, round, blockId }: Slot): Said {
+export function commit(hands: Hands, { height, round, blockId }: BlockSlot): MessageWithBlock {
   return {
     message: { kind: 'commit', signed: sign<'commit'>(hands, { kind: 'commit', height, round, blockId }) },
   }
@@ -91,7 +91,7 @@ export function commit(hands: Hands, { height, round, blockId }: Slot): Said {
 /** Our prepare and our commit for a block, one for some, one for others. */
 export function votes(
   hands: Hands,
-  slot: Slot,
+  slot: BlockSlot,
   preparing: readonly string[],
   committing: readonly string[] = preparing,
 ): readonly Sending[] {

@@ -10,7 +10,7 @@
  * The schedule is a function of the dice alone. Until the network heals it holds for all seats (`reaches`);
  * the twins keep to it afterwards too.
  */
-import type { Adversary, AdversaryKind, CreateAdversary, Dice, Reaches } from '../types.ts'
+import type { SimulatedAdversary, AdversaryKind, CreateAdversary, Dice, Reaches } from '../types.ts'
 import { setBounded } from './recollection.ts'
 import { send } from './speech.ts'
 
@@ -36,7 +36,7 @@ export const twins: AdversaryKind = {
   },
 }
 
-function aTwin(reaches: Reaches): Adversary {
+function aTwin(reaches: Reaches): SimulatedAdversary {
   return {
     say: (message, hands) => [
       send(

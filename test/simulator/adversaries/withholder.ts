@@ -15,7 +15,7 @@
  * on, or that somebody waits for ever.
  */
 import type { StatementKind } from '../../../consensus/index.ts'
-import type { Adversary, AdversaryKind, Dice, Gossiped, Hands, Sending } from '../types.ts'
+import type { SimulatedAdversary, AdversaryKind, Dice, Gossiped, Hands, Sending } from '../types.ts'
 import { setBounded } from './recollection.ts'
 import { commit, readOwn, send, write } from './speech.ts'
 
@@ -46,7 +46,7 @@ export const withholder: AdversaryKind = {
       setBounded(plans, height, plan, MAX_HEIGHTS)
       return plan
     }
-    return (): Adversary => ({ say: (message, hands) => withheld(message, hands, planOf) })
+    return (): SimulatedAdversary => ({ say: (message, hands) => withheld(message, hands, planOf) })
   },
 }
 

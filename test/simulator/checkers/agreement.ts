@@ -3,10 +3,10 @@
  * block's id is computed from its header; that header and transactions belong together is the concern of
  * validity. Each node goes up one height at a time, and has at its start what it committed before.
  */
-import type { CreateChecker } from '../types.ts'
+import type { CreateSimulationChecker } from '../types.ts'
 import { readBlock } from './blocks.ts'
 
-export const agreement: CreateChecker = (facts, convict) => {
+export const agreement: CreateSimulationChecker = (facts, convict) => {
   const decided = new Map<number, { readonly id: string; readonly seat: string }>([
     [facts.startHeight, { id: facts.startId, seat: 'the beginning of the run' }],
   ])

@@ -3,7 +3,7 @@
  * much as its kind needs and nothing else. Rules 2 and 4 of justification.ts.
  */
 import { readBlock } from './blocks.ts'
-import { quorumOf, type Said, type Spoken, type Vote, type VoteVerifier } from './wire.ts'
+import { quorumOf, type WireStatement, type Spoken, type WireVote, type VoteVerifier } from './wire.ts'
 
 /** Who could say it: the validators of the height by place, and who knows their signatures. */
 export interface Electors {
@@ -16,7 +16,7 @@ export interface Electors {
 const SHORT_FORM = { version: 4, validators: 7 }
 
 /** What is wrong with what a message carries. */
-export function attachmentFlaws(
+export function attachmentErrors(
   electors: Electors,
   { vote, roundChanges, prepares, block }: Spoken,
 ): readonly string[] {
@@ -38,13 +38,13 @@ export function attachmentFlaws(
     return [...flaws, ...prepareFlaws(electors, said.height, claim, prepares)]
   }
   const { height, round } = said
-  const isAsking = (one: Said): boolean =>
+  const isAsking = (one: WireStatement): boolean =>
     one.kind === 'roundChange' && one.height === height && one.round === round
   if (!isQuorum(electors, roundChanges, isAsking))
     flaws.push('no quorum of round changes for its round is attached')
   const highest = roundChanges
     .map((change) => change.said)
-    .reduce<Said | undefined>(
+    .reduce<WireStatement | undefined>(
       (best, one) =>
         one.preparedRound !== undefined && one.preparedRound > (best?.preparedRound ?? -1) ? one : best,
       undefined,
@@ -58,12 +58,12 @@ export function attachmentFlaws(
 function prepareFlaws(
   electors: Electors,
   height: number,
-  claim: Said | undefined,
-  prepares: readonly Vote[],
+  claim: WireStatement | undefined,
+  prepares: readonly WireVote[],
 ): readonly string[] {
   if (claim?.preparedRound === undefined)
     return prepares.length > 0 ? ['prepares are attached, and nothing is prepared'] : []
-  const isFor = (one: Said): boolean =>
+  const isFor = (one: WireStatement): boolean =>
     one.kind === 'prepare' &&
     one.height === height &&
     one.round === claim.preparedRound &&
@@ -78,8 +78,8 @@ function prepareFlaws(
 /** Whether votes are a quorum of distinct validators' good ones, all of them as wanted. */
 function isQuorum(
   { members, isGood }: Electors,
-  votes: readonly Vote[],
-  isWanted: (said: Said) => boolean,
+  votes: readonly WireVote[],
+  isWanted: (said: WireStatement) => boolean,
 ): boolean {
   const areGood = votes.every(
     ({ said, validator, signature }) => isWanted(said) && isGood(said, members[validator], signature),

@@ -4,7 +4,7 @@
  * voter whose ticket enough registrars have named. And what was final once stays so: after a power cut a node
  * has at least the height that it had committed.
  */
-import type { CreateChecker, Facts, Happening, MadeBallot } from '../types.ts'
+import type { CreateSimulationChecker, SimulationFacts, Happening, SimulatedBallot } from '../types.ts'
 import { BALLOT, readBlock, readTicketAct, TICKET_STRIKE } from './blocks.ts'
 import { hex, sha256 } from './ssz.ts'
 
@@ -14,13 +14,13 @@ type Ended = Happening & { readonly type: 'ended' }
 interface Count {
   readonly time: number
   /** The ballot that counts, by credential. */
-  readonly counting: ReadonlyMap<string, MadeBallot>
+  readonly counting: ReadonlyMap<string, SimulatedBallot>
   /** The registrars that have named each ticket. */
   readonly named: ReadonlyMap<string, ReadonlySet<string>>
 }
 
-export const ballots: CreateChecker = (facts, convict) => {
-  const offered = new Map<string, MadeBallot>()
+export const ballots: CreateSimulationChecker = (facts, convict) => {
+  const offered = new Map<string, SimulatedBallot>()
   const counts = new Map<number, Count>([
     [facts.startHeight, { time: facts.startTime, counting: new Map(), named: new Map() }],
   ])
@@ -82,7 +82,7 @@ export const ballots: CreateChecker = (facts, convict) => {
 const STRUCK_OFF = 'ff'.repeat(32)
 
 function countFlaws(
-  { election, tickets }: Facts,
+  { election, tickets }: SimulationFacts,
   { time, counting, named }: Count,
   { phase, result, counting: claimed }: Ended['heads'][number],
 ): readonly string[] {

@@ -6,12 +6,12 @@
  * A correct validator whose clock was set wrong counts as a faulty one. If there are more of both than f, the
  * chain may follow the wrong clocks, but no further than they went.
  */
-import type { CreateChecker, Facts } from '../types.ts'
+import type { CreateSimulationChecker, SimulationFacts } from '../types.ts'
 import { BALLOT, readBlock } from './blocks.ts'
 import { hex, sha256 } from './ssz.ts'
 import { readCertificate } from './wire.ts'
 
-export const blockTimes: CreateChecker = (facts, convict) => {
+export const blockTimes: CreateSimulationChecker = (facts, convict) => {
   const { election, maxLeadMs, maxSkewMs, maxDelayMs } = facts
   const clocks = new WrongClocks(facts)
   const times = new Map([[facts.startHeight, facts.startTime]])
@@ -60,7 +60,7 @@ class WrongClocks {
   #lowestMs = 0
   #highestMs = 0
 
-  constructor({ n, seats }: Facts) {
+  constructor({ n, seats }: SimulationFacts) {
     this.#faulty = new Set(seats.flatMap(({ role, index }) => (role === 'puppet' ? [index] : []))).size
     this.#mostFaulty = Math.floor((n - 1) / 3)
   }

@@ -1,14 +1,14 @@
 /**
  * Blocks and the transactions that a simulated network sees, read by code of its own. Source:
- * docs/specification/blocks.md. What cannot be read throws `Unreadable`.
+ * docs/specification/blocks.md. What cannot be read throws `UnreadableBytes`.
  */
 import {
   byteListRoot,
   hex,
   merkleRoot,
-  Reader,
+  PlainSszReader,
   sha256,
-  Unreadable,
+  UnreadableBytes,
   uint64Chunk,
   variableList,
   withLength,
@@ -59,8 +59,8 @@ export function readBlock(bytes: Uint8Array): SeenBlock {
 }
 
 function decodeBlock(bytes: Uint8Array): SeenBlock {
-  const outer = new Reader(bytes)
-  const header = new Reader(outer.bytes(HEADER_BYTES))
+  const outer = new PlainSszReader(bytes)
+  const header = new PlainSszReader(outer.bytes(HEADER_BYTES))
   const isVersioned = bytes[HEADER_BYTES + 2] === VERSIONED_OFFSET
   const version = isVersioned ? outer.uint16() : 1
   outer.offset()
@@ -132,7 +132,7 @@ export function readTicketAct(
 } {
   const kind = transaction[0]!
   const body = transaction.subarray(65)
-  const reader = new Reader(body)
+  const reader = new PlainSszReader(body)
   reader.offset()
   const author = reader.bytes(32)
   const tag = Buffer.from('psephos/transaction/1', 'ascii')
@@ -152,8 +152,8 @@ export function readTicketAct(
 
 /** Whose ballot a transaction is, and for which election. */
 export function readBallot(transaction: Uint8Array): { readonly uuid: string; readonly credential: string } {
-  if (transaction[0] !== BALLOT) throw new Unreadable('no ballot')
-  const reader = new Reader(transaction.subarray(1))
+  if (transaction[0] !== BALLOT) throw new UnreadableBytes('no ballot')
+  const reader = new PlainSszReader(transaction.subarray(1))
   reader.offset()
   reader.bytes(32)
   const credential = hex(reader.bytes(32))
@@ -169,10 +169,10 @@ export function readDecryption(
   networkId: Uint8Array,
 ): { readonly uuid: string; readonly trustee: string; readonly isSigned: boolean } {
   const kind = transaction[0]!
-  if (!PARTIAL_DECRYPTIONS.includes(kind)) throw new Unreadable('no partial decryption')
+  if (!PARTIAL_DECRYPTIONS.includes(kind)) throw new UnreadableBytes('no partial decryption')
   const signature = transaction.subarray(1, 65)
   const body = transaction.subarray(65)
-  const reader = new Reader(body)
+  const reader = new PlainSszReader(body)
   reader.offset()
   const trustee = reader.bytes(32)
   reader.offset()
@@ -198,8 +198,8 @@ export function readAccusation(
   transaction: Uint8Array,
   networkId: Uint8Array,
 ): { readonly validator: string; readonly statements: readonly [SignedStatement, SignedStatement] } {
-  if (transaction[0] !== EVIDENCE) throw new Unreadable('no evidence')
-  const reader = new Reader(transaction.subarray(1))
+  if (transaction[0] !== EVIDENCE) throw new UnreadableBytes('no evidence')
+  const reader = new PlainSszReader(transaction.subarray(1))
   const validator = hex(reader.bytes(32))
   const slot = reader.bytes(13)
   const statement = (): SignedStatement => ({

@@ -3,7 +3,7 @@
  * within what a small machine has. A node names its limits itself; a limit that is missing, not finite, or
  * moves during a run is none.
  */
-import type { CreateChecker } from '../types.ts'
+import type { CreateSimulationChecker } from '../types.ts'
 
 /**
  * What the queues that are counted in bytes may hold together: the largest pool, journal, batch and inbox,
@@ -11,7 +11,7 @@ import type { CreateChecker } from '../types.ts'
  */
 const MAX_BYTES = 512 * 1024 * 1024
 
-export const bounds: CreateChecker = (_facts, convict) => {
+export const bounds: CreateSimulationChecker = (_facts, convict) => {
   const limits = new Map<string, number>()
   return {
     observe: (happening) => {

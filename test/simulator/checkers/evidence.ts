@@ -3,23 +3,23 @@
  * statements for one kind, height and round, both under its signature. A correct validator never does, so
  * evidence against one is a defect somewhere.
  */
-import type { CreateChecker, Facts } from '../types.ts'
+import type { CreateSimulationChecker, SimulationFacts } from '../types.ts'
 import { EVIDENCE, readAccusation, readBlock } from './blocks.ts'
 import { Sets } from './sets.ts'
-import { hex, Unreadable } from './ssz.ts'
+import { hex, UnreadableBytes } from './ssz.ts'
 import {
   isSame,
   isSignatureOf,
   readEvidence,
   readSigned,
-  type Said,
+  type WireStatement,
   slotOf,
   type VoteVerifier,
   voteVerifier,
-  words,
+  describeStatement,
 } from './wire.ts'
 
-export const evidence: CreateChecker = (facts, convict) => {
+export const evidence: CreateSimulationChecker = (facts, convict) => {
   const sets = new Sets(facts)
   const isGood = voteVerifier(facts)
   const correct = new Map(
@@ -33,7 +33,7 @@ export const evidence: CreateChecker = (facts, convict) => {
     try {
       for (const flaw of flawsOf()) convict(`${seat} ${flaw}`)
     } catch (error) {
-      if (!(error instanceof Unreadable)) throw error
+      if (!(error instanceof UnreadableBytes)) throw error
       convict(`${seat} has evidence that cannot be read: ${error.message}`)
     }
   }
@@ -63,7 +63,7 @@ function evidenceFlaws(
 ): readonly string[] {
   const flaws: string[] = []
   const [first, second] = readEvidence(bytes)
-  const both = `a ${words(first.said)} and a ${words(second.said)}`
+  const both = `a ${describeStatement(first.said)} and a ${describeStatement(second.said)}`
   const members = sets.at(first.said.height)
   const accused = correct.get(members[first.validator] ?? Number.NaN)
   if (accused !== undefined) flaws.push(`accuses ${accused}, which is correct: ${both}`)
@@ -72,21 +72,21 @@ function evidenceFlaws(
     flaws.push(`calls these a contradiction: ${both}`)
   for (const { said, validator, signature } of [first, second])
     if (!isGood(said, members[validator], signature))
-      flaws.push(`accuses validator ${validator} of a ${words(said)} that it never signed`)
+      flaws.push(`accuses validator ${validator} of a ${describeStatement(said)} that it never signed`)
   return flaws
 }
 
 /** What is wrong with evidence on the chain: there the slot stands once, so it cannot differ. */
 function accusationFlaws(
-  { networkId, validatorKeys }: Facts,
+  { networkId, validatorKeys }: SimulationFacts,
   correct: ReadonlyMap<number, string>,
   transaction: Uint8Array,
 ): readonly string[] {
   const flaws: string[] = []
   const { validator, statements } = readAccusation(transaction, networkId)
   const index = validatorKeys.findIndex((key) => hex(key) === validator)
-  const [first, second] = statements.map(({ bytes }) => readSigned(bytes, networkId)) as [Said, Said]
-  const both = `a ${words(first)} and a ${words(second)}`
+  const [first, second] = statements.map(({ bytes }) => readSigned(bytes, networkId)) as [WireStatement, WireStatement]
+  const both = `a ${describeStatement(first)} and a ${describeStatement(second)}`
   const key = validatorKeys[index]
   if (key === undefined) return [`finalises evidence against a stranger: ${both}`]
   const accused = correct.get(index)

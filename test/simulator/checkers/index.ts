@@ -1,7 +1,7 @@
 /**
  * The checkers of the simulator by name: each judges one promise, and knows nothing but facts and happenings.
  */
-import type { CreateChecker } from '../types.ts'
+import type { CreateSimulationChecker } from '../types.ts'
 import { agreement } from './agreement.ts'
 import { ballots } from './ballots.ts'
 import { blockTimes } from './block-times.ts'
@@ -15,7 +15,7 @@ import { singleSigning } from './single-signing.ts'
 import { stateRoot } from './state-root.ts'
 import { validity } from './validity.ts'
 
-export const CHECKERS: Readonly<Record<string, CreateChecker>> = {
+export const CHECKERS: Readonly<Record<string, CreateSimulationChecker>> = {
   agreement,
   membership,
   validity,

@@ -17,27 +17,27 @@
  *    high as a claim for this one can be [R6].
  * 6. Once a quorum can have committed a block, nobody prepares or proposes another one in a later round.
  */
-import type { CreateChecker, Facts } from '../types.ts'
-import { attachmentFlaws } from './attachments.ts'
+import type { CreateSimulationChecker, SimulationFacts } from '../types.ts'
+import { attachmentErrors } from './attachments.ts'
 import { Sets } from './sets.ts'
-import { quorumOf, readEnvelope, readSigned, type Said, voteVerifier, words } from './wire.ts'
+import { quorumOf, readEnvelope, readSigned, type WireStatement, voteVerifier, describeStatement } from './wire.ts'
 
 /** What correct validators signed of one kind in one round, by validator. */
-type Votes = Map<number, Said>
+type Votes = Map<number, WireStatement>
 
 /** What correct validators signed for one height. */
 class Spoke {
   readonly #votes = new Map<string, Votes>()
   #highestRound = 0
 
-  of(kind: Said['kind'], round: number): Votes {
+  of(kind: WireStatement['kind'], round: number): Votes {
     const key = `${kind}/${round}`
     const votes: Votes = this.#votes.get(key) ?? new Map()
     this.#votes.set(key, votes)
     return votes
   }
 
-  note(author: number, said: Said): void {
+  note(author: number, said: WireStatement): void {
     this.of(said.kind, said.round).set(author, said)
     this.#highestRound = Math.max(this.#highestRound, said.round)
   }
@@ -59,7 +59,7 @@ interface Count {
   readonly correct: ReadonlySet<number>
 }
 
-export const justification: CreateChecker = (facts, convict) => {
+export const justification: CreateSimulationChecker = (facts, convict) => {
   const sets = new Sets(facts)
   const correct = correctOnes(facts)
   const isGood = voteVerifier(facts)
@@ -75,20 +75,20 @@ export const justification: CreateChecker = (facts, convict) => {
         const spoke = heights.get(said.height) ?? new Spoke()
         heights.set(said.height, spoke)
         for (const flaw of signingFlaws(countOf(sets.at(said.height), correct), spoke, author, said))
-          convict(`${happening.seat} signs a ${words(said)}, but ${flaw}`)
+          convict(`${happening.seat} signs a ${describeStatement(said)}, but ${flaw}`)
         spoke.note(author, said)
       }
       if (happening.type === 'said') {
         const spoken = readEnvelope(happening.payload)
         const members = sets.at(spoken.vote.said.height)
-        for (const flaw of attachmentFlaws({ members, isGood, version: facts.version }, spoken))
-          convict(`${happening.seat} sends a ${words(spoken.vote.said)}: ${flaw}`)
+        for (const flaw of attachmentErrors({ members, isGood, version: facts.version }, spoken))
+          convict(`${happening.seat} sends a ${describeStatement(spoken.vote.said)}: ${flaw}`)
       }
     },
   }
 }
 
-function correctOnes({ seats }: Facts): ReadonlySet<number> {
+function correctOnes({ seats }: SimulationFacts): ReadonlySet<number> {
   const correct = new Set<number>()
   for (const { role, index } of seats) if (role === 'correct' && index !== undefined) correct.add(index)
   return correct
@@ -100,16 +100,16 @@ function countOf(members: readonly number[], correct: ReadonlySet<number>): Coun
 }
 
 /** Whether a quorum can have said so: the correct ones that did, and all faulty ones. */
-function canBeQuorum(count: Count, votes: Votes, isOne: (said: Said) => boolean): boolean {
+function canBeQuorum(count: Count, votes: Votes, isOne: (said: WireStatement) => boolean): boolean {
   return [...votes.values()].filter(isOne).length + count.faulty >= count.quorum
 }
 
 const isFor =
   (block: string | undefined) =>
-  (said: Said): boolean =>
+  (said: WireStatement): boolean =>
     said.block === block
 
-function signingFlaws(count: Count, spoke: Spoke, author: number, said: Said): readonly string[] {
+function signingFlaws(count: Count, spoke: Spoke, author: number, said: WireStatement): readonly string[] {
   const { kind, height, round, block } = said
   if (kind === 'roundChange') return claimFlaws(count, spoke, author, said)
   if (kind === 'commit')
@@ -131,7 +131,7 @@ function claimFlaws(
   count: Count,
   spoke: Spoke,
   author: number,
-  { block, preparedRound, round }: Said,
+  { block, preparedRound, round }: WireStatement,
 ): readonly string[] {
   const flaws: string[] = []
   if (preparedRound !== undefined) {
@@ -148,7 +148,7 @@ function claimFlaws(
 }
 
 /** Rule 5: whether those that asked for a round can have left its proposer this block. */
-function freedomFlaws(count: Count, spoke: Spoke, { round, block }: Said): readonly string[] {
+function freedomFlaws(count: Count, spoke: Spoke, { round, block }: WireStatement): readonly string[] {
   if (round === 0) return []
   const asked = spoke.of('roundChange', round)
   if (!canBeQuorum(count, asked, () => true)) return ['no quorum can have asked for its round']
@@ -156,13 +156,13 @@ function freedomFlaws(count: Count, spoke: Spoke, { round, block }: Said): reado
     spoke
       .roundsBelow(round)
       .find((earlier) => canBeQuorum(count, spoke.of('prepare', earlier), isFor(block))) ?? -1
-  const leaves = (said: Said): boolean =>
+  const leaves = (said: WireStatement): boolean =>
     said.preparedRound === undefined || said.block === block || said.preparedRound < claimable
   return canBeQuorum(count, asked, leaves) ? [] : ['those that asked for its round oblige to another block']
 }
 
 /** Rule 6. */
-function lockFlaws(count: Count, spoke: Spoke, { round, block }: Said): readonly string[] {
+function lockFlaws(count: Count, spoke: Spoke, { round, block }: WireStatement): readonly string[] {
   for (const earlier of spoke.roundsBelow(round)) {
     const committed = spoke.of('commit', earlier)
     for (const other of new Set([...committed.values()].map((said) => said.block)))

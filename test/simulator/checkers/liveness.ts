@@ -8,17 +8,17 @@
  * is one owed that the closing overtook: a block whose time is past it is final before the ballot's time is
  * up.
  */
-import type { CreateChecker, Happening, MadeBallot } from '../types.ts'
+import type { CreateSimulationChecker, Happening, SimulatedBallot } from '../types.ts'
 import { BALLOT, readBlock } from './blocks.ts'
 import { hex, sha256 } from './ssz.ts'
 
 interface Owed {
-  readonly ballot: MadeBallot
+  readonly ballot: SimulatedBallot
   readonly seat: string
   readonly sinceMs: number
 }
 
-export const liveness: CreateChecker = (facts, convict) => {
+export const liveness: CreateSimulationChecker = (facts, convict) => {
   const { livenessMs, election } = facts
   const seats = new Set(facts.seats.filter(({ role }) => role !== 'puppet').map(({ name }) => name))
   const owed = new Map<string, Owed>()

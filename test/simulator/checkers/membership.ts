@@ -3,10 +3,10 @@
  * the height that was decided, and who joined had accepted in time. Headers name them; whoever follows the
  * chain believes that.
  */
-import type { CreateChecker } from '../types.ts'
+import type { CreateSimulationChecker } from '../types.ts'
 import { Sets } from './sets.ts'
 
-export const membership: CreateChecker = (facts, convict) => {
+export const membership: CreateSimulationChecker = (facts, convict) => {
   const sets = new Sets(facts)
   return {
     observe: (happening) => {

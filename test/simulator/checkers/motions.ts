@@ -1,8 +1,8 @@
 /**
  * What validators say on the chain to change who they are, read by code of its own. Source: "Governance" in
- * docs/specification/governance.md. What cannot be read throws `Unreadable`.
+ * docs/specification/governance.md. What cannot be read throws `UnreadableBytes`.
  */
-import { hex, Reader, sha256, Unreadable, variableList } from './ssz.ts'
+import { hex, PlainSszReader, sha256, UnreadableBytes, variableList } from './ssz.ts'
 import { isSignatureOf } from './wire.ts'
 
 /** First bytes of these transactions. */
@@ -11,7 +11,7 @@ export const APPROVAL = 14
 export const ACCEPTANCE = 15
 
 /** Keys, hexadecimal, of who gives up a seat and who takes one. */
-export interface SeatChange {
+export interface KeyedSeatChange {
   readonly leaving?: string
   readonly joining?: string
 }
@@ -19,7 +19,7 @@ export interface SeatChange {
 /** What is moved: from which height on, and which seats of validators change. */
 export interface SeenMeasure {
   readonly from: number
-  readonly seats: readonly SeatChange[]
+  readonly seats: readonly KeyedSeatChange[]
 }
 
 /** Each with the key of its author, and whether the signature is that one's. */
@@ -46,7 +46,7 @@ export function readDecision(transaction: Uint8Array, networkId: Uint8Array): Se
   const body = transaction.subarray(65)
   const tag = Buffer.from('psephos/transaction/1', 'ascii')
   const signed = Buffer.concat([tag, networkId, Buffer.of(kind), body])
-  const reader = new Reader(body)
+  const reader = new PlainSszReader(body)
   const key = reader.bytes(32)
   const by = { author: hex(key), isSigned: isSignatureOf(key, signed, transaction.subarray(1, 65)) }
   if (kind === APPROVAL) return { ...by, kind: 'approval', motion: hex(reader.bytes(32)) }
@@ -58,7 +58,7 @@ export function readDecision(transaction: Uint8Array, networkId: Uint8Array): Se
 }
 
 function readMeasure(bytes: Uint8Array): SeenMeasure {
-  const reader = new Reader(bytes.subarray(1))
+  const reader = new PlainSszReader(bytes.subarray(1))
   switch (bytes[0]) {
     case UPGRADE:
       reader.uint16()
@@ -72,13 +72,13 @@ function readMeasure(bytes: Uint8Array): SeenMeasure {
       return { from, seats: variableList(reader.variable()[0]!).flatMap(readChange) }
     }
     default:
-      throw new Unreadable(`no kind of measure is numbered ${bytes[0]}`)
+      throw new UnreadableBytes(`no kind of measure is numbered ${bytes[0]}`)
   }
 }
 
 /** Nothing where another office changes. */
-function readChange(bytes: Uint8Array): readonly SeatChange[] {
-  const reader = new Reader(bytes)
+function readChange(bytes: Uint8Array): readonly KeyedSeatChange[] {
+  const reader = new PlainSszReader(bytes)
   const office = reader.uint8()
   reader.offset()
   reader.offset()
@@ -94,7 +94,7 @@ function readChange(bytes: Uint8Array): readonly SeatChange[] {
 }
 
 function keyOfHolder(bytes: Uint8Array): string {
-  const reader = new Reader(bytes)
+  const reader = new PlainSszReader(bytes)
   reader.offset()
   return hex(reader.bytes(32))
 }

@@ -3,10 +3,10 @@
  * leaves, the last-signed record is durable up to the message's slot. A power cut at any moment then forgets
  * nothing that others have heard.
  */
-import type { CreateChecker } from '../types.ts'
-import { compareSlots, readEnvelope, slotOf, words } from './wire.ts'
+import type { CreateSimulationChecker } from '../types.ts'
+import { compareSlots, readEnvelope, slotOf, describeStatement } from './wire.ts'
 
-export const persistBeforeSpeak: CreateChecker = (_facts, convict) => ({
+export const persistBeforeSpeak: CreateSimulationChecker = (_facts, convict) => ({
   observe: (happening) => {
     if (happening.type === 'signing' && happening.undurable > 0)
       convict(
@@ -17,7 +17,7 @@ export const persistBeforeSpeak: CreateChecker = (_facts, convict) => ({
     const { said } = readEnvelope(payload).vote
     if (durableSlot === undefined || compareSlots(durableSlot, slotOf(said)) < 0)
       convict(
-        `${seat} sends a ${words(said)}; its last-signed record is durable up to ${durableSlot?.join('/') ?? 'nothing'}`,
+        `${seat} sends a ${describeStatement(said)}; its last-signed record is durable up to ${durableSlot?.join('/') ?? 'nothing'}`,
       )
   },
 })

@@ -4,12 +4,12 @@
  * docs/specification/governance.md.
  *
  * Each checker has a recount of its own and shows it every happening first. Validators are numbers, as in
- * `Facts`; their place in a set is the one under which they vote at its heights.
+ * `SimulationFacts`; their place in a set is the one under which they vote at its heights.
  */
-import type { Facts, Happening } from '../types.ts'
+import type { SimulationFacts, Happening } from '../types.ts'
 import { EVIDENCE, readAccusation, readBlock, rootOfKeys, type SeenBlock } from './blocks.ts'
-import { readDecision, type SeatChange, type SeenDecision, type SeenMeasure } from './motions.ts'
-import { hex, Unreadable } from './ssz.ts'
+import { readDecision, type KeyedSeatChange, type SeenDecision, type SeenMeasure } from './motions.ts'
+import { hex, UnreadableBytes } from './ssz.ts'
 import { quorumOf } from './wire.ts'
 
 /**
@@ -27,14 +27,14 @@ interface OpenMotion {
 /** A change that was decided and is not in force yet. */
 interface Decided {
   readonly from: number
-  readonly change: SeatChange
+  readonly change: KeyedSeatChange
   /** The height of the decision. */
   readonly at: number
   isAccepted: boolean
 }
 
 export class Sets {
-  readonly #facts: Facts
+  readonly #facts: SimulationFacts
   readonly #keys: readonly string[]
   /** Who sits from which height on, ascending. */
   readonly #sets: { readonly from: number; readonly members: readonly number[] }[]
@@ -44,7 +44,7 @@ export class Sets {
   #decided: readonly Decided[] = []
   #head: number
 
-  constructor(facts: Facts) {
+  constructor(facts: SimulationFacts) {
     this.#facts = facts
     this.#keys = facts.validatorKeys.map(hex)
     this.#sets = [{ from: 0, members: Array.from({ length: facts.n }, (_, index) => index) }]
@@ -69,7 +69,7 @@ export class Sets {
       try {
         return this.#take(transaction, height)
       } catch (error) {
-        if (!(error instanceof Unreadable)) throw error
+        if (!(error instanceof UnreadableBytes)) throw error
         return [`a transaction cannot be read: ${error.message}`]
       }
     })

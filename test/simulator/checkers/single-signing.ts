@@ -5,25 +5,25 @@
  * heard yet where the others are. An observer signs nothing, nor does a validator where it has no seat yet,
  * or no more.
  */
-import type { CreateChecker } from '../types.ts'
+import type { CreateSimulationChecker } from '../types.ts'
 import { Sets } from './sets.ts'
-import { hex, Unreadable } from './ssz.ts'
+import { hex, UnreadableBytes } from './ssz.ts'
 import {
   compareSlots,
   isSame,
   readEnvelope,
   readSigned,
-  type Said,
+  type WireStatement,
   slotOf,
   voteVerifier,
-  words,
+  describeStatement,
 } from './wire.ts'
 
 /** What is remembered of a seat through all of its lives. */
 interface Signer {
   readonly index: number | undefined
   /** The statement of each slot, by the slot's name. */
-  readonly slots: Map<string, Said>
+  readonly slots: Map<string, WireStatement>
   last: readonly [number, number, number] | undefined
   head: number | undefined
   headSince: number
@@ -42,7 +42,7 @@ function isAtHand(height: number, { head, headSince }: Signer, atMs: number): bo
   return height === head && atMs - headSince <= UNDER_WAY_MS
 }
 
-export const singleSigning: CreateChecker = (facts, convict) => {
+export const singleSigning: CreateSimulationChecker = (facts, convict) => {
   const sets = new Sets(facts)
   const isGood = voteVerifier(facts)
   const signers = new Map<string, Signer>(
@@ -56,29 +56,29 @@ export const singleSigning: CreateChecker = (facts, convict) => {
     const said = statementOf(seat, bytes)
     if (said === undefined) return
     if (signer.index === undefined || !sets.at(said.height).includes(signer.index))
-      convict(`${seat} signs a ${words(said)} and is no validator there`)
-    if (signer.upSince === undefined) convict(`${seat} signs a ${words(said)} and is down`)
+      convict(`${seat} signs a ${describeStatement(said)} and is no validator there`)
+    if (signer.upSince === undefined) convict(`${seat} signs a ${describeStatement(said)} and is down`)
     else if (atMs <= signer.upSince)
       convict(
-        `${seat} signs a ${words(said)} in the moment it starts, before it can know where the others are`,
+        `${seat} signs a ${describeStatement(said)} in the moment it starts, before it can know where the others are`,
       )
     if (signer.head !== undefined && !isAtHand(said.height, signer, atMs))
-      convict(`${seat} signs a ${words(said)} and its head is ${signer.head}`)
+      convict(`${seat} signs a ${describeStatement(said)} and its head is ${signer.head}`)
     const slot = slotOf(said)
     if (signer.last !== undefined && compareSlots(slot, signer.last) < 0)
-      convict(`${seat} goes back: it signs a ${words(said)} after slot ${signer.last.join('/')}`)
+      convict(`${seat} goes back: it signs a ${describeStatement(said)} after slot ${signer.last.join('/')}`)
     else signer.last = slot
     const before = signer.slots.get(slot.join('/'))
     if (before !== undefined && !isSame(before, said))
-      convict(`${seat} signs twice for one slot: a ${words(before)} and a ${words(said)}`)
+      convict(`${seat} signs twice for one slot: a ${describeStatement(before)} and a ${describeStatement(said)}`)
     signer.slots.set(slot.join('/'), said)
   }
 
-  function statementOf(seat: string, bytes: Uint8Array): Said | undefined {
+  function statementOf(seat: string, bytes: Uint8Array): WireStatement | undefined {
     try {
       return readSigned(bytes, facts.networkId)
     } catch (error) {
-      if (!(error instanceof Unreadable)) throw error
+      if (!(error instanceof UnreadableBytes)) throw error
       convict(`${seat} signs ${hex(bytes).slice(0, 32)}...: ${error.message}`)
       return undefined
     }
@@ -88,10 +88,10 @@ export const singleSigning: CreateChecker = (facts, convict) => {
     const { said, validator, signature } = readEnvelope(payload).vote
     const speaker = sets.at(said.height)[validator]
     if (speaker !== signer.index) convict(`${seat} speaks as validator ${speaker}`)
-    if (!isGood(said, speaker, signature)) convict(`${seat} sends a ${words(said)} under a false signature`)
+    if (!isGood(said, speaker, signature)) convict(`${seat} sends a ${describeStatement(said)} under a false signature`)
     const signed = signer.slots.get(slotOf(said).join('/'))
     if (signed === undefined || !isSame(signed, said))
-      convict(`${seat} sends a ${words(said)} that it never signed`)
+      convict(`${seat} sends a ${describeStatement(said)} that it never signed`)
   }
 
   return {

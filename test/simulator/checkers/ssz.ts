@@ -1,13 +1,13 @@
 /**
  * Just enough SSZ to read what nodes write, and to compute the roots that headers hold. Written from
  * Ethereum's SimpleSerialize specification and on `node:crypto` alone: checkers share no code with what they
- * judge. What cannot be read throws `Unreadable`; whether bytes are canonical is asked where it matters to a
+ * judge. What cannot be read throws `UnreadableBytes`; whether bytes are canonical is asked where it matters to a
  * checker.
  */
 import { hash } from 'node:crypto'
 
 /** Bytes that are not what they should be. */
-export class Unreadable extends Error {}
+export class UnreadableBytes extends Error {}
 
 /** SHA-256. */
 export function sha256(...parts: readonly Uint8Array[]): Uint8Array {
@@ -22,7 +22,7 @@ export function hex(bytes: Uint8Array): string {
 /**
  * Reads a container field by field: fixed ones in place, variable ones by the offsets that stand for them.
  */
-export class Reader {
+export class PlainSszReader {
   readonly #bytes: Uint8Array
   readonly #view: DataView
   readonly #offsets: number[] = []
@@ -35,7 +35,7 @@ export class Reader {
 
   bytes(length: number): Uint8Array {
     const end = this.#at + length
-    if (end > this.#bytes.length) throw new Unreadable(`${this.#bytes.length} bytes end before byte ${end}`)
+    if (end > this.#bytes.length) throw new UnreadableBytes(`${this.#bytes.length} bytes end before byte ${end}`)
     const read = this.#bytes.subarray(this.#at, end)
     this.#at = end
     return read
@@ -62,13 +62,13 @@ export class Reader {
     const at = this.#at
     this.bytes(8)
     const value = this.#view.getBigUint64(at, true)
-    if (value > BigInt(Number.MAX_SAFE_INTEGER)) throw new Unreadable(`${value} is no height or time`)
+    if (value > BigInt(Number.MAX_SAFE_INTEGER)) throw new UnreadableBytes(`${value} is no height or time`)
     return Number(value)
   }
 
   boolean(): boolean {
     const value = this.uint8()
-    if (value > 1) throw new Unreadable(`${value} is no boolean`)
+    if (value > 1) throw new UnreadableBytes(`${value} is no boolean`)
     return value === 1
   }
 
@@ -80,24 +80,24 @@ export class Reader {
   /** The bytes of the variable fields, when all fields are read: together they fill the container. */
   variable(): readonly Uint8Array[] {
     if ((this.#offsets[0] ?? this.#at) !== this.#at)
-      throw new Unreadable('the first offset is not the end of the fixed part')
+      throw new UnreadableBytes('the first offset is not the end of the fixed part')
     return slices(this.#bytes, this.#offsets)
   }
 
   /** When a container without variable fields is read: nothing may follow. */
   end(): void {
     if (this.#at !== this.#bytes.length)
-      throw new Unreadable(`${this.#bytes.length - this.#at} bytes too many`)
+      throw new UnreadableBytes(`${this.#bytes.length - this.#at} bytes too many`)
   }
 }
 
 /** The elements of a list whose elements have no fixed length. */
 export function variableList(bytes: Uint8Array): readonly Uint8Array[] {
   if (bytes.length === 0) return []
-  const first = new Reader(bytes).uint32()
+  const first = new PlainSszReader(bytes).uint32()
   if (first === 0 || first % 4 !== 0 || first > bytes.length)
-    throw new Unreadable(`a list begins with offset ${first}`)
-  const reader = new Reader(bytes.subarray(0, first))
+    throw new UnreadableBytes(`a list begins with offset ${first}`)
+  const reader = new PlainSszReader(bytes.subarray(0, first))
   return slices(
     bytes,
     Array.from({ length: first / 4 }, () => reader.uint32()),
@@ -107,14 +107,14 @@ export function variableList(bytes: Uint8Array): readonly Uint8Array[] {
 /** The elements of a list whose elements have `size` bytes. */
 export function fixedList(bytes: Uint8Array, size: number): readonly Uint8Array[] {
   if (bytes.length % size !== 0)
-    throw new Unreadable(`${bytes.length} bytes are no list of ${size} bytes each`)
+    throw new UnreadableBytes(`${bytes.length} bytes are no list of ${size} bytes each`)
   return Array.from({ length: bytes.length / size }, (_, i) => bytes.subarray(i * size, (i + 1) * size))
 }
 
 function slices(bytes: Uint8Array, offsets: readonly number[]): readonly Uint8Array[] {
   return offsets.map((from, i) => {
     const to = offsets[i + 1] ?? bytes.length
-    if (from > to || to > bytes.length) throw new Unreadable(`an offset points from ${from} to ${to}`)
+    if (from > to || to > bytes.length) throw new UnreadableBytes(`an offset points from ${from} to ${to}`)
     return bytes.subarray(from, to)
   })
 }
@@ -132,7 +132,7 @@ function zeroHash(depth: number): Uint8Array {
 
 /** Root of 32-byte chunks in a tree of that depth. */
 export function merkleRoot(chunks: readonly Uint8Array[], depth: number): Uint8Array {
-  if (chunks.length > 2 ** depth) throw new Unreadable(`${chunks.length} chunks in a tree of depth ${depth}`)
+  if (chunks.length > 2 ** depth) throw new UnreadableBytes(`${chunks.length} chunks in a tree of depth ${depth}`)
   let level = chunks
   for (let d = 0; d < depth; d++) {
     if (level.length === 0) return zeroHash(depth)

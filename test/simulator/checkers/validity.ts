@@ -7,7 +7,7 @@
  * A block is committed under different certificates by different nodes: each certificate is judged, the block
  * once.
  */
-import type { CreateChecker, Facts, MadeBallot } from '../types.ts'
+import type { CreateSimulationChecker, SimulationFacts, SimulatedBallot } from '../types.ts'
 import {
   BALLOT,
   EVIDENCE,
@@ -23,7 +23,7 @@ import {
 } from './blocks.ts'
 import { ACCEPTANCE, APPROVAL, MOTION } from './motions.ts'
 import { Sets } from './sets.ts'
-import { hex, sha256, Unreadable } from './ssz.ts'
+import { hex, sha256, UnreadableBytes } from './ssz.ts'
 import { quorumOf, readCertificate, type VoteVerifier, voteVerifier } from './wire.ts'
 
 /** These are the concern of the checker of membership. */
@@ -34,12 +34,12 @@ interface Place {
   readonly time: number
 }
 
-export const validity: CreateChecker = (facts, convict) => {
+export const validity: CreateSimulationChecker = (facts, convict) => {
   const sets = new Sets(facts)
   const isGood = voteVerifier(facts)
   const chain = new Map<number, Place>([[facts.startHeight, { id: facts.startId, time: facts.startTime }]])
   const judgeTransactions = transactionJudge(facts)
-  const offered = new Map<string, MadeBallot>()
+  const offered = new Map<string, SimulatedBallot>()
   return {
     observe: (happening) => {
       if (happening.type === 'cast') offered.set(hex(sha256(happening.ballot.bytes)), happening.ballot)
@@ -56,7 +56,7 @@ export const validity: CreateChecker = (facts, convict) => {
           if (!chain.has(height)) chain.set(height, block)
         }
       } catch (error) {
-        if (!(error instanceof Unreadable)) throw error
+        if (!(error instanceof UnreadableBytes)) throw error
         flaws.push(error.message)
       }
       for (const flaw of flaws) convict(`${seat} finalises a bad block of height ${height}: ${flaw}`)
@@ -88,7 +88,7 @@ function certificateFlaws(
 }
 
 function headerFlaws(
-  { networkId, version: first, upgradeFrom = Number.POSITIVE_INFINITY }: Facts,
+  { networkId, version: first, upgradeFrom = Number.POSITIVE_INFINITY }: SimulationFacts,
   block: SeenBlock,
   parent: Place | undefined,
   height: number,
@@ -109,15 +109,15 @@ function headerFlaws(
   return flaws
 }
 
-type Judge = (block: SeenBlock, offered: ReadonlyMap<string, MadeBallot>) => readonly string[]
+type Judge = (block: SeenBlock, offered: ReadonlyMap<string, SimulatedBallot>) => readonly string[]
 
 /** Judges one block after the other: what was final once may not come again. */
-function transactionJudge({ election, networkId, tickets }: Facts): Judge {
+function transactionJudge({ election, networkId, tickets }: SimulationFacts): Judge {
   const finalised = new Set<string>()
   const trustees = new Set<string>()
   const accused = new Set<string>()
 
-  function ballotFlaw(bytes: Uint8Array, ballot: MadeBallot | undefined, time: number): string | undefined {
+  function ballotFlaw(bytes: Uint8Array, ballot: SimulatedBallot | undefined, time: number): string | undefined {
     const { uuid, credential } = readBallot(bytes)
     if (ballot === undefined) return `a ballot of ${credential.slice(0, 16)} that no voter made`
     if (!ballot.isValid) return `the forged ballot ${ballot.id.slice(0, 16)}`

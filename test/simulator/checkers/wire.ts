@@ -1,20 +1,20 @@
 /**
  * What validators say, read by code of its own: consensus statements, envelopes, certificates, evidence and
  * their signatures. Sources: "Encodings" in consensus/README.md, docs/specification/wire.md. The tests
- * hold it against the product's encoders. What cannot be read throws `Unreadable`.
+ * hold it against the product's encoders. What cannot be read throws `UnreadableBytes`.
  */
 import { createPublicKey, type KeyObject, verify } from 'node:crypto'
-import type { Facts } from '../types.ts'
-import { fixedList, hex, Reader, sha256, Unreadable, variableList } from './ssz.ts'
+import type { SimulationFacts } from '../types.ts'
+import { fixedList, hex, PlainSszReader, sha256, UnreadableBytes, variableList } from './ssz.ts'
 
-export type Kind = 'proposal' | 'prepare' | 'commit' | 'roundChange'
-const KINDS: readonly Kind[] = ['proposal', 'prepare', 'commit', 'roundChange']
+export type WireStatementKind = 'proposal' | 'prepare' | 'commit' | 'roundChange'
+const KINDS: readonly WireStatementKind[] = ['proposal', 'prepare', 'commit', 'roundChange']
 /** Order of a round's statements: what a node signs never goes back in it. */
-const STEPS: Readonly<Record<Kind, number>> = { roundChange: 0, proposal: 1, prepare: 2, commit: 3 }
+const STEPS: Readonly<Record<WireStatementKind, number>> = { roundChange: 0, proposal: 1, prepare: 2, commit: 3 }
 
 /** A statement; of a round change the block is the prepared one, and `prepared` its round. */
-export interface Said {
-  readonly kind: Kind
+export interface WireStatement {
+  readonly kind: WireStatementKind
   readonly height: number
   readonly round: number
   /** Hexadecimal; absent in a round change without a prepared block. */
@@ -23,17 +23,17 @@ export interface Said {
 }
 
 /** A statement under its author's signature; `validator` is the author's place in the set of the height. */
-export interface Vote {
-  readonly said: Said
+export interface WireVote {
+  readonly said: WireStatement
   readonly validator: number
   readonly signature: Uint8Array
 }
 
 /** What travels in a consensus envelope. */
 export interface Spoken {
-  readonly vote: Vote
-  readonly roundChanges: readonly Vote[]
-  readonly prepares: readonly Vote[]
+  readonly vote: WireVote
+  readonly roundChanges: readonly WireVote[]
+  readonly prepares: readonly WireVote[]
   readonly block: Uint8Array | undefined
 }
 
@@ -50,7 +50,7 @@ const VOTE_BYTES = STATEMENT_BYTES + 2 + 64
 export const STATEMENT_DOMAIN: Buffer = Buffer.from('psephos/consensus/statement/1'.padEnd(32, '\0'), 'ascii')
 
 /** Which slot a statement takes, as `[height, round, step]`. */
-export function slotOf({ kind, height, round }: Said): readonly [number, number, number] {
+export function slotOf({ kind, height, round }: WireStatement): readonly [number, number, number] {
   return [height, round, STEPS[kind]]
 }
 
@@ -63,7 +63,7 @@ export function compareSlots(
 }
 
 /** Whether two statements say the same. */
-export function isSame(a: Said, b: Said): boolean {
+export function isSame(a: WireStatement, b: WireStatement): boolean {
   return (
     a.kind === b.kind &&
     a.height === b.height &&
@@ -74,15 +74,15 @@ export function isSame(a: Said, b: Said): boolean {
 }
 
 /** A statement in words. */
-export function words({ kind, height, round, block, preparedRound }: Said): string {
+export function describeStatement({ kind, height, round, block, preparedRound }: WireStatement): string {
   const about = block === undefined ? 'nothing prepared' : `block ${block.slice(0, 8)}`
   const prepared = preparedRound === undefined ? '' : ` prepared in round ${preparedRound}`
   return `${kind} of height ${height}, round ${round}, ${about}${prepared}`
 }
 
-function readStatement(reader: Reader): Said {
+function readStatement(reader: PlainSszReader): WireStatement {
   const kind = KINDS[reader.uint8() - 1]
-  if (kind === undefined) throw new Unreadable('a statement of no known kind')
+  if (kind === undefined) throw new UnreadableBytes('a statement of no known kind')
   const height = reader.uint64()
   const round = reader.uint32()
   const block = hex(reader.bytes(32))
@@ -93,18 +93,18 @@ function readStatement(reader: Reader): Said {
 }
 
 /** The bytes that get signed: domain tag, network id, statement. Throws where tag or network are others. */
-export function readSigned(bytes: Uint8Array, networkId: Uint8Array): Said {
-  const reader = new Reader(bytes)
+export function readSigned(bytes: Uint8Array, networkId: Uint8Array): WireStatement {
+  const reader = new PlainSszReader(bytes)
   if (hex(reader.bytes(32)) !== hex(STATEMENT_DOMAIN))
-    throw new Unreadable('not the domain of consensus statements')
-  if (hex(reader.bytes(32)) !== hex(networkId)) throw new Unreadable('a statement of another network')
+    throw new UnreadableBytes('not the domain of consensus statements')
+  if (hex(reader.bytes(32)) !== hex(networkId)) throw new UnreadableBytes('a statement of another network')
   const said = readStatement(reader)
   reader.end()
   return said
 }
 
 /** The bytes that a statement's signature is under. */
-export function signedBytes(networkId: Uint8Array, said: Said): Uint8Array {
+export function signedBytes(networkId: Uint8Array, said: WireStatement): Uint8Array {
   const bytes = Buffer.alloc(32 + 32 + STATEMENT_BYTES)
   bytes.set(STATEMENT_DOMAIN)
   bytes.set(networkId, 32)
@@ -119,8 +119,8 @@ export function signedBytes(networkId: Uint8Array, said: Said): Uint8Array {
   return bytes
 }
 
-function readVote(bytes: Uint8Array): Vote {
-  const reader = new Reader(bytes)
+function readVote(bytes: Uint8Array): WireVote {
+  const reader = new PlainSszReader(bytes)
   const vote = { said: readStatement(reader), validator: reader.uint16(), signature: reader.bytes(64) }
   reader.end()
   return vote
@@ -128,12 +128,12 @@ function readVote(bytes: Uint8Array): Vote {
 
 /** A gossiped consensus envelope. */
 export function readEnvelope(bytes: Uint8Array): Spoken {
-  const envelope = new Reader(bytes)
+  const envelope = new PlainSszReader(bytes)
   envelope.offset()
   envelope.offset()
   envelope.bytes(8)
   const [message, blocks] = envelope.variable()
-  const reader = new Reader(message!)
+  const reader = new PlainSszReader(message!)
   const vote = readVote(reader.bytes(VOTE_BYTES))
   reader.offset()
   reader.offset()
@@ -147,18 +147,18 @@ export function readEnvelope(bytes: Uint8Array): Spoken {
 }
 
 /** Two signed statements. */
-export function readEvidence(bytes: Uint8Array): readonly [Vote, Vote] {
-  if (bytes.length !== 2 * VOTE_BYTES) throw new Unreadable(`${bytes.length} bytes are no evidence`)
+export function readEvidence(bytes: Uint8Array): readonly [WireVote, WireVote] {
+  if (bytes.length !== 2 * VOTE_BYTES) throw new UnreadableBytes(`${bytes.length} bytes are no evidence`)
   return [readVote(bytes.subarray(0, VOTE_BYTES)), readVote(bytes.subarray(VOTE_BYTES))]
 }
 
 /** A certificate. */
 export function readCertificate(bytes: Uint8Array): SeenCertificate {
-  const reader = new Reader(bytes)
+  const reader = new PlainSszReader(bytes)
   const [height, round, block] = [reader.uint64(), reader.uint32(), hex(reader.bytes(32))]
   reader.offset()
   const signatures = fixedList(reader.variable()[0]!, 66).map((entry) => {
-    const one = new Reader(entry)
+    const one = new PlainSszReader(entry)
     return { validator: one.uint16(), signature: one.bytes(64) }
   })
   return { height, round, block, signatures }
@@ -188,15 +188,15 @@ export function isSignatureOf(publicKey: Uint8Array, bytes: Uint8Array, signatur
 }
 
 /**
- * Answers whether a vote's signature is its author's, who is a validator by its number in `Facts`, or nobody;
+ * Answers whether a vote's signature is its author's, who is a validator by its number in `SimulationFacts`, or nobody;
  * each signature is verified once, however often it is met.
  */
-export type VoteVerifier = (said: Said, validator: number | undefined, signature: Uint8Array) => boolean
+export type VoteVerifier = (said: WireStatement, validator: number | undefined, signature: Uint8Array) => boolean
 
-const verifiers = new WeakMap<Facts, VoteVerifier>()
+const verifiers = new WeakMap<SimulationFacts, VoteVerifier>()
 
 /** The verifier of one run's votes: the same for all checkers. */
-export function voteVerifier(facts: Facts): VoteVerifier {
+export function voteVerifier(facts: SimulationFacts): VoteVerifier {
   const known = verifiers.get(facts)
   if (known !== undefined) return known
   const verifier = newVerifier(facts)
@@ -204,7 +204,7 @@ export function voteVerifier(facts: Facts): VoteVerifier {
   return verifier
 }
 
-function newVerifier({ networkId, validatorKeys }: Facts): VoteVerifier {
+function newVerifier({ networkId, validatorKeys }: SimulationFacts): VoteVerifier {
   const keys = validatorKeys.map(keyOf)
   const known = new Map<string, boolean>()
   return (said, validator, signature) => {

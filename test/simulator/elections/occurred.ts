@@ -6,10 +6,10 @@ import {
   isVoided,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import type { Contest, Outcome, Plan } from './types.ts'
-import type { World } from './world/world.ts'
+import type { SimulatedContest, ElectionRunOutcome, ElectionRunPlan } from './types.ts'
+import type { ElectionWorld } from './world/world.ts'
 
-const FEATURES: Readonly<Record<string, keyof Plan>> = {
+const FEATURES: Readonly<Record<string, keyof ElectionRunPlan>> = {
   'voters on paper': 'hasPaper',
   'log-in': 'hasLogIn',
   'groups and reserves': 'hasGroups',
@@ -23,7 +23,7 @@ const FEATURES: Readonly<Record<string, keyof Plan>> = {
   'return codes': 'hasReturnCodes',
 }
 
-type Occurs = (record: ElectionRecord, contest: Contest, world: World) => boolean
+type Occurs = (record: ElectionRecord, contest: SimulatedContest, world: ElectionWorld) => boolean
 
 /** What can happen to an election of protocol version 5 or later, as its last record shows it. */
 const ENDINGS: Readonly<Record<string, Occurs>> = {
@@ -56,7 +56,7 @@ function changesIn({ changes }: ElectionRecord): readonly string[] {
   })
 }
 
-export function occurredIn(world: World, tricks: readonly string[]): Outcome['occurred'] {
+export function occurredIn(world: ElectionWorld, tricks: readonly string[]): ElectionRunOutcome['occurred'] {
   const { plan, site, contests } = world
   const held = contests.flatMap((contest) => {
     const record = world.record(contest.draft.uuid)

@@ -7,7 +7,7 @@ import type { Dice } from '../types.ts'
 import { GENERAL_TRICKS, TRICKS } from './tricks/index.ts'
 import { RETURN_CODE_TRICKS } from './tricks/return-codes.ts'
 import type { Trick } from './tricks/trick.ts'
-import type { Kind, Plan, Role, Setting, TrusteeSet } from './types.ts'
+import type { SimulatedElectionKind, ElectionRunPlan, PartyRole, ElectionRunSetting, TrusteeSet } from './types.ts'
 import {
   ADMINISTRATOR,
   DESKS,
@@ -20,7 +20,7 @@ import {
   VOTERS,
 } from './world/cast.ts'
 
-export const KINDS: readonly Kind[] = ['plain', 'weighted', 'lists', 'ranked', 'exchanged', 'paper', 'poll']
+export const KINDS: readonly SimulatedElectionKind[] = ['plain', 'weighted', 'lists', 'ranked', 'exchanged', 'paper', 'poll']
 
 /** The set with the cheapest threshold ceremony comes most often. */
 const SETS: readonly TrusteeSet[] = [
@@ -36,7 +36,7 @@ const OLDER_CHANCE = 0.2
 const MAX_FURTHER_TRICKS = 3
 const IN_BLOCKS: readonly string[] = ['false-factor', 'own-shuffles', 'one-voter']
 
-type Played = Plan['tricks'][number]
+type Played = ElectionRunPlan['tricks'][number]
 
 /** What `--profile` can name: a trick, and after `@` the protocol version if the seed shall not choose it. */
 export const PROFILES: readonly string[] = Object.keys(TRICKS).flatMap((name) => [
@@ -47,7 +47,7 @@ export const PROFILES: readonly string[] = Object.keys(TRICKS).flatMap((name) =>
 ])
 
 /** Returns the plan of a seed, with one of the {@link PROFILES} if it is given. */
-export function planOf(seed: number, profile?: string): Plan {
+export function planOf(seed: number, profile?: string): ElectionRunPlan {
   const [first, version] = profile?.split('@') ?? []
   const dice = createDice(`election ${seed}`)
   const all = Object.entries(TRICKS).flatMap(([name, { roles }]) => roles.map((role) => ({ name, role })))
@@ -79,10 +79,10 @@ export function planOf(seed: number, profile?: string): Plan {
 
 /** Picks the protocol version, and what only runs from version 5 on have. */
 function courseOf(
-  { kind, changesPlans, hasReturnCodes, ...setting }: Setting,
+  { kind, changesPlans, hasReturnCodes, ...setting }: ElectionRunSetting,
   named: string | undefined,
   dice: Dice,
-): Pick<Plan, 'version' | 'upgrades' | 'hasEndings' | 'isReconciled' | 'isMeeting' | 'hasCopy'> {
+): Pick<ElectionRunPlan, 'version' | 'upgrades' | 'hasEndings' | 'isReconciled' | 'isMeeting' | 'hasCopy'> {
   const later = dice.fork('version').chance(OLDER_CHANCE) ? ENDINGS_VERSION : RECONCILING_VERSION
   const drawn = dice.chance(OLDER_CHANCE) ? SAFE_VERSION : later
   const version = Number(named ?? drawn)
@@ -110,10 +110,10 @@ function pickTrick(dice: Dice, all: readonly Played[]): Played {
 }
 
 /** Draws settings until one has what the trick needs. */
-function settingFor(trick: Trick, dice: Dice): Setting {
+function settingFor(trick: Trick, dice: Dice): ElectionRunSetting {
   for (;;) {
     const kind = dice.pick(KINDS)
-    const setting: Setting = {
+    const setting: ElectionRunSetting = {
       kind,
       trustees: dice.pick(SETS),
       hasPaper: kind === 'paper' || (kind === 'exchanged' && dice.chance(0.4)),
@@ -135,15 +135,15 @@ function needsChanges({ needs }: Trick): boolean {
   return needs?.changesPlans?.includes(true) ?? false
 }
 
-function fits({ needs = {} }: Trick, setting: Setting): boolean {
+function fits({ needs = {} }: Trick, setting: ElectionRunSetting): boolean {
   return Object.entries<readonly unknown[]>(needs).every(([key, values]) =>
-    values.includes(setting[key as keyof Setting]),
+    values.includes(setting[key as keyof ElectionRunSetting]),
   )
 }
 
-function partiesOf(role: Role, { trustees, hasReturnCodes }: Setting): readonly string[] {
+function partiesOf(role: PartyRole, { trustees, hasReturnCodes }: ElectionRunSetting): readonly string[] {
   const { mandatory, members } = TRUSTEE_SETS[trustees]
-  const parties: Readonly<Record<Role, readonly string[]>> = {
+  const parties: Readonly<Record<PartyRole, readonly string[]>> = {
     voter: VOTERS,
     stranger: ['stranger'],
     administrator: [ADMINISTRATOR],

@@ -2,7 +2,7 @@
 import { ENDING_NAMES } from './occurred.ts'
 import { KINDS } from './plan.ts'
 import { TRICKS } from './tricks/index.ts'
-import type { Outcome, Violation } from './types.ts'
+import type { ElectionRunOutcome, ElectionViolation } from './types.ts'
 
 export interface ElectionsReport {
   readonly ok: boolean
@@ -11,13 +11,13 @@ export interface ElectionsReport {
   readonly blocks: number
   /** The number of runs in which something occurred, by heading and name. */
   readonly occurred: Readonly<Record<string, Readonly<Record<string, number>>>>
-  readonly failures: readonly (Violation & { readonly seed: number; readonly command: string })[]
+  readonly failures: readonly (ElectionViolation & { readonly seed: number; readonly command: string })[]
   /** The hash of the trace, if there was one run. */
   readonly hash?: string
 }
 
 export function electionsReport(
-  outcomes: readonly Outcome[],
+  outcomes: readonly ElectionRunOutcome[],
   seconds: number,
   commandOf: (seed: number) => string,
 ): ElectionsReport {

@@ -32,12 +32,12 @@ import { startValidators } from './parties/validators.ts'
 import { startVoters } from './parties/voters.ts'
 import { planOf } from './plan.ts'
 import { TRICKS } from './tricks/index.ts'
-import type { Checker, Contest, Final, Outcome } from './types.ts'
+import type { ElectionChecker, SimulatedContest, Final, ElectionRunOutcome } from './types.ts'
 import { COUNT_MS, genesisOf, WAITING_MS } from './world/cast.ts'
 import { contestsOf, exchangesIn } from './world/contests.ts'
-import { withRemembered } from './world/remembered.ts'
+import { withMemoized } from './world/remembered.ts'
 import { electionsIn, openSite } from './world/site.ts'
-import { World } from './world/world.ts'
+import { ElectionWorld } from './world/world.ts'
 
 const PARTIES = [
   startAdministrator,
@@ -65,17 +65,17 @@ const LAST_JUMP_MS = 20_000
 /** How long after its latest closing a run waits for an election that is closed. */
 const MAX_CLOSED_MS = 1_800_000
 
-export interface RunOptions {
+export interface ElectionRunOptions {
   readonly seed: number
   /** A trick that the run must have, and perhaps a protocol version. */
   readonly profile?: string | undefined
   readonly write?: WriteLine | undefined
   /** Sees the world at the end of a run without a violation. */
-  readonly inspect?: (world: World) => Promise<void>
+  readonly inspect?: (world: ElectionWorld) => Promise<void>
 }
 
-export function runElection({ seed, profile, write, inspect }: RunOptions): Promise<Outcome> {
-  return withRemembered(async () => {
+export function runElection({ seed, profile, write, inspect }: ElectionRunOptions): Promise<ElectionRunOutcome> {
+  return withMemoized(async () => {
     const plan = planOf(seed, profile)
     const genesis = genesisOf(plan.upgrades ? plan.version - 1 : plan.version)
     const time = new VirtualClock(genesis.time + 1)
@@ -96,7 +96,7 @@ export function runElection({ seed, profile, write, inspect }: RunOptions): Prom
     )
     const changes = Object.assign({}, ...plan.tricks.map(({ name }) => TRICKS[name]!.draft))
     const contests = contestsOf(plan, changes, site.networkId, dice.fork('contests'))
-    const world: World = new World(plan, { site, clock, contests, write })
+    const world: ElectionWorld = new ElectionWorld(plan, { site, clock, contests, write })
     world.note(JSON.stringify({ ...plan, faulty: [...plan.faulty.values()] }))
     const tried = new Set<string>()
     for (const { name, role } of plan.tricks) {
@@ -111,7 +111,7 @@ export function runElection({ seed, profile, write, inspect }: RunOptions): Prom
   })
 }
 
-async function hold(world: World, time: VirtualClock): Promise<void> {
+async function hold(world: ElectionWorld, time: VirtualClock): Promise<void> {
   const dice = createDice(`election ${world.plan.seed}, parties`)
   const checkers = checkersOf(world)
   world.onAct = (act) => {
@@ -143,14 +143,14 @@ async function hold(world: World, time: VirtualClock): Promise<void> {
   if (world.violation === undefined) for (const checker of checkers) await checker.end?.(last)
 }
 
-function checkersOf(world: World): readonly Checker[] {
+function checkersOf(world: ElectionWorld): readonly ElectionChecker[] {
   const names = world.plan.faulty.has('quorum') ? SECRECY_CHECKERS : Object.keys(CHECKERS)
   return names.map((name) =>
     CHECKERS[name]!({ truth: world, ask: world.site.ask, fail: (detail) => world.fail(name, detail) }),
   )
 }
 
-async function finalise(world: World): Promise<Final> {
+async function finalise(world: ElectionWorld): Promise<Final> {
   const { site, clock, plays } = world
   let candidates = site.node.pool.candidates(MAX_BLOCK_TRANSACTIONS, MAX_BLOCK_BYTES)
   for (const play of plays) candidates = play.proposes?.(candidates) ?? candidates
@@ -177,13 +177,13 @@ async function finalise(world: World): Promise<Final> {
 }
 
 /** The elections that people want, and their exchanges. */
-function wantedIn(world: World) {
+function wantedIn(world: ElectionWorld) {
   return world.contests
     .flatMap((contest) => [...exchangesIn(contest), contest.draft])
     .flatMap(({ uuid }) => world.election(uuid) ?? [])
 }
 
-function nextBlockTime(world: World): number {
+function nextBlockTime(world: ElectionWorld): number {
   const now = world.clock.now()
   if (world.idleBlocks < IDLE_BLOCKS) return now + BUSY_MS
   const live = wantedIn(world).filter(({ record }) => !hasEnded(record))
@@ -209,7 +209,7 @@ function nextBlockTime(world: World): number {
   return Math.min(...moments, isWaiting ? now + WAITING_MS : Number.POSITIVE_INFINITY)
 }
 
-function isOver(world: World): boolean {
+function isOver(world: ElectionWorld): boolean {
   if (world.isCutShort) return true
   const held = heldContests(world)
   const areAllEnded = held.every(({ draft }) => hasEnded(world.record(draft.uuid)))
@@ -218,7 +218,7 @@ function isOver(world: World): boolean {
 }
 
 /** Returns the time by which an election must have ended. */
-function lastMomentOf(world: World, { draft, provisions }: Contest): number {
+function lastMomentOf(world: ElectionWorld, { draft, provisions }: SimulatedContest): number {
   const closing = provisions.closing?.latest ?? draft.closesAt
   const record = world.record(draft.uuid)
   if (record?.ending === undefined) return closing + COUNT_MS

@@ -1,15 +1,15 @@
 /** The types that the world, the parties, the tricks and the checkers of an election under attack share. */
 import type { ElectionWithCeremony, Entry } from '../../../client/index.ts'
 import type { AnyBallot, RollEntry } from '../../../core/election/index.ts'
-import type { Line } from '../../../core/election/return-codes/index.ts'
+import type { ReturnCodeLine } from '../../../core/election/return-codes/index.ts'
 import type { Provisions } from '../../../core/election/rules/index.ts'
 import type { Decoded, ElectionDraft, PaperTotals, Transaction } from '../../../core/ledger/index.ts'
 import type { SealJob } from '../../../node/trustee/sealer.ts'
 
-export type Kind = 'plain' | 'weighted' | 'lists' | 'ranked' | 'exchanged' | 'paper' | 'poll'
+export type SimulatedElectionKind = 'plain' | 'weighted' | 'lists' | 'ranked' | 'exchanged' | 'paper' | 'poll'
 
 /** `quorum` stands for enough validators to certify any state. Only secrecy must hold against it. */
-export type Role =
+export type PartyRole =
   | 'voter'
   | 'stranger'
   | 'administrator'
@@ -22,8 +22,8 @@ export type Role =
 export type TrusteeSet = 'two of three' | 'three of four' | 'two mandatory' | 'mandatory and two of three'
 
 /** What happens in a run if all parties are honest. */
-export interface Setting {
-  readonly kind: Kind
+export interface ElectionRunSetting {
+  readonly kind: SimulatedElectionKind
   readonly trustees: TrusteeSet
   /** Some voters vote on paper. */
   readonly hasPaper: boolean
@@ -47,7 +47,7 @@ export interface Setting {
   readonly hasReturnCodes: boolean
 }
 
-export interface Plan extends Setting {
+export interface ElectionRunPlan extends ElectionRunSetting {
   readonly seed: number
   /** The protocol version under which parties cheat. */
   readonly version: number
@@ -64,12 +64,12 @@ export interface Plan extends Setting {
   /** Validators review the count, as they do if there are many rankings. */
   readonly isReviewed: boolean
   /** The name of the faulty party of each role that has one. */
-  readonly faulty: ReadonlyMap<Role, string>
-  readonly tricks: readonly { readonly name: string; readonly role: Role }[]
+  readonly faulty: ReadonlyMap<PartyRole, string>
+  readonly tricks: readonly { readonly name: string; readonly role: PartyRole }[]
 }
 
 /** What the enrolment servers hold, and how a party gets another entry. */
-export interface Enrolment {
+export interface SimulatedEnrolment {
   /** The entries of each server, by its name. */
   readonly books: Map<string, readonly Entry[]>
   /** The roll of letters that a registrar brings without a register. */
@@ -78,7 +78,7 @@ export interface Enrolment {
    * Returns an entry with a true log-in under this name, for the credential or ticket of `holder`.
    * `inReserve` adds a ticket for the last exchange.
    */
-  entry(name: string, holder: Person, claims?: object, inReserve?: Person): Promise<Entry>
+  entry(name: string, holder: SimulatedPerson, claims?: object, inReserve?: SimulatedPerson): Promise<Entry>
 }
 
 /** What a faulty party does besides its honest work. All of it begins with the plan's version. */
@@ -94,17 +94,17 @@ export interface Play {
   /** Returns a trustee's envelopes in place of those that `seal` makes. */
   seals?(job: SealJob, seal: (job: SealJob) => Uint8Array): Uint8Array
   /** Changes what the enrolment servers hold, before the registrars merge it. */
-  enrols?(enrolment: Enrolment): void | Promise<void>
+  enrols?(enrolment: SimulatedEnrolment): void | Promise<void>
 }
 
 /** The honest work of a party, or of all parties of a role, before each block. */
-export type Step = () => void | Promise<void>
+export type PartyStep = () => void | Promise<void>
 
 /** A row of numbers for each question. */
-export type Answers = readonly (readonly number[])[]
+export type AnswerRows = readonly (readonly number[])[]
 
 /** A person who may vote. */
-export interface Person {
+export interface SimulatedPerson {
   readonly name: string
   readonly weight: bigint
   /** The private code from which the secrets of credential and ticket follow. */
@@ -114,28 +114,28 @@ export interface Person {
   /** The secret of the ticket with which the person hands in the credential, if there is an exchange. */
   readonly ticket: bigint
   /** The person's electronic ballots, in order. */
-  readonly choices: readonly Answers[]
-  readonly onPaper: Answers | undefined
+  readonly choices: readonly AnswerRows[]
+  readonly onPaper: AnswerRows | undefined
 }
 
 /** An election that people want to hold. */
-export interface Contest {
+export interface SimulatedContest {
   readonly draft: ElectionDraft
   /** The exchange in which the people take part. */
   readonly exchange: ElectionDraft | undefined
   /** The exchanges of other groups and in reserve. Honest voters have no tickets for them. */
   readonly otherExchanges: readonly ElectionDraft[]
   /** If plans change, people vote at random, and have no `choices`. */
-  readonly people: readonly Person[]
+  readonly people: readonly SimulatedPerson[]
   /** The true count of the paper ballots, unless plans change. */
   readonly paper: PaperTotals | undefined
   readonly provisions: Provisions
   /** What the election is in its poll or series. A copy is the same as its original. */
   readonly part?: 'electorate' | 'paper' | 'roster' | 'motion'
   /** The election of which this one is the corrected copy. */
-  readonly original?: Contest
+  readonly original?: SimulatedContest
   /** The spare codes on the roll. */
-  readonly spares?: readonly Person[]
+  readonly spares?: readonly SimulatedPerson[]
 }
 
 /** What a faulty registrar gives to the others. They check it with the product's functions. */
@@ -166,9 +166,9 @@ export interface TrusteeAct {
 }
 
 /** A ballot that a voter's device has made. */
-export interface Cast {
-  readonly person: Person
-  readonly answers: Answers
+export interface SimulatedCast {
+  readonly person: SimulatedPerson
+  readonly answers: AnswerRows
   readonly ballot: AnyBallot
   readonly randomness: Uint8Array
 }
@@ -179,8 +179,8 @@ export interface Glance {
   readonly id: string
   readonly credential: Uint8Array
   /** The answers that the voter chose. */
-  readonly wanted: Answers
-  readonly letter: readonly (Line & { readonly digits: string })[]
+  readonly wanted: AnswerRows
+  readonly letter: readonly (ReturnCodeLine & { readonly digits: string })[]
   /** The digits of each question; undefined if the device has none. */
   readonly shown: readonly (readonly string[])[] | undefined
   /** The trustees that have sent envelopes. */
@@ -189,10 +189,10 @@ export interface Glance {
 
 /** What the checkers know and no party does. */
 export interface Truth {
-  readonly plan: Plan
-  readonly contests: readonly Contest[]
+  readonly plan: ElectionRunPlan
+  readonly contests: readonly SimulatedContest[]
   /** The content of each ballot that a voter has made, by its id. */
-  readonly ballots: ReadonlyMap<string, Cast>
+  readonly ballots: ReadonlyMap<string, SimulatedCast>
   /** Private keys that an attacker claims to have found. */
   readonly loot: readonly bigint[]
   /** The institutions that the genesis file names as trustees, with their keys in hexadecimal. */
@@ -203,10 +203,10 @@ export interface Truth {
 }
 
 /** What a checker can ask the node, as an operator or a newspaper does. */
-export type Ask = (address: string) => Promise<{ readonly status: number; readonly body: string }>
+export type HttpGet = (address: string) => Promise<{ readonly status: number; readonly body: string }>
 
 /** Judges a run. It calls none of the code that it judges. */
-export interface Checker {
+export interface ElectionChecker {
   block?(final: Final): void | Promise<void>
   act?(act: TrusteeAct): void
   /** Sees the pool's answer to a transaction. */
@@ -215,22 +215,22 @@ export interface Checker {
   end?(last: Final): void | Promise<void>
 }
 
-export type CreateChecker = (court: {
+export type CreateElectionChecker = (court: {
   readonly truth: Truth
-  readonly ask: Ask
+  readonly ask: HttpGet
   readonly fail: (detail: string) => void
-}) => Checker
+}) => ElectionChecker
 
-export interface Violation {
+export interface ElectionViolation {
   readonly checker: string
   readonly detail: string
 }
 
-export interface Outcome {
+export interface ElectionRunOutcome {
   readonly seed: number
   /** SHA-256 of the trace. */
   readonly hash: string
-  readonly violation: Violation | undefined
+  readonly violation: ElectionViolation | undefined
   readonly blocks: number
   /** What occurred in the run, by heading: `kinds`, `roles`, `tricks` ... */
   readonly occurred: Readonly<Record<string, readonly string[]>>

@@ -96,7 +96,7 @@ async function tryOne(bug: PlantedBug, { words }: Suite, workshop: Workshop): Pr
     return workshop.run(directory, [...words, ...argumentsOf(bug)])
   })
   const seconds = Math.round((performance.now() - began) / 100) / 10
-  return { name: bug.name, rule: bug.rule, ...verdictOn(bug, outcome), seconds }
+  return { name: bug.name, rule: bug.rule, ...convictionIn(bug, outcome), seconds }
 }
 
 function argumentsOf({ profile, seeds }: PlantedBug): readonly string[] {
@@ -112,7 +112,7 @@ export interface RunOutcome {
 }
 
 /** Whether a run convicts a bug: its first violation is by a checker that was expected to find it. */
-export function verdictOn(
+export function convictionIn(
   { convictedBy, seeds }: Pick<PlantedBug, 'convictedBy' | 'seeds'>,
   { stdout, stderr, isOverTime }: RunOutcome,
 ): Pick<PlantedResult, 'convicted' | 'checker' | 'seed' | 'detail'> {

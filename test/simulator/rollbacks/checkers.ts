@@ -6,13 +6,13 @@ import { aContradictionChecker, type ContradictionChecker } from '../../support/
 
 export const CHECKERS = ['one-chain', 'one-tally', 'return'] as const
 
-export interface Violation {
+export interface RollbackViolation {
   readonly checker: string
   readonly detail: string
 }
 
 export class Checkers {
-  readonly violations: Violation[] = []
+  readonly violations: RollbackViolation[] = []
   readonly votes: ContradictionChecker = aContradictionChecker()
   /** The highest height that was ever final. */
   highest = 0

@@ -1,9 +1,9 @@
 /** A disk that remembers all its writes in order, so that it can be put back to the moment after any of them. */
-import { type Database, type Files, memoryFiles, type OpenFile } from '../../../storage/index.ts'
+import { type Database, type DurableFiles, memoryFiles, type OpenFile } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 
 interface Content {
-  readonly files: Files
+  readonly files: DurableFiles
   readonly database: Database
 }
 

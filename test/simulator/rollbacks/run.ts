@@ -8,17 +8,17 @@ import { choiceElectionOf, releaseFigures, statusOf } from '../../../core/ledger
 import { dataPaths } from '../../../node/home/home.ts'
 import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { NodeError } from '../../../node/index.ts'
-import { Consent } from '../../../node/repair/consent.ts'
+import { OperatorConsent } from '../../../node/repair/consent.ts'
 import { markRestored } from '../../../node/repair/restored-home.ts'
 import { storedHeight } from '../../../storage/index.ts'
 import { aBallot, anAct, cast } from '../../support/ledger/ledger-builders.ts'
 import { createDice } from '../dice.ts'
-import { remembering, withRemembered } from '../elections/world/remembered.ts'
-import type { Judged } from '../workers.ts'
+import { remembering, withMemoized } from '../elections/world/remembered.ts'
+import type { JudgedSeed } from '../workers.ts'
 import { hermetic } from '../world/hermetic.ts'
-import type { Violation } from './checkers.ts'
+import type { RollbackViolation } from './checkers.ts'
 import { openDisk } from './disk.ts'
-import { aWorld, HOME, type Machine, OPEN_MS, VOTERS, type World, type WorldOptions } from './world.ts'
+import { aWorld, HOME, type RollbackMachine, OPEN_MS, VOTERS, type RollbackWorld, type RollbackWorldOptions } from './world.ts'
 
 export const PROFILES: readonly string[] = [
   ...['copy-runs', 'copy-late', 'copy-behind', 'copy-lost', 'copy-rolled-back'],
@@ -29,29 +29,29 @@ export const PROFILES: readonly string[] = [
 const RETURN_MS = 90_000
 const LOOK_MS = 500
 
-export interface Outcome extends Judged {
+export interface RollbackOutcome extends JudgedSeed {
   readonly profile: string
-  readonly violations: readonly Violation[]
+  readonly violations: readonly RollbackViolation[]
   /** What the operator had to do, and what was lost. */
   readonly notes: readonly string[]
 }
 
-interface Options extends Omit<WorldOptions, 'dice'> {
+interface Options extends Omit<RollbackWorldOptions, 'dice'> {
   readonly seed: number
   readonly profile?: string | undefined
 }
 
 interface Scene {
-  readonly world: World
+  readonly world: RollbackWorld
   readonly profile: string
-  readonly victim: Machine
-  readonly others: readonly Machine[]
+  readonly victim: RollbackMachine
+  readonly others: readonly RollbackMachine[]
   readonly notes: Set<string>
 }
 
-export function runRollback(options: Options): Promise<Outcome> {
+export function runRollback(options: Options): Promise<RollbackOutcome> {
   const { seed, profile = PROFILES[seed % PROFILES.length]! } = options
-  const run = async (): Promise<Outcome> => {
+  const run = async (): Promise<RollbackOutcome> => {
     const dice = createDice(`rollback ${seed}`)
     const n = profile.startsWith('four') ? 4 : 1
     const world = await aWorld(n, { ...options, dice })
@@ -66,12 +66,12 @@ export function runRollback(options: Options): Promise<Outcome> {
     if (n > 1 && votes.contradictions.length > 0) scene.notes.add('contradicted a vote')
     return { seed, profile, violation: violations[0], violations, notes: [...scene.notes].sort() }
   }
-  return withRemembered(() => hermetic(run))
+  return withMemoized(() => hermetic(run))
 }
 
 const ballotOf = remembering(aBallot, (election, voter) => `${election.fingerprint} ${voter}`)
 
-function planBallots({ machines, clock, options: { dice } }: World, n: number): void {
+function planBallots({ machines, clock, options: { dice } }: RollbackWorld, n: number): void {
   const election = choiceElectionOf(machines[0]!.election!)!
   for (let voter = 0; voter < VOTERS; voter++) {
     const through = machines[dice.between(0, n - 1)]!
@@ -116,9 +116,9 @@ async function rollBack({ world, profile, victim, others, notes }: Scene): Promi
   }
 }
 
-const atRest = ({ writes }: Machine): ReturnType<typeof openDisk> => openDisk(writes, async () => {})
+const atRest = ({ writes }: RollbackMachine): ReturnType<typeof openDisk> => openDisk(writes, async () => {})
 
-async function heightOnDisk(machine: Machine): Promise<number> {
+async function heightOnDisk(machine: RollbackMachine): Promise<number> {
   return storedHeight((await atRest(machine)).database)
 }
 
@@ -181,7 +181,7 @@ async function repair({ world, victim, notes }: Scene): Promise<boolean> {
 async function followAdvice({ world: { checkers }, victim, others, profile, notes }: Scene): Promise<void> {
   const { node, files } = victim
   if (node === undefined || files === undefined) return
-  const consent = new Consent(HOME, files)
+  const consent = new OperatorConsent(HOME, files)
   const wait = await consent.loadWait()
   const isCopyDue = others[0]!.node === undefined && profile !== 'copy-lost'
   const isAdvised = wait && !isCopyDue && node.diagnostics().waiting?.endsWith('--without-copy')

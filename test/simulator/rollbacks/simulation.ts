@@ -2,7 +2,7 @@
 import type { PlantedBug } from '../planted/types.ts'
 import type { Simulation } from '../workers.ts'
 import { CHECKERS } from './checkers.ts'
-import { type Outcome, PROFILES, runRollback } from './run.ts'
+import { type RollbackOutcome, PROFILES, runRollback } from './run.ts'
 
 const GATE = 'node/repair/start-gate.ts'
 const FIRST = { from: 1, count: 40 }
@@ -39,7 +39,7 @@ const BUGS: readonly PlantedBug[] = [
   },
 ]
 
-export const ROLLBACKS: Simulation<Outcome> = {
+export const ROLLBACKS: Simulation<RollbackOutcome> = {
   name: 'rollbacks',
   words: ['--rollbacks'],
   profiles: PROFILES,

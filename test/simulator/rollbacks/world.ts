@@ -15,8 +15,8 @@ import { peerNameOf, type Transport } from '../../../network/index.ts'
 import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { type Logger, type RunningNode, startNode } from '../../../node/index.ts'
 import { HomeGuards } from '../../../node/repair/restored-home.ts'
-import { type Files, memoryJournal, memoryLastSigned, storedHeight } from '../../../storage/index.ts'
-import { rememberSignatures } from '../../support/consensus/remembered-signatures.ts'
+import { type DurableFiles, memoryWal, memoryLastSigned, storedHeight } from '../../../storage/index.ts'
+import { memoizeSignatures } from '../../support/consensus/remembered-signatures.ts'
 import {
   aDraft,
   aGenesis,
@@ -48,14 +48,14 @@ const { uuid: UUID } = aDraft()
 
 const peerOf = remembering((name: string) => peerNameOf(sha256(name)))
 
-export interface WorldOptions {
+export interface RollbackWorldOptions {
   readonly dice: Dice
   /** Whether validators trust their disks and ignore their copies. The checkers must convict them. */
   readonly isTrusting?: boolean | undefined
   readonly write?: WriteLine | undefined
 }
 
-export class Machine {
+export class RollbackMachine {
   readonly peer: string
   writes: Write[] = []
   /** The peers of its settings. */
@@ -63,17 +63,17 @@ export class Machine {
   /** Whether its disk and its requests take time, so that it can die between two steps. */
   isSlow = false
   node: RunningNode | undefined
-  files: Files | undefined
+  files: DurableFiles | undefined
   /** Why the node has last stopped by itself. */
   failure: unknown
-  readonly #world: World
+  readonly #world: RollbackWorld
   readonly #name: string
   readonly #seat: number | undefined
   #life: { isDead: boolean; readonly transport: Transport } | undefined
   #starts = 0
 
   /** A machine without a seat is an observer. */
-  constructor(world: World, name: string, seat?: number) {
+  constructor(world: RollbackWorld, name: string, seat?: number) {
     this.peer = peerOf(name)
     this.#world = world
     this.#name = name
@@ -159,7 +159,7 @@ export class Machine {
         clock,
         transport,
         database,
-        journal: guards?.journal ?? memoryJournal(),
+        journal: guards?.journal ?? memoryWal(),
         lastSigned: guards?.lastSigned ?? memoryLastSigned(),
         ...(guards && !options.isTrusting && { guards, peers: () => this.peers }),
         decryptions: openDecryptions(HOME, files),
@@ -184,18 +184,18 @@ export class Machine {
   }
 }
 
-export class World {
-  readonly options: WorldOptions
+export class RollbackWorld {
+  readonly options: RollbackWorldOptions
   readonly genesis: Genesis
   readonly networkId: Uint8Array
   readonly clock: VirtualClock
   readonly hub: MemoryHub
   readonly checkers: Checkers = new Checkers()
   /** The validators. The only validator is followed by its live copy. */
-  readonly machines: readonly Machine[]
+  readonly machines: readonly RollbackMachine[]
 
-  constructor(n: number, now: number, options: WorldOptions) {
-    rememberSignatures()
+  constructor(n: number, now: number, options: RollbackWorldOptions) {
+    memoizeSignatures()
     const seats = Array.from({ length: n }, (_, seat) => seat)
     const clock = new VirtualClock(now)
     this.options = options
@@ -206,9 +206,9 @@ export class World {
       { now: () => clock.now(), setTimer: (ms, callback) => clock.after(ms, callback) },
       (_, arrive) => void clock.after(options.dice.between(1, 30), arrive),
     )
-    const machines = seats.map((seat) => new Machine(this, nameOf(seat), seat))
+    const machines = seats.map((seat) => new RollbackMachine(this, nameOf(seat), seat))
     if (n === 1) {
-      machines.push(new Machine(this, 'copy'))
+      machines.push(new RollbackMachine(this, 'copy'))
       machines[0]!.peers = [addressOf(machines[1]!)]
     }
     this.machines = machines
@@ -225,14 +225,14 @@ export class World {
   }
 }
 
-export function addressOf({ peer }: Machine): string {
+export function addressOf({ peer }: RollbackMachine): string {
   return `/ip4/192.0.2.1/tcp/7000/p2p/${peer}`
 }
 
 /** Holds the key ceremony of an election, once in a process, and returns the writes of all disks. */
 const prepared = remembering(async (n: number): Promise<readonly (readonly Write[])[]> => {
-  const world = new World(n, GENESIS_TIME + 1, { dice: createDice('preparation') })
-  const [first] = world.machines as [Machine]
+  const world = new RollbackWorld(n, GENESIS_TIME + 1, { dice: createDice('preparation') })
+  const [first] = world.machines as [RollbackMachine]
   const trustees = { mandatoryTrustees: [], trustees: world.genesis.trustees, trusteeThreshold: quorum(n) }
   const times = { opensAt: BEGINS_AT, closesAt: BEGINS_AT + OPEN_MS }
   const { draft, chunks, signatures } = aPreparation(
@@ -254,9 +254,9 @@ const prepared = remembering(async (n: number): Promise<readonly (readonly Write
 })
 
 /** Starts a network of `n` validators, and returns when its election is open. */
-export async function aWorld(n: number, options: WorldOptions): Promise<World> {
+export async function aWorld(n: number, options: RollbackWorldOptions): Promise<RollbackWorld> {
   const disks = await prepared(n)
-  const world = new World(n, BEGINS_AT, options)
+  const world = new RollbackWorld(n, BEGINS_AT, options)
   for (const [index, machine] of world.machines.entries()) {
     machine.writes = [...disks[index]!]
     machine.start()

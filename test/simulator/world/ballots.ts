@@ -18,16 +18,16 @@ import {
 } from '../../../core/election/index.ts'
 import { encodeTransaction } from '../../../core/ledger/index.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
-import type { Dice, MadeBallot } from '../types.ts'
+import type { Dice, SimulatedBallot } from '../types.ts'
 
 type Verdict = BallotOutcome['verdict']
 
 /** Outcomes kept; a flood of forged ballots makes us forget, not grow. */
 const MAX_OUTCOMES = 4096
 
-export class BallotBox {
+export class SimulatedBallotBox {
   readonly #election: Election
-  readonly #made = new Map<string, MadeBallot & { readonly ballot: Ballot }>()
+  readonly #made = new Map<string, SimulatedBallot & { readonly ballot: Ballot }>()
   readonly #byId = new Map<string, Ballot>()
   readonly #outcomes = new Map<string, Verdict>()
 
@@ -36,12 +36,12 @@ export class BallotBox {
   }
 
   /** A valid ballot of a voter of the roll; versions differ in what is chosen. */
-  valid(voter: number, version: number): MadeBallot {
+  valid(voter: number, version: number): SimulatedBallot {
     return this.#make(voter, version)
   }
 
   /** One whose proof of a choice does not hold. */
-  forged(dice: Dice, voters: number): MadeBallot {
+  forged(dice: Dice, voters: number): SimulatedBallot {
     const { ballot, answers } = this.#make(dice.between(0, voters - 1), 0)
     const [answer, ...others] = ballot.answers
     const [branches, ...proofs] = answer?.individualProofs ?? []
@@ -70,7 +70,7 @@ export class BallotBox {
     return outcome
   }
 
-  #make(voter: number, version: number): MadeBallot & { readonly ballot: Ballot } {
+  #make(voter: number, version: number): SimulatedBallot & { readonly ballot: Ballot } {
     const key = `${voter}/${version}`
     const known = this.#made.get(key)
     if (known !== undefined) return known
@@ -83,7 +83,7 @@ export class BallotBox {
   }
 }
 
-function described(ballot: Ballot, answers: readonly number[], isValid: boolean): MadeBallot {
+function described(ballot: Ballot, answers: readonly number[], isValid: boolean): SimulatedBallot {
   return {
     id: toHex(ballotId(ballot)),
     credential: toHex(ballot.credential),

@@ -14,7 +14,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import { afterChange, isBearable, type Wish } from '../changes.ts'
-import type { Machine } from './machine.ts'
+import type { SimulatedMachine } from './machine.ts'
 
 /** How often people look, and how long they wait for a motion before they make another one. */
 export const COUNCIL_EVERY_MS = 200
@@ -30,7 +30,7 @@ interface Operator {
   say(transaction: Transaction): void
 }
 
-export class Council {
+export class SimulatedCouncil {
   readonly #networkId: Uint8Array
   readonly #adversaries: ReadonlySet<string>
   readonly #wishes: Wish[] = []
@@ -53,7 +53,7 @@ export class Council {
   }
 
   /** `machines`: the correct ones. */
-  look(machines: readonly Machine[], nowMs: number): void {
+  look(machines: readonly SimulatedMachine[], nowMs: number): void {
     const operators = machines.flatMap(operatorOf)
     const decisions = Math.max(0, ...operators.map(({ state }) => governance(state).decisions))
     if (this.#moved !== undefined && this.#moved.decisions < decisions) {
@@ -102,7 +102,7 @@ export class Council {
  * Whether a node runs that has no seat, and none waits for it. One that was moved for and does not accept
  * gets none.
  */
-export function isFree({ seat, node }: Machine): boolean {
+export function isFree({ seat, node }: SimulatedMachine): boolean {
   const state = node?.chain.state()
   if (state === undefined) return false
   const isNamed = ({ name }: { readonly name: string }): boolean => name === seat.name
@@ -117,7 +117,7 @@ export function isFree({ seat, node }: Machine): boolean {
   )
 }
 
-function operatorOf({ seat, node }: Machine): readonly Operator[] {
+function operatorOf({ seat, node }: SimulatedMachine): readonly Operator[] {
   if (node === undefined) return []
   const state = node.chain.state()
   const genesis = genesisAt(state, state.head.height + 1)

@@ -7,10 +7,10 @@ import { assert } from '../../../core/base/index.ts'
 import { BUCKET, keyIn, uint64 } from '../../../storage/buckets.ts'
 import {
   type Database,
-  type Journal,
+  type WriteAheadLog,
   type LastSigned,
-  type Operation,
-  openJournal,
+  type BatchOperation,
+  openWal,
   openLastSigned,
   StorageError,
 } from '../../../storage/index.ts'
@@ -18,18 +18,18 @@ import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { unpack } from '../../../storage/packing.ts'
 import type { Dice } from '../types.ts'
 import { type Moments, SimulatedFiles, systemError } from './files.ts'
-import { Life } from './life.ts'
+import { ProcessLife } from './life.ts'
 
 const JOURNAL = '/home/journal'
 const LAST_SIGNED = '/home/last-signed.json'
 
 /** Height, round and step of a signature. */
-export type Slot = readonly [number, number, number]
+export type SlotTuple = readonly [number, number, number]
 
 /** What one process sees of the disk, and what an outsider sees of the process. */
 export interface OpenDisk {
   readonly database: Database
-  readonly journal: Journal
+  readonly journal: WriteAheadLog
   readonly lastSigned: LastSigned
   /** Journal records that this process has and a power cut could take. */
   undurable(): number
@@ -41,7 +41,7 @@ export interface OpenDiskOptions {
   readonly onSign: (bytes: Uint8Array) => Uint8Array
 }
 
-export class Disk {
+export class SimulatedDisk {
   readonly #files = new SimulatedFiles()
   readonly #database = memoryDatabase()
 
@@ -49,11 +49,11 @@ export class Disk {
    * A disk with a database that holds these entries, of a validator that has signed at all heights up to one,
    * or nothing (0).
    */
-  static async with(entries: readonly Operation[], signedUpTo: number): Promise<Disk> {
-    const disk = new Disk()
+  static async with(entries: readonly BatchOperation[], signedUpTo: number): Promise<SimulatedDisk> {
+    const disk = new SimulatedDisk()
     await disk.#database.write(entries)
     if (signedUpTo === 0) return disk
-    const record = await openLastSigned(LAST_SIGNED, disk.#files.opened(new Life()))
+    const record = await openLastSigned(LAST_SIGNED, disk.#files.opened(new ProcessLife()))
     // Above its commit, which is in the certificate: its timer ran out before the block was final.
     const slot = { height: signedUpTo, round: 1, step: 0 }
     await record.sign(slot, new Uint8Array(0), (bytes) => bytes)
@@ -76,7 +76,7 @@ export class Disk {
   }
 
   /** The last-signed record as it would be found after a power cut: read as what it is, JSON. */
-  durableSlot(): Slot | undefined {
+  durableSlot(): SlotTuple | undefined {
     const bytes = this.#files.durable(LAST_SIGNED)
     if (bytes === undefined) return undefined
     const { height, round, step } = JSON.parse(Buffer.from(bytes).toString()) as Readonly<
@@ -98,7 +98,7 @@ export class Disk {
   /** As a process opens it. */
   async open(options: OpenDiskOptions): Promise<OpenDisk> {
     const files = this.#files.opened(options.moments)
-    const journal = await openJournal(JOURNAL, files)
+    const journal = await openWal(JOURNAL, files)
     const lastSigned = await openLastSigned(LAST_SIGNED, files)
     let undurable = this.#files.isSynced(JOURNAL) ? 0 : journal.records().length
     // What the disk says, not what the journal says: the records before are durable when nothing of the file

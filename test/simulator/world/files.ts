@@ -5,7 +5,7 @@
  * did not come (POSIX promises no more).
  */
 import { assert } from '../../../core/base/index.ts'
-import type { Files, OpenFile } from '../../../storage/index.ts'
+import type { DurableFiles, OpenFile } from '../../../storage/index.ts'
 import type { Dice } from '../types.ts'
 
 /** What comes before and after each effect on a disk: the moments at which everything may end. */
@@ -41,7 +41,7 @@ export class SimulatedFiles {
   ailment: Ailment | undefined
 
   /** The port as a process sees it. */
-  opened(moments: Moments): Files {
+  opened(moments: Moments): DurableFiles {
     const guarded: Guarded = async (work) => {
       await moments.moment()
       const result = work()

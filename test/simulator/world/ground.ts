@@ -17,7 +17,7 @@ import {
 import { type BallotArchive, createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
 import { trusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
-import { type Actor, act } from '../../../node/trustee/acts.ts'
+import { type TrusteeIdentity, performDuty } from '../../../node/trustee/acts.ts'
 import { dutyOf } from '../../../node/trustee/duty.ts'
 import { type Database, openChainStore } from '../../../storage/index.ts'
 import { aCertificate } from '../../support/ledger/forged-blocks.ts'
@@ -86,7 +86,7 @@ export async function ceremonyActs(
     const seed = trusteeSeedAt(index)
     const duty = dutyOf({ record, ceremony }, trusteePublicKey(seed))
     if (duty === undefined) continue
-    const acted = await act(actorOf({ ballots }, networkId, index, duty.kind), duty, { record, ceremony })
+    const acted = await performDuty(actorOf({ ballots }, networkId, index, duty.kind), duty, { record, ceremony })
     assert.ok(acted.ok, 'an honest trustee does its duty')
     acts.push(acted.value)
   }
@@ -99,7 +99,7 @@ export function actorOf(
   networkId: Uint8Array,
   index: number,
   work: string,
-): Actor {
+): TrusteeIdentity {
   return {
     networkId,
     seed: trusteeSeedAt(index),

@@ -2,18 +2,18 @@
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { electionRecord, governance, proveCounting } from '../../../core/ledger/index.ts'
 import type { Happening } from '../types.ts'
-import type { Machine } from './machine.ts'
+import type { SimulatedMachine } from './machine.ts'
 
-export type Head = (Happening & { readonly type: 'ended' })['heads'][number]
+export type EndedHead = (Happening & { readonly type: 'ended' })['heads'][number]
 
 const NONE = new Uint8Array(32)
 
 /** Undefined where the node does not run. */
 export async function headOf(
-  { seat, node }: Machine,
+  { seat, node }: SimulatedMachine,
   uuid: string,
   credentials: readonly Uint8Array[],
-): Promise<Head | undefined> {
+): Promise<EndedHead | undefined> {
   if (node === undefined) return undefined
   const state = (await node.chain.snapshot(uuid)).state()
   const record = electionRecord(state, uuid)
@@ -31,13 +31,13 @@ export async function headOf(
 }
 
 /** How many changes of the validators were decided, and how many of them are in force. */
-export interface Decided {
+export interface DecidedChanges {
   readonly decided: number
   readonly inForce: number
 }
 
 /** As the highest of these nodes has it; `before`: so many decisions are older than the run. */
-export function decidedBy(machines: readonly Machine[], before: number): Decided {
+export function decidedBy(machines: readonly SimulatedMachine[], before: number): DecidedChanges {
   const states = machines.flatMap(({ node }) => node?.chain.state() ?? [])
   const highest = states.sort((a, b) => b.head.height - a.head.height)[0]
   if (highest === undefined) return { decided: 0, inForce: 0 }
@@ -50,7 +50,7 @@ export function decidedBy(machines: readonly Machine[], before: number): Decided
 }
 
 /** Whether every one of them has the result of the election. */
-export function areTallied(machines: readonly Machine[], uuid: string): boolean {
+export function areTallied(machines: readonly SimulatedMachine[], uuid: string): boolean {
   return machines.every(
     ({ node }) => node !== undefined && electionRecord(node.chain.state(), uuid)?.phase === 'tallied',
   )

@@ -2,7 +2,7 @@
 import { never } from './clock.ts'
 import type { Moments } from './files.ts'
 
-export class Life implements Moments {
+export class ProcessLife implements Moments {
   readonly #seek: () => Promise<void>
   #isDead = false
   #left = Number.POSITIVE_INFINITY

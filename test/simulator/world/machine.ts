@@ -23,13 +23,13 @@ import { createInlineMixer } from '../../support/trustees/inline-mixer.ts'
 import { seatName } from '../plan.ts'
 import type { Dice, Happening, Seat } from '../types.ts'
 import { processClock, type VirtualClock } from './clock.ts'
-import type { Disk, OpenDisk } from './disk.ts'
+import type { SimulatedDisk, OpenDisk } from './disk.ts'
 import { signerOf } from './keys.ts'
-import { Life } from './life.ts'
-import type { Network } from './network.ts'
-import type { Prepared } from './prepared.ts'
-import type { Tally } from './tally.ts'
-import type { Trace } from './trace.ts'
+import { ProcessLife } from './life.ts'
+import type { SimulatedNetwork } from './network.ts'
+import type { PreparedWorld } from './prepared.ts'
+import type { RunStatistics } from './tally.ts'
+import type { SimulationTrace } from './trace.ts'
 import { processTransport } from './transport.ts'
 
 /** How long a process that stops by itself may take to end. */
@@ -43,13 +43,13 @@ const MAX_SEEK_MS = 8
 export type Happened = Happening extends infer One ? (One extends unknown ? Omit<One, 'atMs'> : never) : never
 
 /** What machines share. */
-export interface Surroundings {
+export interface MachineSurroundings {
   readonly clock: VirtualClock
   readonly hub: MemoryHub
-  readonly network: Network
-  readonly trace: Trace
-  readonly tally: Tally
-  readonly prepared: Prepared
+  readonly network: SimulatedNetwork
+  readonly trace: SimulationTrace
+  readonly tally: RunStatistics
+  readonly prepared: PreparedWorld
   readonly dice: Dice
   readonly tell: (happened: Happened) => void
 }
@@ -59,18 +59,18 @@ export type Wrap = (transport: Transport, clock: Clock, node: () => RunningNode 
 
 /** A process, from before its node is started. */
 interface Running {
-  readonly life: Life
+  readonly life: ProcessLife
   readonly transport: Transport
   node: RunningNode | undefined
   /** Its disk failed, or was full, at some time. */
   hadAilment: boolean
 }
 
-export class Machine {
+export class SimulatedMachine {
   readonly seat: Seat
-  readonly #disk: Disk
+  readonly #disk: SimulatedDisk
   readonly #skewMs: number
-  readonly #around: Surroundings
+  readonly #around: MachineSurroundings
   readonly #wrap: Wrap | undefined
   #running: Running | undefined
   #lives = 0
@@ -80,7 +80,7 @@ export class Machine {
   /** By how much the wall clock was set wrong, beside its usual skew. */
   #wrongMs = 0
 
-  constructor(seat: Seat, disk: Disk, height: number, skewMs: number, around: Surroundings, wrap?: Wrap) {
+  constructor(seat: Seat, disk: SimulatedDisk, height: number, skewMs: number, around: MachineSurroundings, wrap?: Wrap) {
     this.seat = seat
     this.#disk = disk
     this.#height = height
@@ -103,7 +103,7 @@ export class Machine {
   start(): void {
     if (this.#running !== undefined) return
     const seeks = this.#around.dice.fork(`disk of ${this.seat.name} ${this.#lives}`)
-    const life = new Life(async () => {
+    const life = new ProcessLife(async () => {
       if (seeks.chance(SEEK_CHANCE)) await sleep(clock, seeks.between(1, MAX_SEEK_MS))
     })
     const clock = processClock(
@@ -163,7 +163,7 @@ export class Machine {
   }
 
   /** From now on the disk fails, or works again. */
-  ail(ailment: Disk['ailment']): void {
+  ail(ailment: SimulatedDisk['ailment']): void {
     this.#disk.ailment = ailment
     if (ailment !== undefined && this.#running !== undefined) this.#running.hadAilment = true
   }
@@ -256,7 +256,7 @@ export class Machine {
   }
 
   /** Counts the rules that fire; the rest is for those who read the trace. */
-  #logger(life: Life): Logger {
+  #logger(life: ProcessLife): Logger {
     const { trace, tally, clock } = this.#around
     const { name, role } = this.seat
     const write =

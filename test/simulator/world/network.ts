@@ -7,12 +7,12 @@
 
 import { decodeMessage, type StatementKind } from '../../../consensus/index.ts'
 import { decodeEnvelope } from '../../../network/index.ts'
-import type { Passing } from '../../support/network/memory-transport.ts'
+import type { GossipInFlight } from '../../support/network/memory-transport.ts'
 import type { NetworkPlan } from '../plan.ts'
 import type { Dice, Reaches } from '../types.ts'
 import type { VirtualClock } from './clock.ts'
-import type { Tally } from './tally.ts'
-import type { Trace } from './trace.ts'
+import type { RunStatistics } from './tally.ts'
+import type { SimulationTrace } from './trace.ts'
 
 /** How long a message takes at most when the network is well. */
 export const HEALED_DELAY_MS = 50
@@ -25,22 +25,22 @@ const HELD_UP_MS = [400, 20_000] as const
 const REPEATED_AFTER_MS = [1, 16_000] as const
 
 /** Whether something does not pass from one to the other. */
-export type Obstacle = (from: string, to: string, kind: () => StatementKind | undefined) => boolean
+export type LinkFilter = (from: string, to: string, kind: () => StatementKind | undefined) => boolean
 
 export interface NetworkParts {
   readonly clock: VirtualClock
-  readonly trace: Trace
-  readonly tally: Tally
+  readonly trace: SimulationTrace
+  readonly tally: RunStatistics
   readonly dice: Dice
 }
 
 /** What becomes of a request, or of the next part of its answer. */
 export type Journey = { readonly afterMs: number; readonly arrives: boolean }
 
-export class Network {
+export class SimulatedNetwork {
   readonly #plan: NetworkPlan
   readonly #parts: NetworkParts
-  readonly #obstacles = new Set<Obstacle>()
+  readonly #obstacles = new Set<LinkFilter>()
   readonly #kinds = new WeakMap<Uint8Array, StatementKind | 'none'>()
   #isHealed = false
 
@@ -51,7 +51,7 @@ export class Network {
   }
 
   /** From now on something does not pass; call what it gives to end that. */
-  obstruct(obstacle: Obstacle): () => void {
+  obstruct(obstacle: LinkFilter): () => void {
     this.#obstacles.add(obstacle)
     return () => void this.#obstacles.delete(obstacle)
   }
@@ -62,7 +62,7 @@ export class Network {
   }
 
   /** The way of a gossip message: see `Carry` of the hub in memory. */
-  carry(passing: Passing, arrive: () => boolean): void {
+  carry(passing: GossipInFlight, arrive: () => boolean): void {
     const { dice, tally } = this.#parts
     const { dropped, repeated, heldUp } = this.#plan
     const { from, to } = passing
@@ -100,7 +100,7 @@ export class Network {
     return delay
   }
 
-  #arrive({ from, to, topic, id }: Passing, afterMs: number, arrive: () => boolean): void {
+  #arrive({ from, to, topic, id }: GossipInFlight, afterMs: number, arrive: () => boolean): void {
     const { clock, trace } = this.#parts
     clock.after(afterMs, () => {
       trace.delivery(clock.now(), from, to, `${topic} ${id}`)
@@ -113,7 +113,7 @@ export class Network {
     return false
   }
 
-  #kindOf({ topic, payload }: Passing): StatementKind | undefined {
+  #kindOf({ topic, payload }: GossipInFlight): StatementKind | undefined {
     if (topic !== 'consensus') return undefined
     let kind = this.#kinds.get(payload)
     if (kind === undefined) {

@@ -23,14 +23,14 @@ import {
   type State,
   type Transaction,
 } from '../../../core/ledger/index.ts'
-import type { Database, Operation } from '../../../storage/index.ts'
+import type { Database, BatchOperation } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'
 import { aDraft, aGenesis, aPreparation, aRoll, GENESIS_TIME } from '../../support/ledger/ledger-builders.ts'
 import { trusteeAt } from '../../support/node/node-network.ts'
 import { VOTERS } from '../plan.ts'
-import type { Facts } from '../types.ts'
-import { BallotBox } from './ballots.ts'
+import type { SimulationFacts } from '../types.ts'
+import { SimulatedBallotBox } from './ballots.ts'
 import { holdExchange } from './exchange.ts'
 import { ceremonyActs, openGround } from './ground.ts'
 
@@ -46,7 +46,7 @@ export const TIMING: Parameters = {
 const OPENS_AFTER_MS = 60_000
 const OPEN_FOR_MS = 4 * 3_600_000
 
-export interface Prepared {
+export interface PreparedWorld {
   readonly genesis: Genesis
   readonly networkId: Uint8Array
   readonly draft: ElectionDraft
@@ -59,14 +59,14 @@ export interface Prepared {
   readonly version: number
   /** The first height of protocol version 2, where the validators have decided on one. */
   readonly upgradeFrom?: number
-  readonly governance: Facts['governance']
+  readonly governance: SimulationFacts['governance']
   /** What a database has then. */
-  readonly entries: readonly Operation[]
+  readonly entries: readonly BatchOperation[]
   /** Whose trustees hold the election's key. */
   readonly trustees: number
   /** Of the roll. */
   readonly credentials: readonly Uint8Array[]
-  readonly ballots: BallotBox
+  readonly ballots: SimulatedBallotBox
 }
 
 /** The first protocol versions that know tickets and rests. */
@@ -93,17 +93,17 @@ const PARAMETERS: Readonly<Record<Prospect, Parameters>> = {
   rests: TIMING,
 }
 
-const known = new Map<string, Promise<Prepared>>()
+const known = new Map<string, Promise<PreparedWorld>>()
 
 /** For n validators. */
-export function prepared(n: number, prospect: Prospect): Promise<Prepared> {
+export function prepared(n: number, prospect: Prospect): Promise<PreparedWorld> {
   const name = `${n} ${prospect}`
   const found = known.get(name) ?? prepare(n, prospect)
   known.set(name, found)
   return found
 }
 
-async function prepare(n: number, prospect: Prospect): Promise<Prepared> {
+async function prepare(n: number, prospect: Prospect): Promise<PreparedWorld> {
   const isUpgrading = prospect === 'upgrade'
   const version = VERSIONS[prospect] ?? 1
   const trustees = maxFaulty(n) + 2
@@ -159,7 +159,7 @@ async function prepare(n: number, prospect: Prospect): Promise<Prepared> {
     entries: await entriesOf(database),
     trustees,
     credentials: roll.map(({ credential }) => credential),
-    ballots: new BallotBox(election),
+    ballots: new SimulatedBallotBox(election),
   }
 }
 
@@ -171,8 +171,8 @@ function aDecision(networkId: Uint8Array, state: State, from: number): readonly 
   return [motion, ...deciding.map((name) => anApproval({ networkId }, name, motion))]
 }
 
-async function entriesOf(database: Database): Promise<readonly Operation[]> {
-  const entries: Operation[] = []
+async function entriesOf(database: Database): Promise<readonly BatchOperation[]> {
+  const entries: BatchOperation[] = []
   for await (const [key, value] of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) })) {
     entries.push({ type: 'put', key, value })
   }

@@ -21,10 +21,10 @@ import { decodeEnvelope, type Topic } from '../../../network/index.ts'
 import type { Clock, RunningNode } from '../../../node/index.ts'
 import { validatorKey } from '../../support/node/node-network.ts'
 import { ACTIVE_VOTERS, seatName, VOTERS } from '../plan.ts'
-import type { Adversary, CreateAdversary, Dice, Hands, Seat, Sending } from '../types.ts'
-import type { BallotBox } from './ballots.ts'
+import type { SimulatedAdversary, CreateAdversary, Dice, Hands, Seat, Sending } from '../types.ts'
+import type { SimulatedBallotBox } from './ballots.ts'
 import { signerOf } from './keys.ts'
-import type { Surroundings, Wrap } from './machine.ts'
+import type { MachineSurroundings, Wrap } from './machine.ts'
 import { withWholeBlock } from './whole.ts'
 
 /** How often an adversary may act of its own accord. */
@@ -35,7 +35,7 @@ export function strings(
   seat: Seat,
   seats: readonly Seat[],
   create: CreateAdversary,
-  around: Surroundings,
+  around: MachineSurroundings,
 ): Wrap {
   const { index, name } = seat
   assert(index !== undefined, 'adversaries are validators')
@@ -65,14 +65,14 @@ export function strings(
   }
 }
 
-function tick(adversary: Adversary, hands: Hands, clock: Clock, node: () => RunningNode | undefined): void {
+function tick(adversary: SimulatedAdversary, hands: Hands, clock: Clock, node: () => RunningNode | undefined): void {
   clock.setTimer(TICK_MS, async () => {
     tick(adversary, hands, clock, node)
     if (node() !== undefined) hands.send((await adversary.tick?.(hands)) ?? [])
   })
 }
 
-function dispatch(self: string, sendings: readonly Sending[], clock: Clock, { hub }: Surroundings): void {
+function dispatch(self: string, sendings: readonly Sending[], clock: Clock, { hub }: MachineSurroundings): void {
   for (const { topic, payload, to, afterMs } of sendings) {
     const leave = (): void => {
       for (const other of to) if (other !== self) hub.whisper(self, other, topic, payload)
@@ -87,7 +87,7 @@ type PlaceAt = (height: number) => number | undefined
 
 function placesOf(
   index: number,
-  { genesis }: Surroundings['prepared'],
+  { genesis }: MachineSurroundings['prepared'],
   node: () => RunningNode | undefined,
 ): PlaceAt {
   const key = validatorKey(index)
@@ -114,7 +114,7 @@ function handsOf(
   seats: readonly Seat[],
   clock: Clock,
   node: () => RunningNode | undefined,
-  { prepared, dice, tell }: Surroundings,
+  { prepared, dice, tell }: MachineSurroundings,
   placeAt: PlaceAt,
   send: Hands['send'],
 ): Hands {
@@ -184,7 +184,7 @@ function decodeAll(encoded: readonly Uint8Array[]): readonly Transaction[] | und
  */
 function forge(
   chain: RunningNode['chain'],
-  ballots: BallotBox,
+  ballots: SimulatedBallotBox,
   transactions: readonly Transaction[],
   time: number,
 ): Uint8Array | undefined {

@@ -1,7 +1,7 @@
 /** What a run counts: the faults that came to pass, the rules that fired, heights and ballots. */
 
 /** Faults that came to pass, each counted once. */
-export interface Faults {
+export interface FaultCounts {
   dropped: number
   delayed: number
   heldUp: number
@@ -16,15 +16,15 @@ export interface Faults {
   clocksSet: number
 }
 
-export interface Tally {
-  readonly faults: Faults
+export interface RunStatistics {
+  readonly faults: FaultCounts
   /** How often each rule of consensus/README.md fired in correct nodes. */
   readonly rules: Map<string, number>
   /** Ballots that voters handed in. */
   ballots: number
 }
 
-export function createTally(): Tally {
+export function createTally(): RunStatistics {
   return {
     faults: {
       dropped: 0,

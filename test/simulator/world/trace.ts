@@ -12,7 +12,7 @@ export type WriteLine = (line: string) => void
 /** Characters that wait for the hash. */
 const CHUNK_LENGTH = 65_536
 
-export class Trace {
+export class SimulationTrace {
   readonly #hash = createHash('sha256')
   readonly #startMs: number
   readonly #write: WriteLine | undefined

@@ -7,16 +7,16 @@ import {
   type Transport,
 } from '../../../network/index.ts'
 import { type Clock, sleep } from '../../../node/index.ts'
-import type { Life } from './life.ts'
-import type { Network } from './network.ts'
-import type { Trace } from './trace.ts'
+import type { ProcessLife } from './life.ts'
+import type { SimulatedNetwork } from './network.ts'
+import type { SimulationTrace } from './trace.ts'
 
 export interface TransportParts {
   /** Of the process. */
   readonly clock: Clock
-  readonly life: Life
-  readonly network: Network
-  readonly trace: Trace
+  readonly life: ProcessLife
+  readonly network: SimulatedNetwork
+  readonly trace: SimulationTrace
   /** The world's time. */
   readonly now: () => number
   /** A message is about to leave. */

@@ -7,19 +7,19 @@ import { encodeTransaction } from '../../../core/ledger/index.ts'
 import { NEXT_RELEASE } from '../../support/ledger/governance-builders.ts'
 import { createMemoryHub, type MemoryHub } from '../../support/network/memory-hub.ts'
 import { createDice } from '../dice.ts'
-import { type Event, type Plan, seatName } from '../plan.ts'
+import { type Event, type SimulationPlan, seatName } from '../plan.ts'
 import type { AdversaryKind, CreateAdversary, Dice } from '../types.ts'
 import type { VirtualClock } from './clock.ts'
-import { COUNCIL_EVERY_MS, Council, isFree } from './council.ts'
-import { Disk } from './disk.ts'
+import { COUNCIL_EVERY_MS, SimulatedCouncil, isFree } from './council.ts'
+import { SimulatedDisk } from './disk.ts'
 import { strikeBy } from './exchange.ts'
 import { SHORT_RESTS } from './ground.ts'
-import { type Happened, Machine, STOPPING_MS, type Surroundings } from './machine.ts'
-import { Network, type Obstacle } from './network.ts'
-import type { Prepared } from './prepared.ts'
+import { type Happened, SimulatedMachine, STOPPING_MS, type MachineSurroundings } from './machine.ts'
+import { SimulatedNetwork, type LinkFilter } from './network.ts'
+import type { PreparedWorld } from './prepared.ts'
 import { strings } from './puppet.ts'
-import type { Tally } from './tally.ts'
-import type { Trace } from './trace.ts'
+import type { RunStatistics } from './tally.ts'
+import type { SimulationTrace } from './trace.ts'
 
 /** How often it is looked at how full the queues are. */
 const FILL_EVERY_MS = 1000
@@ -29,59 +29,59 @@ const REPAIR_MS = 400
 const RETIRING = 0.7
 
 export interface WorldParts {
-  readonly plan: Plan
-  readonly prepared: Prepared
+  readonly plan: SimulationPlan
+  readonly prepared: PreparedWorld
   readonly clock: VirtualClock
-  readonly trace: Trace
-  readonly tally: Tally
+  readonly trace: SimulationTrace
+  readonly tally: RunStatistics
   readonly kinds: Readonly<Record<string, AdversaryKind>>
   readonly tell: (happened: Happened) => void
 }
 
-export class World {
-  readonly machines: ReadonlyMap<string, Machine>
+export class SimulatedWorld {
+  readonly machines: ReadonlyMap<string, SimulatedMachine>
   readonly #parts: WorldParts
-  readonly #network: Network
+  readonly #network: SimulatedNetwork
   readonly #startMs: number
   /** Those that have not arrived yet. */
   readonly #awaited: Set<string>
   readonly #retired = new Set<string>()
-  readonly #council: Council
+  readonly #council: SimulatedCouncil
   #isHealed = false
 
-  private constructor(parts: WorldParts, network: Network, machines: ReadonlyMap<string, Machine>) {
+  private constructor(parts: WorldParts, network: SimulatedNetwork, machines: ReadonlyMap<string, SimulatedMachine>) {
     this.#parts = parts
     this.#network = network
     this.machines = machines
     this.#startMs = parts.clock.now()
     this.#awaited = awaited(parts.plan)
     const adversaries = new Set([...parts.plan.adversaries.keys()].map(seatName))
-    this.#council = new Council(parts.prepared.networkId, adversaries)
+    this.#council = new SimulatedCouncil(parts.prepared.networkId, adversaries)
   }
 
-  static async create(parts: WorldParts): Promise<World> {
+  static async create(parts: WorldParts): Promise<SimulatedWorld> {
     const { plan, prepared, clock, trace, tally, kinds, tell } = parts
     const dice = createDice(`psephos ${plan.seed}/world`)
     const conspiracies = conspire(plan, kinds, dice)
     const reaches = [...conspiracies.values()].flatMap((create) => create.reaches ?? [])
-    const network = new Network(plan.network, { clock, trace, tally, dice: dice.fork('network') }, reaches)
+    const network = new SimulatedNetwork(plan.network, { clock, trace, tally, dice: dice.fork('network') }, reaches)
     const hub: MemoryHub = createMemoryHub({}, (passing, arrive) => network.carry(passing, arrive))
-    const around: Surroundings = { clock, hub, network, trace, tally, prepared, dice, tell }
-    const machines = new Map<string, Machine>()
+    const around: MachineSurroundings = { clock, hub, network, trace, tally, prepared, dice, tell }
+    const machines = new Map<string, SimulatedMachine>()
     const late = awaited(plan)
     for (const seat of plan.seats) {
       const isNew = late.has(seat.name)
       const height = isNew ? 0 : prepared.startHeight
-      const disk = await Disk.with(isNew ? [] : prepared.entries, height)
+      const disk = await SimulatedDisk.with(isNew ? [] : prepared.entries, height)
       const kind = seat.role === 'puppet' ? plan.adversaries.get(seat.index!) : undefined
       const wrap = kind === undefined ? undefined : strings(seat, plan.seats, conspiracies.get(kind)!, around)
       const skewMs = plan.skewsMs.get(seat.name) ?? 0
-      const machine = new Machine(seat, disk, height, skewMs, around, wrap)
+      const machine = new SimulatedMachine(seat, disk, height, skewMs, around, wrap)
       if (plan.old?.includes(seat.name) === false) machine.install(NEXT_RELEASE)
       if (prepared.version > 1) machine.install(SHORT_RESTS)
       machines.set(seat.name, machine)
     }
-    return new World(parts, network, machines)
+    return new SimulatedWorld(parts, network, machines)
   }
 
   /** Starts everybody, and lets the events come. */
@@ -113,7 +113,7 @@ export class World {
   }
 
   /** Correct nodes and observers: who runs, and who should. */
-  correct(): readonly Machine[] {
+  correct(): readonly SimulatedMachine[] {
     return [...this.machines.values()].filter(
       ({ seat: { role, name } }) => role !== 'puppet' && !this.#retired.has(name),
     )
@@ -152,7 +152,7 @@ export class World {
     for (const machine of this.machines.values()) machine.vanish()
   }
 
-  #machine(name: string): Machine {
+  #machine(name: string): SimulatedMachine {
     const machine = this.machines.get(name)
     if (machine === undefined) throw new Error(`nobody is called ${name}`)
     return machine
@@ -264,12 +264,12 @@ export class World {
 }
 
 /** Who begins later than the others, with an empty disk. */
-function awaited({ events }: Plan): Set<string> {
+function awaited({ events }: SimulationPlan): Set<string> {
   return new Set(events.flatMap((event) => (event.type === 'arrive' ? [event.seat] : [])))
 }
 
 function conspire(
-  plan: Plan,
+  plan: SimulationPlan,
   kinds: Readonly<Record<string, AdversaryKind>>,
   dice: Dice,
 ): ReadonlyMap<string, CreateAdversary> {
@@ -277,12 +277,12 @@ function conspire(
   return new Map(names.map((name) => [name, kinds[name]!.conspire(dice.fork(`adversaries ${name}`))]))
 }
 
-function partition({ members, isMutual }: Event & { readonly type: 'partition' }): Obstacle {
+function partition({ members, isMutual }: Event & { readonly type: 'partition' }): LinkFilter {
   const inside = new Set(members)
   return (from, to) => (inside.has(to) ? !inside.has(from) : isMutual && inside.has(from))
 }
 
-function deafness({ kinds, members, percent }: Event & { readonly type: 'deafness' }, dice: Dice): Obstacle {
+function deafness({ kinds, members, percent }: Event & { readonly type: 'deafness' }, dice: Dice): LinkFilter {
   const deaf = new Set(members)
   return (_, to, kind) => deaf.has(to) && kinds.includes(kind() ?? '') && dice.chance(percent / 100)
 }

@@ -8,7 +8,7 @@ import { syncBuiltinESMExports } from 'node:module'
 type Callback = (error: Error | null, key: Buffer) => void
 
 /** Turns the cache on, for modules that are loaded later. */
-export function rememberScrypt(): void {
+export function memoizeScrypt(): void {
   const real = crypto.scrypt as (...given: unknown[]) => void
   const known = new Map<string, Buffer>()
   const scrypt = (...given: unknown[]): void => {

@@ -62,17 +62,17 @@ import {
   decodeTransactionBatch,
   decodeUuid,
   decodeVoterRequest,
-  encodeCertifiedAnswer,
+  encodeCertifiedResponse,
   encodeCertifiedBlock,
   encodeHeights,
   encodeLightBlock,
   encodeOutcomes,
-  encodePlacedBallot,
+  encodeIndexedBallot,
   type GrowthRequest,
   type LightRequest,
   NetworkError,
   type OfferedTransaction,
-  type PlacedBallot,
+  type IndexedBallot,
   type SentLightBlock,
   type SubmitOutcome,
   type Transport,
@@ -105,7 +105,7 @@ export function aCopy(chain: TestChain): TestChain {
 }
 
 /** A peer's data: a state, the head that certifies it, the earlier blocks, and the ballots on its boards. */
-export interface View {
+export interface PeerView {
   readonly state: State
   readonly head: CertifiedHead
   readonly blocks: TestChain['blocks']
@@ -118,7 +118,7 @@ export interface View {
 const alreadyCertified = new WeakMap<Block, CertifiedBlock>()
 
 /** Returns the current state of the chain. Later blocks do not change it. */
-export function viewOf(chain: TestChain): View {
+export function viewOf(chain: TestChain): PeerView {
   const block = chain.blocks.at(-1)
   if (block === undefined) throw new Error('a chain without blocks has no certified head')
   const blocks = [...chain.blocks]
@@ -143,38 +143,38 @@ export function aCertifiedBlock(chain: TestChain, block: Block, signers?: readon
 
 /** A proof with the head that certifies it. */
 type Under<T> = T & { readonly head: CertifiedHead }
-export type ElectionAnswer = Under<ElectionProof>
-export type SummaryAnswer = Under<SummaryProof>
-export type BallotAnswer = Under<BallotProof>
-export type GrowthAnswer = Under<BoardGrowthProof>
-export type ValidatorsAnswer = Under<ValidatorsProof>
+export type ElectionResponse = Under<ElectionProof>
+export type SummaryResponse = Under<SummaryProof>
+export type BallotResponse = Under<BallotProof>
+export type GrowthResponse = Under<BoardGrowthProof>
+export type ValidatorsResponse = Under<ValidatorsProof>
 /** A list of elections, all certified by one head. */
-export interface ListAnswer {
+export interface ListResponse {
   readonly head: CertifiedHead
   readonly proofs: readonly SummaryProof[]
 }
 
 /** The ways in which a peer falsifies its honest answers. */
-export interface Lies {
+export interface PeerLies {
   /** Whether the peer runs a release without `voter` and `cast`. */
   readonly isOlder?: boolean
   /** The clock on which the peer holds back its answer to `cast`, like a node. Without it, it answers at once. */
   readonly holds?: SleepClock
-  readonly elections?: (answer: ListAnswer, from: number) => ListAnswer
-  readonly summary?: (answer: SummaryAnswer, uuid: string) => SummaryAnswer
-  readonly growth?: (answer: GrowthAnswer, request: GrowthRequest) => GrowthAnswer
-  readonly validators?: (answer: ValidatorsAnswer) => ValidatorsAnswer
+  readonly elections?: (answer: ListResponse, from: number) => ListResponse
+  readonly summary?: (answer: SummaryResponse, uuid: string) => SummaryResponse
+  readonly growth?: (answer: GrowthResponse, request: GrowthRequest) => GrowthResponse
+  readonly validators?: (answer: ValidatorsResponse) => ValidatorsResponse
   readonly transaction?: (bytes: Uint8Array | undefined, id: Uint8Array) => Uint8Array | undefined
   readonly blocks?: (blocks: readonly CertifiedBlock[], from: number) => readonly CertifiedBlock[]
   /** The heights of the blocks with acts of an election. */
   readonly acts?: (heights: readonly number[], from: number) => readonly number[]
-  readonly election?: (answer: ElectionAnswer, uuid: string) => ElectionAnswer
-  readonly ballot?: (answer: BallotAnswer, request: BallotRequest) => BallotAnswer
-  readonly archive?: (answer: ElectionAnswer, archive: Uint8Array) => readonly [ElectionAnswer, Uint8Array]
+  readonly election?: (answer: ElectionResponse, uuid: string) => ElectionResponse
+  readonly ballot?: (answer: BallotResponse, request: BallotRequest) => BallotResponse
+  readonly archive?: (answer: ElectionResponse, archive: Uint8Array) => readonly [ElectionResponse, Uint8Array]
   /** How the archive is split into chunks. Default: one chunk. */
   readonly pieces?: (archive: Uint8Array) => Iterable<Uint8Array> | AsyncIterable<Uint8Array>
   readonly light?: (blocks: readonly SentLightBlock[], request: LightRequest) => Iterable<SentLightBlock>
-  readonly leftOut?: (ballots: readonly PlacedBallot[]) => readonly PlacedBallot[]
+  readonly leftOut?: (ballots: readonly IndexedBallot[]) => readonly IndexedBallot[]
   /** The answer to a request for envelopes. By default, the peer refuses. */
   readonly envelopes?: (request: Uint8Array) => Uint8Array | Promise<Uint8Array>
   readonly submit?: (
@@ -193,19 +193,19 @@ export interface TestPeer {
 }
 
 /** Starts a peer on the hub. Without lies it is honest: it answers from `view` and accepts everything. */
-export function aPeer(hub: MemoryHub, name: string, view: () => View, lies?: Lies): Promise<TestPeer> {
+export function aPeer(hub: MemoryHub, name: string, view: () => PeerView, lies?: PeerLies): Promise<TestPeer> {
   return startPeer(hub.transport(name), view, lies)
 }
 
 /** Starts a peer on any transport that is not started yet. */
-export async function startPeer(transport: Transport, view: () => View, lies: Lies = {}): Promise<TestPeer> {
+export async function startPeer(transport: Transport, view: () => PeerView, lies: PeerLies = {}): Promise<TestPeer> {
   const submitted: Transaction[] = []
   transport.handle('elections', async function* (_from, request) {
     const { from } = unwrap(decodeElectionsRequest(request))
-    const answer = listAnswer(view(), from)
+    const answer = listResponse(view(), from)
     const { head, proofs } = lies.elections?.(answer, from) ?? answer
     for (const [i, proof] of proofs.map(encodeSummaryProof).entries())
-      yield i === 0 ? encodeCertifiedAnswer({ head, proof }) : proof
+      yield i === 0 ? encodeCertifiedResponse({ head, proof }) : proof
   })
   transport.handle('summary', async function* (_from, request) {
     const uuid = unwrap(decodeUuid(request))
@@ -214,7 +214,7 @@ export async function startPeer(transport: Transport, view: () => View, lies: Li
   })
   transport.handle('growth', async function* (_from, bytes) {
     const request = unwrap(decodeGrowthRequest(bytes))
-    const answer = growthAnswer(view(), request)
+    const answer = growthResponse(view(), request)
     yield sent(lies.growth?.(answer, request) ?? answer, encodeBoardGrowthProof)
   })
   transport.handle('validators', async function* () {
@@ -252,7 +252,7 @@ export async function startPeer(transport: Transport, view: () => View, lies: Li
       const ballot = ballots.get(toHex(id))!
       return { position, transaction: encodeTransaction({ kind: 'ballot', ballot }) }
     })
-    for (const ballot of lies.leftOut?.(honest) ?? honest) yield encodePlacedBallot(ballot)
+    for (const ballot of lies.leftOut?.(honest) ?? honest) yield encodeIndexedBallot(ballot)
   })
   transport.handle('light', async function* (_from, bytes) {
     const request = unwrap(decodeLightRequest(bytes))
@@ -261,18 +261,18 @@ export async function startPeer(transport: Transport, view: () => View, lies: Li
   })
   transport.handle('election', async function* (_from, request) {
     const uuid = unwrap(decodeUuid(request))
-    const answer = electionAnswer(view(), uuid)
+    const answer = electionResponse(view(), uuid)
     yield sent(lies.election?.(answer, uuid) ?? answer, encodeElectionProof)
   })
   transport.handle('ballot', async function* (_from, bytes) {
     const request = unwrap(decodeBallotRequest(bytes))
-    const answer = ballotAnswer(view(), request)
+    const answer = ballotResponse(view(), request)
     yield sent(lies.ballot?.(answer, request) ?? answer, encodeBallotProof)
   })
   transport.handle('archive', async function* (_from, request) {
     const uuid = unwrap(decodeUuid(request))
     const now = view()
-    const honest = [electionAnswer(now, uuid), await archiveOf(now, uuid)] as const
+    const honest = [electionResponse(now, uuid), await archiveOf(now, uuid)] as const
     const [answer, archive] = lies.archive?.(...honest) ?? honest
     yield sent(answer, encodeElectionProof)
     if (lies.pieces !== undefined) yield* lies.pieces(archive)
@@ -299,18 +299,18 @@ export async function startPeer(transport: Transport, view: () => View, lies: Li
 /** Serves `voter` and `cast`, with the lies about ballots, elections and submissions. */
 function serveVoters(
   transport: Transport,
-  view: () => View,
-  lies: Lies,
+  view: () => PeerView,
+  lies: PeerLies,
   take: (offered: readonly OfferedTransaction[]) => Promise<readonly SubmitOutcome[]>,
 ): void {
-  const ballot = (now: View, request: BallotRequest): BallotAnswer => {
-    const answer = ballotAnswer(now, request)
+  const ballot = (now: PeerView, request: BallotRequest): BallotResponse => {
+    const answer = ballotResponse(now, request)
     return lies.ballot?.(answer, request) ?? answer
   }
   transport.handle('voter', async function* (_from, request) {
     const { uuid, credential, wantsOffices } = unwrap(decodeVoterRequest(request))
     const now = view()
-    const honest = electionAnswer(now, uuid)
+    const honest = electionResponse(now, uuid)
     const { head, ...election } = lies.election?.(honest, uuid) ?? honest
     const standing = ballot(now, { uuid, credential })
     // The answer has only one head, so a false head of either part stands for both.
@@ -336,7 +336,7 @@ function serveVoters(
 const HOLD_STEP_MS = 10
 
 /** Returns the heights of the blocks with acts of an election, by searching all blocks. */
-function heightsOf({ blocks }: View, uuid: string): readonly number[] {
+function heightsOf({ blocks }: PeerView, uuid: string): readonly number[] {
   return blocks.flatMap(({ header, transactions }) => {
     const all = transactions.map((bytes) => unwrap(decodeTransaction(bytes)))
     const isNamed = uuid.startsWith('id:')
@@ -350,7 +350,7 @@ function heightsOf({ blocks }: View, uuid: string): readonly number[] {
  * Returns an honest peer's answer to a light client: the blocks at which the validator set changed, and the
  * target. Refuses heights above its head.
  */
-function lightAnswer({ certified, state }: View, { from, to }: LightRequest): readonly SentLightBlock[] {
+function lightAnswer({ certified, state }: PeerView, { from, to }: LightRequest): readonly SentLightBlock[] {
   const target = to === 0 ? certified.length : to
   if (certified[target - 1] === undefined) throw new NetworkError('refused', `no block ${to} yet`)
   return [...setEnds(state, from + 1, target - 1, 9), target].map((height) => {
@@ -367,37 +367,37 @@ function lightAnswer({ certified, state }: View, { from, to }: LightRequest): re
 
 /** Encodes an answer: its head, and the proof as the ledger encodes it. */
 export function sent<T>({ head, ...proof }: Under<T>, encode: (proof: T) => Uint8Array): Uint8Array {
-  return encodeCertifiedAnswer({ head, proof: encode(proof as T) })
+  return encodeCertifiedResponse({ head, proof: encode(proof as T) })
 }
 
 /** Returns an honest answer about an election. */
-export function electionAnswer({ head, state }: View, uuid: string): ElectionAnswer {
+export function electionResponse({ head, state }: PeerView, uuid: string): ElectionResponse {
   return { head, ...proveElection(state, uuid) }
 }
 
 /** Returns an honest answer about a ballot. */
-export function ballotAnswer({ head, state }: View, request: BallotRequest): BallotAnswer {
+export function ballotResponse({ head, state }: PeerView, request: BallotRequest): BallotResponse {
   return { head, ...proveBallot(state, request) }
 }
 
 /** Returns an honest answer about the growth of a board. */
-export function growthAnswer({ head, state }: View, { uuid, ballots }: GrowthRequest): GrowthAnswer {
+export function growthResponse({ head, state }: PeerView, { uuid, ballots }: GrowthRequest): GrowthResponse {
   return { head, ...proveBoardGrowth(state, uuid, ballots) }
 }
 
 /** The pieces of each state's list by their first place, because all peers prove the same ones. */
-const listings = new WeakMap<State, Map<number, ListAnswer['proofs']>>()
+const listings = new WeakMap<State, Map<number, ListResponse['proofs']>>()
 
 /** Returns an honest list of elections. */
-export function listAnswer({ head, state }: View, from: number): ListAnswer {
-  const known = listings.get(state) ?? new Map<number, ListAnswer['proofs']>()
+export function listResponse({ head, state }: PeerView, from: number): ListResponse {
+  const known = listings.get(state) ?? new Map<number, ListResponse['proofs']>()
   const proofs = known.get(from) ?? [...proveListing(state, from)]
   listings.set(state, known.set(from, proofs))
   return { head, proofs: [...proofs] }
 }
 
 /** Returns the archive of an election; empty before the election opens. */
-export async function archiveOf({ state, ballots, blocks }: View, uuid: string): Promise<Uint8Array> {
+export async function archiveOf({ state, ballots, blocks }: PeerView, uuid: string): Promise<Uint8Array> {
   const record = electionRecord(state, uuid)
   if (record?.board === undefined) return new Uint8Array(0)
   return writeArchive(archiveTimestamp(record), await entriesOf(state, uuid, ballots, blocks))
@@ -406,8 +406,8 @@ export async function archiveOf({ state, ballots, blocks }: View, uuid: string):
 async function entriesOf(
   state: State,
   uuid: string,
-  ballots: View['ballots'],
-  blocks: View['blocks'] = [],
+  ballots: PeerView['ballots'],
+  blocks: PeerView['blocks'] = [],
 ): Promise<readonly ArchiveEntry[]> {
   const entries: ArchiveEntry[] = []
   const ballotOf = async (id: Uint8Array) => {
@@ -440,7 +440,7 @@ export function aSleepClock(onSleep: (now: number) => void = () => {}): SleepClo
 }
 
 /** Makes a peer hold back its answers to `cast` while a client sleeps on this clock. */
-export function holding({ now }: SleepClock): Lies {
+export function holding({ now }: SleepClock): PeerLies {
   return { holds: { now, sleep: () => new Promise((resolve) => setImmediate(resolve)) } }
 }
 

@@ -1,7 +1,7 @@
 /** Runs commands against a peer that serves the test's chain and adds the commands' transactions to it. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Terminal } from '../../../apps/cli/context.ts'
+import type { PromptTerminal } from '../../../apps/cli/context.ts'
 import { saveOfficeKey } from '../../../apps/office/keys.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { checkTransaction, genesisFile, type Transaction, transactionId } from '../../../core/ledger/index.ts'
@@ -16,7 +16,7 @@ export interface ChainCommands {
   /** Runs a command in the network of the chain. */
   readonly run: (...args: readonly string[]) => Promise<CommandRun>
   /** The same, with a person at the terminal. */
-  readonly runAt: (person: Terminal, ...args: readonly string[]) => Promise<CommandRun>
+  readonly runAt: (person: PromptTerminal, ...args: readonly string[]) => Promise<CommandRun>
   /** The web address of the peer. */
   readonly peer: string
   readonly path: (name: string) => string

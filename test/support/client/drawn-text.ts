@@ -4,12 +4,12 @@ import { setImmediate } from 'node:timers/promises'
 import { TEXTS as acts } from '../../../apps/locales/compiled/acts.ts'
 import { TEXTS as causes } from '../../../apps/locales/compiled/causes.ts'
 import { TEXTS } from '../../../apps/locales/compiled/results.ts'
-import type { Words } from '../../../apps/pages/results/words.ts'
+import type { ObserverLocale } from '../../../apps/pages/results/words.ts'
 import { ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import { ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
 import { createFormat } from '../../../client/format/index.ts'
 
-const WORDS: Words = {
+const WORDS: ObserverLocale = {
   language: 'en',
   texts: TEXTS,
   format: createFormat('en'),
@@ -19,7 +19,7 @@ const WORDS: Words = {
 
 /** Returns the English text that `draw` shows, once the parts that load later are drawn, too. */
 export async function drawnText(
-  draw: (words: Words) => readonly unknown[],
+  draw: (words: ObserverLocale) => readonly unknown[],
   separator = '\n',
 ): Promise<string> {
   const createElement = (): object => {

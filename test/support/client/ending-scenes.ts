@@ -24,7 +24,7 @@ import {
 import { aClientOf } from '../liars/scene.ts'
 import { viewOf } from './certified-peers.ts'
 
-export interface Scene {
+export interface EndingScene {
   readonly chain: TestChain
   readonly uuid: string
 }
@@ -37,7 +37,7 @@ export function aVotedElection(
   provisions: Provisions | undefined,
   [yes, no]: readonly [number, number],
   rule: QuestionRule = MOTION,
-): Scene {
+): EndingScene {
   const chain = aChain(aGenesis({ registrars: 4, noticeBlocks: 2 }))
   const draft = aDraftWith({ rules: { questions: [rule] }, ...(provisions && { provisions }) })
   const uuid = frozenWith(chain, draft)
@@ -51,12 +51,12 @@ export function aVotedElection(
 }
 
 /** Lets these registrars sign an act, each in a block of its own. */
-export function agree({ chain, uuid }: Scene, act: Act, registrars: readonly number[] = [1, 2]): void {
+export function agree({ chain, uuid }: EndingScene, act: Act, registrars: readonly number[] = [1, 2]): void {
   for (const registrar of registrars) extend(chain, [anAct(chain, uuid, `registrar ${registrar}`, act)])
 }
 
 export function strike(
-  { chain, uuid }: Scene,
+  { chain, uuid }: EndingScene,
   registrar: number,
   voters: readonly number[],
   isRetraction = false,
@@ -65,19 +65,19 @@ export function strike(
 }
 
 /** Releases the count, and adds the block in which it begins. */
-export function release(scene: Scene, registrars?: readonly number[]): void {
+export function release(scene: EndingScene, registrars?: readonly number[]): void {
   agree(scene, { kind: 'release', figures: releaseFigures(recordOf(scene.chain, scene.uuid)) }, registrars)
   extend(scene.chain, [])
 }
 
-export function decrypt({ chain, uuid }: Scene): void {
+export function decrypt({ chain, uuid }: EndingScene): void {
   extend(
     chain,
     ['validator 1', 'validator 2'].map((name) => aDecryption(chain, uuid, name)),
   )
 }
 
-export function declare(scene: Scene, lots: readonly Lot[] = [], registrars?: readonly number[]): void {
+export function declare(scene: EndingScene, lots: readonly Lot[] = [], registrars?: readonly number[]): void {
   agree(
     scene,
     { kind: 'declare', figures: resultFigures(recordOf(scene.chain, scene.uuid)), lots },
@@ -92,7 +92,7 @@ export function yesOnPaper(ballots: number): PaperTotals {
 }
 
 /** Lets the validators remove a registrar, and adds blocks until that is in force. */
-export function removeRegistrar({ chain }: Scene, registrar: number): void {
+export function removeRegistrar({ chain }: EndingScene, registrar: number): void {
   const from = chain.state.head.height + 5
   const changes = [aChange('registrar', { leaving: `registrar ${registrar}` })]
   const motion = aMotionFor(chain, 'validator 1', { kind: 'offices', changes, from })
@@ -101,7 +101,7 @@ export function removeRegistrar({ chain }: Scene, registrar: number): void {
 }
 
 /** Opens a client whose two peers show the chain as it is now. */
-export async function aClientOn({ chain, uuid }: Scene): Promise<Client> {
+export async function aClientOn({ chain, uuid }: EndingScene): Promise<Client> {
   const view = viewOf(chain)
   const earlier = { uuid, ballotsRoot: new Uint8Array(32), ballots: 0, height: 1 }
   const peer = { view, lies: {} }

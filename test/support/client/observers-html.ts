@@ -1,7 +1,7 @@
 /** Draws a result with the code of the observers' page, without a browser. */
 import { loadDrawer } from '../../../apps/pages/results/verdict/drawer.ts'
 import { createFormat } from '../../../client/format/index.ts'
-import type { Figures } from '../../../client/index.ts'
+import type { ElectionFigures } from '../../../client/index.ts'
 
 function anElement(tag: string): object {
   const children: unknown[] = []
@@ -13,7 +13,7 @@ function anElement(tag: string): object {
 }
 
 /** Returns the result and the turnout in English, as HTML without attributes. */
-export async function observersHtml(figures: Figures): Promise<string> {
+export async function observersHtml(figures: ElectionFigures): Promise<string> {
   const drawer = await loadDrawer({ language: 'en', format: createFormat('en') })
   const createElementNS = (_: string, tag: string): object => anElement(tag)
   Object.assign(globalThis, { document: { createElement: anElement, createElementNS } })

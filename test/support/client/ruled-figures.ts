@@ -1,14 +1,14 @@
 /** Builds the figures of a tallied election with every kind of rule. */
-import type { Figures } from '../../../client/index.ts'
+import type { ElectionFigures } from '../../../client/index.ts'
 import type { Question } from '../../../core/election/index.ts'
-import type { Rules } from '../../../core/election/rules/index.ts'
+import type { ElectionRules } from '../../../core/election/rules/index.ts'
 import { COMPANION, RULED_QUESTIONS } from '../ledger/companions.ts'
 
 function plain(question: string, answers: readonly string[], blank = false): Question {
   return { question, answers, blank, min: 1, max: 1 }
 }
 
-const RULES: Rules['questions'] = [
+const RULES: ElectionRules['questions'] = [
   COMPANION.rules.questions[0]!,
   { kind: 'seats', seats: 2 },
   { kind: 'lists', seats: 1, method: 'dhondt', candidates: 'personal-votes', unfilled: 'stay-empty' },
@@ -17,7 +17,7 @@ const RULES: Rules['questions'] = [
 ]
 
 /** Seven of ten voters vote. Red wins the runoff only because its ballots count up to their mistake. */
-export function ruledFigures(quorum = 7): Figures {
+export function ruledFigures(quorum = 7): ElectionFigures {
   return {
     uuid: 'assembly',
     name: 'The assembly',
@@ -47,6 +47,6 @@ export function ruledFigures(quorum = 7): Figures {
 }
 
 /** Returns {@link ruledFigures} with one more voter, whose paper ballot is not counted yet. */
-export function figuresWithoutPaper(): Figures {
+export function figuresWithoutPaper(): ElectionFigures {
   return { ...ruledFigures(), paper: { struck: 1, undecided: 0, leftOut: 0 } }
 }

@@ -1,10 +1,10 @@
 /** The figures of a result of each kind, for the tests of screens. 300 of 500 voters vote electronically. */
-import type { Figures } from '../../../client/index.ts'
+import type { ElectionFigures } from '../../../client/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import type { QuestionRule } from '../../../core/election/rules/index.ts'
 import type { PaperPile } from '../../../core/ledger/index.ts'
 
-export function figuresWith(question: AnyQuestion, more: Partial<Figures>): Figures {
+export function figuresWith(question: AnyQuestion, more: Partial<ElectionFigures>): ElectionFigures {
   const roll = { voters: 500, totalWeight: 500n, isWeighted: false }
   const turnout = { roll, ballots: 300, voted: 300, votedWeight: 300n }
   return {
@@ -22,7 +22,7 @@ function plain(
   votes: Readonly<Record<string, number>>,
   rule: QuestionRule,
   max = 1,
-): Figures {
+): ElectionFigures {
   return figuresWith(
     { question, answers: Object.keys(votes), blank: false, min: 1, max },
     { result: [Object.values(votes).map(BigInt)], rules: { questions: [rule] } },
@@ -30,7 +30,7 @@ function plain(
 }
 
 /** Creates an instant runoff. */
-export function aRunoff(answers: readonly string[], piles: readonly PaperPile[]): Figures {
+export function aRunoff(answers: readonly string[], piles: readonly PaperPile[]): ElectionFigures {
   const extra = '{"type":"PreferentialVoting","blank":true,"method":"InstantRunoff"}'
   const ballots = piles.flatMap(({ numbers, count }) => Array.from({ length: count }, () => numbers))
   return figuresWith(
@@ -40,7 +40,7 @@ export function aRunoff(answers: readonly string[], piles: readonly PaperPile[])
 }
 
 /** Adds 40 paper ballots. */
-function withPaper(figures: Figures, votes: readonly bigint[], piles: readonly PaperPile[] = []): Figures {
+function withPaper(figures: ElectionFigures, votes: readonly bigint[], piles: readonly PaperPile[] = []): ElectionFigures {
   const totals = { ballots: 40, counts: [votes], details: { weight: 40n, invalid: [0n], numbers: [piles] } }
   return { ...figures, paper: { struck: 40, undecided: 0, leftOut: 0, totals } }
 }
@@ -55,7 +55,7 @@ const motion = plain('Change the statutes?', { Yes: 200, No: 100 }, MOTION)
 const LONG_NAME = 'Hochwasserrückhaltebeckensanierungsprogramm for the <old> town'
 
 export const SAMPLES: Readonly<
-  Record<'tie' | 'motion' | 'quorum' | 'lists' | 'budget' | 'ranking', Figures>
+  Record<'tie' | 'motion' | 'quorum' | 'lists' | 'budget' | 'ranking', ElectionFigures>
 > = {
   tie: plain('Board', { Cy: 120, Ada: 250, Eve: 30, Ben: 190, ليلى: 120 }, { kind: 'seats', seats: 3 }, 3),
   motion,

@@ -1,7 +1,7 @@
 /** Elections and series whose voters have voting codes, and peers that put their ballots on the test's chain. */
 import { strict as assert } from 'node:assert'
 import type { Voter } from '../../../client/api.ts'
-import { openVoter, type Platform } from '../../../client/voter.ts'
+import { openVoter, type ClientPlatform } from '../../../client/voter.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import {
   compareCredentials,
@@ -10,7 +10,7 @@ import {
   credentialSecret,
   publicCredential,
 } from '../../../core/election/index.ts'
-import type { Companion, Series } from '../../../core/election/rules/index.ts'
+import type { Companion, ElectionSeries } from '../../../core/election/rules/index.ts'
 import {
   checkTransaction,
   closingOf,
@@ -34,7 +34,7 @@ import {
   type TestChain,
 } from '../ledger/ledger-builders.ts'
 import { createMemoryHub } from '../network/memory-hub.ts'
-import { aPeer, type Lies, viewOf } from './certified-peers.ts'
+import { aPeer, type PeerLies, viewOf } from './certified-peers.ts'
 
 const codeOf = (name: string): string => createCredential(seededRandom(name))
 export const ADA: string = codeOf('Ada')
@@ -98,13 +98,13 @@ export function correct(chain: TestChain, uuid: string, codes: readonly string[]
   openWithCodes(chain, { corrects: uuid }, { uuid: COPY, name: 'Corrected', opensAt: atSecond(14) }, codes)
 }
 
-const idOf = ({ networkId }: TestChain, series: Series): string =>
+const idOf = ({ networkId }: TestChain, series: ElectionSeries): string =>
   seriesId(networkId, keyOf('administrator 1'), aDraft(), series)
 
 /** Opens four ballot papers. Ada lives in the north; Ben lives in the south and has no referendum. */
 export function aVotingDay(chain: TestChain): string {
   const rolls = { Mayor: [ADA, BEN], North: [ADA, CY], South: [BEN], Referendum: [ADA, CY] }
-  const series: Series = { kind: 'papers', name: 'Voting day', nonce: COPY, papers: Object.keys(rolls) }
+  const series: ElectionSeries = { kind: 'papers', name: 'Voting day', nonce: COPY, papers: Object.keys(rolls) }
   const id = idOf(chain, series)
   for (const [number, [name, codes]] of Object.entries(rolls).entries())
     withCodes(chain, { series, provisions: { spares: 1 } }, { uuid: memberUuid(id, number), name }, codes)
@@ -112,7 +112,7 @@ export function aVotingDay(chain: TestChain): string {
   return id
 }
 
-export interface TestMeeting {
+export interface MeetingWithCodes {
   readonly id: string
   /** Brings a motion to `frozen`, and returns its uuid. */
   word(number: number): string
@@ -120,8 +120,8 @@ export interface TestMeeting {
   count(uuid: string): void
 }
 
-export function aMeetingWithCodes(chain: TestChain, roster: Companion = {}): TestMeeting {
-  const series: Series = { kind: 'meeting', name: 'General meeting', nonce: COPY, motions: 5 }
+export function aMeetingWithCodes(chain: TestChain, roster: Companion = {}): MeetingWithCodes {
+  const series: ElectionSeries = { kind: 'meeting', name: 'General meeting', nonce: COPY, motions: 5 }
   const id = idOf(chain, series)
   const times = { opensAt: atSecond(100), closesAt: RANGE.latest }
   const closing = { ...RANGE, earliest: atSecond(0), reopenMs: 0 }
@@ -147,7 +147,7 @@ export function aMeetingWithCodes(chain: TestChain, roster: Companion = {}): Tes
 }
 
 /** Makes a peer put each allowed transaction into a block, and refuse others as the ledger does. */
-export function including(chain: TestChain): Lies {
+export function including(chain: TestChain): PeerLies {
   return {
     submit: (batch) =>
       batch.map((transaction) => {
@@ -162,8 +162,8 @@ export function including(chain: TestChain): Lies {
 /** Opens a voter's client with two peers in memory. */
 export async function aVoterOn(
   chain: TestChain,
-  lies: readonly Lies[] = [{}, {}],
-  platform: Partial<Platform> = {},
+  lies: readonly PeerLies[] = [{}, {}],
+  platform: Partial<ClientPlatform> = {},
 ): Promise<Voter> {
   const hub = createMemoryHub()
   const peers = await Promise.all(

@@ -12,12 +12,12 @@ import {
   type VoterRequest,
 } from '../../../network/index.ts'
 import { type Clock, sleep } from '../../../node/clock.ts'
-import { voterAnswer } from '../../../node/peers/answers.ts'
-import { type WatchDependencies, watchAnswer } from '../../../node/peers/watch-answer.ts'
+import { voterResponse } from '../../../node/peers/answers.ts'
+import { type WatchDependencies, createWatchHandler } from '../../../node/peers/watch-answer.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
 import type { TestChain } from '../ledger/ledger-builders.ts'
 import { createMemoryHub } from '../network/memory-hub.ts'
-import { startPeer, type View, viewOf } from './certified-peers.ts'
+import { startPeer, type PeerView, viewOf } from './certified-peers.ts'
 
 /** A node's answer to `watch`. It learns of the blocks of the test's chain through `commit`. */
 export interface WatchedChain {
@@ -34,7 +34,7 @@ export function aWatchedChain(
   const listeners: (() => void)[] = []
   const onCommit = (listener: () => void): void => void listeners.push(listener)
   return {
-    answer: watchAnswer({ chain: { state: () => state, onCommit }, clock, lookUp }),
+    answer: createWatchHandler({ chain: { state: () => state, onCommit }, clock, lookUp }),
     commit: (next = chain.state) => {
       state = next
       for (const listener of listeners) listener()
@@ -42,12 +42,12 @@ export function aWatchedChain(
   }
 }
 
-function voterChunks({ state, head }: View, voter: VoterRequest): readonly Uint8Array[] {
+function voterChunks({ state, head }: PeerView, voter: VoterRequest): readonly Uint8Array[] {
   const certified = { header: unwrap(decodeHeader(head.header)), certificate: head.certificate }
-  return voterAnswer({ state: () => state, head: () => certified }, voter)
+  return voterResponse({ state: () => state, head: () => certified }, voter)
 }
 
-export interface Manner {
+export interface WatchBehaviour {
   /** Replaces the honest answer to `watch`. An `older` node does not know the protocol. */
   readonly watch?: RequestHandler | 'older'
   /** Changes the proofs that follow an honest answer to `watch`. */
@@ -70,11 +70,11 @@ export interface WatchingPeers {
 }
 
 /** Starts a peer for each manner, and a client that asks them in this order. */
-export async function watchingPeers(chain: TestChain, manners: readonly Manner[]): Promise<WatchingPeers> {
+export async function watchingPeers(chain: TestChain, manners: readonly WatchBehaviour[]): Promise<WatchingPeers> {
   const clock = createManualClock(0)
   const time = { now: clock.monotonic, setTimer: clock.setTimer }
   const hub = createMemoryHub(time)
-  const start = async ({ watch, proofs = (honest) => honest, lagMs = 0 }: Manner, index: number) => {
+  const start = async ({ watch, proofs = (honest) => honest, lagMs = 0 }: WatchBehaviour, index: number) => {
     let view = viewOf(chain)
     const watched = aWatchedChain(chain, clock, (voter) => proofs(voterChunks(view, voter)))
     const transport = hub.transport(`peer-${index + 1}`)

@@ -4,16 +4,16 @@ import type { AddressInfo } from 'node:net'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import {
-  ANSWER_TYPE,
-  answerBody,
+  RESPONSE_TYPE,
+  responseBody,
   decodeForm,
   WEB_PROTOCOLS,
   webPath,
-  withAnswerer,
+  withHttpResponder,
 } from '../../../network/index.ts'
 import { systemClock } from '../../../node/clock.ts'
 import { createMemoryHub } from '../network/memory-hub.ts'
-import { type Lies, startPeer, type TestPeer, type View } from './certified-peers.ts'
+import { type PeerLies, startPeer, type TestPeer, type PeerView } from './certified-peers.ts'
 import { aWatchedChain, type WatchedChain } from './watching-peers.ts'
 
 /** How often a peer looks for new blocks while it holds a `watch`. */
@@ -25,8 +25,8 @@ export interface WebPeer extends TestPeer {
 }
 
 /** Starts a peer like {@link startPeer}, on a free port. It also answers `watch`. */
-export async function aWebPeer(networkId: Uint8Array, view: () => View, lies?: Lies): Promise<WebPeer> {
-  const { transport, answer } = withAnswerer(createMemoryHub().transport('web'))
+export async function aWebPeer(networkId: Uint8Array, view: () => PeerView, lies?: PeerLies): Promise<WebPeer> {
+  const { transport, answer } = withHttpResponder(createMemoryHub().transport('web'))
   let watched: WatchedChain | undefined
   transport.handle('watch', async function* (...request) {
     watched ??= aWatchedChain(view(), systemClock)
@@ -44,14 +44,14 @@ export async function aWebPeer(networkId: Uint8Array, view: () => View, lies?: L
   const server = createServer(async (request, response) => {
     const protocol = protocols.get(request.url ?? '')
     if (protocol === undefined) return response.writeHead(404).end()
-    response.setHeader('access-control-allow-origin', '*').setHeader('content-type', ANSWER_TYPE)
+    response.setHeader('access-control-allow-origin', '*').setHeader('content-type', RESPONSE_TYPE)
     const sent = Buffer.concat(await request.toArray())
     const body = decodeForm(sent) ?? sent
     const chunks = (signal: AbortSignal): AsyncIterable<Uint8Array> => answer(protocol, 'web', body, signal)
     const closed = new AbortController()
     response.once('close', () => closed.abort())
     const options = { signal: closed.signal, onFailure: () => undefined }
-    await pipeline(Readable.from(answerBody(protocol, chunks, options)), response).catch(() =>
+    await pipeline(Readable.from(responseBody(protocol, chunks, options)), response).catch(() =>
       response.destroy(),
     )
   })
@@ -80,8 +80,8 @@ export interface PeersOfCommands {
  */
 export async function peersOfCommands(
   networkId: Uint8Array,
-  view: () => View,
-  lies?: Lies,
+  view: () => PeerView,
+  lies?: PeerLies,
 ): Promise<PeersOfCommands> {
   const peers = [await aWebPeer(networkId, view, lies), await aWebPeer(networkId, view, lies)]
   return {

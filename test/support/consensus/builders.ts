@@ -80,14 +80,14 @@ export function message(content: Message): Input {
   return { type: 'message', message: authentic(content) }
 }
 
-export interface Step {
+export interface AppliedInputs {
   readonly state: State
   /** All effects of all inputs, in order. */
   readonly effects: readonly Effect[]
 }
 
 /** Applies these inputs. Returns the last state and all effects. */
-export function run(state: State, ...inputs: readonly Input[]): Step {
+export function run(state: State, ...inputs: readonly Input[]): AppliedInputs {
   const effects: Effect[] = []
   let now = state
   for (const input of inputs) {
@@ -132,7 +132,7 @@ type Arrivals<Rest extends readonly unknown[]> = (
 ) => readonly Input[]
 
 /** The first state of a height, and functions that create all its messages. */
-export interface Height {
+export interface TestHeight {
   readonly start: State
   readonly prepare: (validator: number, round: number, blockId: BlockId) => Signed<'prepare'>
   /** Prepares of the first `count` validators. Default: a quorum. */
@@ -159,7 +159,7 @@ export interface Height {
 }
 
 /** Creates a height. The proposer of round r is validator (height + r) % n. */
-export function aHeight({ n = 4, height = 4, self = 3 }: HeightSetup = {}): Height {
+export function aHeight({ n = 4, height = 4, self = 3 }: HeightSetup = {}): TestHeight {
   const prepare = (validator: number, round: number, blockId: BlockId): Signed<'prepare'> =>
     signed<'prepare'>({ kind: 'prepare', height, round, blockId }, validator)
   const preparesFor = (round: number, blockId: BlockId, count = quorum(n)): readonly Signed<'prepare'>[] =>
@@ -172,7 +172,7 @@ export function aHeight({ n = 4, height = 4, self = 3 }: HeightSetup = {}): Heig
     signed<'roundChange'>({ kind: 'roundChange', height, round, ...(prepared && { prepared }) }, validator)
   const roundChangesTo = (round: number, count = quorum(n)): readonly Signed<'roundChange'>[] =>
     Array.from({ length: count }, (_, validator) => roundChange(validator, round))
-  const propose: Height['propose'] = (round, blockId, { roundChanges = [], prepares = [], by } = {}) => {
+  const propose: TestHeight['propose'] = (round, blockId, { roundChanges = [], prepares = [], by } = {}) => {
     const statement = { kind: 'proposal', height, round, blockId } as const
     const author = by ?? proposerOf(height, round, n)
     return { kind: 'proposal', signed: signed<'proposal'>(statement, author), roundChanges, prepares }

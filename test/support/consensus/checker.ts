@@ -4,11 +4,11 @@
  */
 import type { Certificate, Evidence, Message, Signed, Statement } from '../../../consensus/index.ts'
 
-export class Violation extends Error {
+export class ConsensusViolation extends Error {
   override readonly name = 'Violation'
 }
 
-export interface Checker {
+export interface ConsensusChecker {
   /** A validator signs. An honest one must not contradict itself. */
   readonly signed: (signed: Signed, isHonest: boolean) => void
   /**
@@ -32,13 +32,13 @@ export function textOf(statement: Statement): string {
   return [kind, height, round, claim?.round ?? '-', claim?.blockId ?? '-'].join('/')
 }
 
-export function createChecker(n: number): Checker {
+export function createChecker(n: number): ConsensusChecker {
   const everSigned = new Set<string>()
   const slots = new Map<string, string>()
   const blocks = new Map<number, string>()
   const assertSigned = ({ statement, validator }: Signed): void => {
     const text = `${validator}:${textOf(statement)}`
-    if (!everSigned.has(text)) throw new Violation(`forged: ${text}`)
+    if (!everSigned.has(text)) throw new ConsensusViolation(`forged: ${text}`)
   }
   return {
     signed: ({ statement, validator }, isHonest) => {
@@ -48,7 +48,7 @@ export function createChecker(n: number): Checker {
       const slot = `${validator}:${statement.kind}/${statement.height}/${statement.round}`
       const earlier = slots.get(slot)
       if (earlier !== undefined && earlier !== text) {
-        throw new Violation(`honest validator ${validator} contradicts itself: ${earlier} and ${text}`)
+        throw new ConsensusViolation(`honest validator ${validator} contradicts itself: ${earlier} and ${text}`)
       }
       slots.set(slot, text)
     },
@@ -60,23 +60,23 @@ export function createChecker(n: number): Checker {
     },
     finalised: (validator, { height, round, blockId, signatures }) => {
       const authors = new Set(signatures.map((signature) => signature.validator))
-      if (authors.size * 3 < n * 2) throw new Violation(`${authors.size} of ${n} finalised height ${height}`)
+      if (authors.size * 3 < n * 2) throw new ConsensusViolation(`${authors.size} of ${n} finalised height ${height}`)
       for (const author of authors) {
         const statement = { kind: 'commit', height, round, blockId } as const
         assertSigned({ statement, validator: author, signature: new Uint8Array(64) })
       }
       const other = blocks.get(height)
       if (other !== undefined && other !== blockId) {
-        throw new Violation(`validator ${validator} finalised a second block at height ${height}`)
+        throw new ConsensusViolation(`validator ${validator} finalised a second block at height ${height}`)
       }
       blocks.set(height, blockId)
     },
     evidence: ({ first, second }, isHonest) => {
       assertSigned(first)
       assertSigned(second)
-      if (isHonest(first.validator)) throw new Violation(`honest validator ${first.validator} convicted`)
+      if (isHonest(first.validator)) throw new ConsensusViolation(`honest validator ${first.validator} convicted`)
       if (first.validator !== second.validator || textOf(first.statement) === textOf(second.statement)) {
-        throw new Violation('evidence without a contradiction')
+        throw new ConsensusViolation('evidence without a contradiction')
       }
     },
   }

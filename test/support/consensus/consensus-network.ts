@@ -15,28 +15,28 @@ import type {
   StatementOf,
 } from '../../../consensus/index.ts'
 import { signed } from './builders.ts'
-import { type Checker, createChecker } from './checker.ts'
-import { type Dice, dice } from './random.ts'
-import { type Surroundings, Validator } from './validator.ts'
+import { type ConsensusChecker, createChecker } from './checker.ts'
+import { type SeededDice, dice } from './random.ts'
+import { type ValidatorEnvironment, SimulatedValidator } from './validator.ts'
 
 const HEALED_DELAY_MS = 30
 const SYNC_EVERY_MS = 2500
 
 /** A validator that may do anything except sign for others. It receives every message immediately. */
-export interface Adversary {
+export interface ConsensusAdversary {
   readonly hear: (view: AdversaryView, message: Message) => void
 }
 export interface AdversaryView {
   readonly self: number
   readonly n: number
-  readonly dice: Dice
+  readonly dice: SeededDice
   readonly sign: <K extends StatementKind>(statement: StatementOf<K>) => Signed<K>
   /** Sends a message only to these validators, after the usual delay. */
   readonly send: (to: readonly number[], message: Message) => void
   readonly buildBlock: (height: number, isValid?: boolean) => string
 }
 
-export interface Faults {
+export interface ConsensusFaults {
   readonly drop: number
   readonly double: number
   readonly maxDelayMs: number
@@ -46,16 +46,16 @@ export interface Faults {
   readonly splitPerSecond: number
 }
 
-export interface NetworkOptions {
+export interface ConsensusNetworkOptions {
   readonly n: number
   readonly seed: number
-  readonly adversaries?: ReadonlyMap<number, Adversary>
-  readonly faults?: Faults
+  readonly adversaries?: ReadonlyMap<number, ConsensusAdversary>
+  readonly faults?: ConsensusFaults
   readonly healAtMs?: number
 }
 
-export interface Network {
-  readonly validators: ReadonlyMap<number, Validator>
+export interface ConsensusNetwork {
+  readonly validators: ReadonlyMap<number, SimulatedValidator>
   readonly evidence: readonly Evidence[]
   now(): number
   /**
@@ -75,16 +75,16 @@ interface Happening {
 }
 
 /** Creates the network at time 0. Every validator begins height 0. */
-export function createNetwork(options: NetworkOptions): Network {
+export function createNetwork(options: ConsensusNetworkOptions): ConsensusNetwork {
   return new SimulatedNetwork(options)
 }
 
-class SimulatedNetwork implements Network {
-  readonly validators = new Map<number, Validator>()
+class SimulatedNetwork implements ConsensusNetwork {
+  readonly validators = new Map<number, SimulatedValidator>()
   readonly evidence: Evidence[] = []
-  readonly #options: NetworkOptions
-  readonly #dice: Dice
-  readonly #checker: Checker
+  readonly #options: ConsensusNetworkOptions
+  readonly #dice: SeededDice
+  readonly #checker: ConsensusChecker
   readonly #queue: Happening[] = []
   readonly #lives = new Map<number, number>()
   readonly #invalid = new Set<string>()
@@ -95,14 +95,14 @@ class SimulatedNetwork implements Network {
   /** The side of each validator while the network is split. */
   #sides: readonly boolean[] | undefined
 
-  constructor(options: NetworkOptions) {
+  constructor(options: ConsensusNetworkOptions) {
     this.#options = options
     this.#dice = dice(options.seed)
     this.#checker = createChecker(options.n)
     const world = this.#surroundings()
     for (let index = 0; index < options.n; index++) {
       if (options.adversaries?.has(index)) this.#views.set(index, this.#viewOf(index))
-      else this.validators.set(index, new Validator(index, world))
+      else this.validators.set(index, new SimulatedValidator(index, world))
     }
     for (const index of this.validators.keys()) this.#everySecond(index)
     this.#splitSometimes()
@@ -139,7 +139,7 @@ class SimulatedNetwork implements Network {
     if (validator?.isDown) validator.restart()
   }
 
-  get #faults(): Faults | undefined {
+  get #faults(): ConsensusFaults | undefined {
     return this.#nowMs < (this.#options.healAtMs ?? 0) ? this.#options.faults : undefined
   }
 
@@ -147,7 +147,7 @@ class SimulatedNetwork implements Network {
     return this.#lives.get(index) ?? 0
   }
 
-  #surroundings(): Surroundings {
+  #surroundings(): ValidatorEnvironment {
     const isHonest = (index: number): boolean => !this.#options.adversaries?.has(index)
     return {
       n: this.#options.n,

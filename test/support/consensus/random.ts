@@ -1,5 +1,5 @@
 /** A seeded random generator (mulberry32). The same seed repeats a whole run. */
-export interface Dice {
+export interface SeededDice {
   /** Returns a number in [0, 1). */
   next(): number
   /** Returns an integer in [low, high]. */
@@ -9,7 +9,7 @@ export interface Dice {
   pick<T>(items: readonly T[]): T | undefined
 }
 
-export function dice(seed: number): Dice {
+export function dice(seed: number): SeededDice {
   let state = seed >>> 0
   const next = (): number => {
     state = (state + 0x6d2b79f5) >>> 0

@@ -37,7 +37,7 @@ const publicKeys = new WeakMap<KeyObject, string>()
 let isPrepared = false
 
 /** Turns the caches on. Later calls do nothing. */
-export function rememberSignatures(): void {
+export function memoizeSignatures(): void {
   if (isPrepared) return
   isPrepared = true
   const crypto = process.getBuiltinModule('node:crypto')

@@ -17,12 +17,12 @@ import {
 } from '../../../consensus/index.ts'
 import { messageOf, someValidators, TIMING } from './builders.ts'
 import { textOf } from './checker.ts'
-import type { Dice } from './random.ts'
+import type { SeededDice } from './random.ts'
 
 /** The dependencies of a simulated validator. */
-export interface Surroundings {
+export interface ValidatorEnvironment {
   readonly n: number
-  readonly dice: Dice
+  readonly dice: SeededDice
   /** Runs the action later, unless the validator crashes first. */
   readonly later: (validator: number, afterMs: number, action: () => void) => void
   /** Sends a message to all others, by gossip. */
@@ -38,12 +38,12 @@ const ROUNDS_WITH_LATE_BLOCKS = 3
 
 const STEPS = { roundChange: 0, proposal: 1, prepare: 2, commit: 3 } as const
 
-export class Validator {
+export class SimulatedValidator {
   readonly index: number
   readonly chain: Certificate[] = []
   isDown = false
   state: State
-  readonly #world: Surroundings
+  readonly #world: ValidatorEnvironment
   #journal: Input[] = []
   #durable = 0
   #lastSigned: { readonly slot: readonly number[]; readonly text: string } | undefined
@@ -51,7 +51,7 @@ export class Validator {
   /** Messages of the next heights, which the core would refuse. Limited like the runner's buffer. */
   #early: Message[] = []
 
-  constructor(index: number, world: Surroundings) {
+  constructor(index: number, world: ValidatorEnvironment) {
     this.index = index
     this.#world = world
     this.state = this.#fresh()

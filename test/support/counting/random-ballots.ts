@@ -2,7 +2,7 @@
  * Generates random ballots: complete and broken rankings, equal places, gaps, blanks and nonsense. There are
  * few ballots and few answers, so that ties are frequent.
  */
-import type { Ballot } from '../../../core/election/counting/index.ts'
+import type { NumbersBallot } from '../../../core/election/counting/index.ts'
 import { seeded } from '../election/builders.ts'
 
 /** Returns a function that draws a whole number from 0 up to but excluding its argument. */
@@ -22,7 +22,7 @@ export function drawing(seed: string): (below: number) => number {
 }
 
 /** Returns rankings of two to eight answers, most of them with the places 1, 2, 3 and so on. */
-export function randomRankings(seed: string): readonly Ballot[] {
+export function randomRankings(seed: string): readonly NumbersBallot[] {
   const draw = drawing(seed)
   const answers = 2 + draw(7)
   return Array.from({ length: 1 + draw(40) }, () => {
@@ -35,7 +35,7 @@ export function randomRankings(seed: string): readonly Ballot[] {
 }
 
 /** Returns grades from 1 to `grades` for two to seven answers. Some grades are out of range or missing. */
-export function randomGrades(seed: string, grades: number): readonly Ballot[] {
+export function randomGrades(seed: string, grades: number): readonly NumbersBallot[] {
   const draw = drawing(seed)
   const answers = 2 + draw(6)
   return Array.from({ length: 1 + draw(12) }, () => {

@@ -3,7 +3,7 @@ import { GENERATOR } from '../../../core/crypto/index.ts'
 import { nextEvent, payloadHash, setupJson, writeArchive } from '../../../core/election/index.ts'
 import { createAnyElection } from '../../../core/election/internal.ts'
 
-export interface RankedQuestion {
+export interface ArchivedRanking {
   readonly question: string
   readonly answers: readonly string[]
   readonly extra?: object
@@ -12,12 +12,12 @@ export interface RankedQuestion {
 }
 
 /** Writes the archive. Its first question is a homomorphic one. */
-export function aRankedArchive(...ranked: readonly RankedQuestion[]): Uint8Array {
+export function aRankedArchive(...ranked: readonly ArchivedRanking[]): Uint8Array {
   return aDescribedArchive('', ...ranked)
 }
 
 /** Like {@link aRankedArchive}, with a description, which can name a companion. */
-export function aDescribedArchive(description: string, ...ranked: readonly RankedQuestion[]): Uint8Array {
+export function aDescribedArchive(description: string, ...ranked: readonly ArchivedRanking[]): Uint8Array {
   const questions = ranked.map(({ question, answers, extra }) => {
     return {
       type: 'NonHomomorphic',

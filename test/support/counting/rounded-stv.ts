@@ -2,7 +2,7 @@
  * Says whether a count by `belenios-tool method stv` is right apart from the rounding errors of its
  * floating-point numbers.
  */
-import { type Ballot, preferencesOf } from '../../../core/election/counting/index.ts'
+import { type NumbersBallot, preferencesOf } from '../../../core/election/counting/index.ts'
 
 /** An event as the tool writes it: `["Win",[1]]` or `["Lose",2]`. */
 export type ToolEvent = readonly [string, unknown]
@@ -15,7 +15,7 @@ const TOLERANCE = 1e-9
  * only if the votes differ by no more than a rounding error.
  */
 export function isRightButRounded(
-  ballots: readonly Ballot[],
+  ballots: readonly NumbersBallot[],
   answers: number,
   seats: number,
   events: readonly ToolEvent[],

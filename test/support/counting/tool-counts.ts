@@ -1,7 +1,7 @@
 /** Counts random elections with `belenios-tool method` and with psephos, and reports the differences. */
 import { execFile } from 'node:child_process'
 import {
-  type Ballot,
+  type NumbersBallot,
   countMajorityJudgment,
   countSchulze,
   countStv,
@@ -15,10 +15,10 @@ import { isRightButRounded, type ToolEvent } from './rounded-stv.ts'
  * The outcome of a comparison. `rounded` means that the tool counted in another order, or even elected
  * another answer, because its floating-point numbers hid a tie or a quota that was just reached.
  */
-export type Agreement = 'same' | 'rounded' | { readonly tool: string; readonly ours: string }
+export type ToolComparison = 'same' | 'rounded' | { readonly tool: string; readonly ours: string }
 
 /** For each of the tool's methods, a function that compares the counts of one random election. */
-export const COMPARISONS: Readonly<Record<string, (seed: string) => Promise<Agreement>>> = {
+export const COMPARISONS: Readonly<Record<string, (seed: string) => Promise<ToolComparison>>> = {
   schulze: async (seed) => {
     const ballots = randomRankings(seed)
     const answers = ballots[0]!.length
@@ -86,7 +86,7 @@ function sortedGroups(groups: unknown): unknown {
   return (groups as number[][]).map((group) => [...group].sort((one, other) => one - other))
 }
 
-function compared(theirs: object, ours: object): Agreement {
+function compared(theirs: object, ours: object): ToolComparison {
   const [tool, own] = [theirs, ours].map((value) => JSON.stringify(inOrder(value))) as [string, string]
   return tool === own ? 'same' : { tool, ours: own }
 }
@@ -98,7 +98,7 @@ function inOrder(value: object): object {
 /** Counts ballots with `belenios-tool method`. */
 export function countByTool(
   args: readonly string[],
-  ballots: readonly Ballot[],
+  ballots: readonly NumbersBallot[],
 ): Promise<Readonly<Record<string, unknown>>> {
   return new Promise((resolve, reject) => {
     const tool = execFile(beleniosTool!, ['method', ...args], (error, stdout) =>

@@ -20,7 +20,7 @@ import {
   recordOf,
   seededRandom,
 } from '../ledger/ledger-builders.ts'
-import { atADesk, type DeskScene, type SceneOptions } from './desk.ts'
+import { atADesk, type DeskScene, type DeskSceneOptions } from './desk.ts'
 
 export const WARD_LIST = 'Name,Number,Ward\nAda,11,1\nAda,12,2\nBen,13,1\nCy,14,2\nDora,15,2\n'
 /** The same people and numbers of voters, but Ben and Cy have each other's wards. */
@@ -45,7 +45,7 @@ export function succeeded({ exitCode, stdout, stderr }: CommandRun): string {
 export function withPapers(
   use: (scene: PapersScene) => Promise<void>,
   file: object = {},
-  options: SceneOptions = {},
+  options: DeskSceneOptions = {},
 ): Promise<void> {
   const run = async (scene: DeskScene): Promise<void> => {
     const path = (name: string): string => join(dirname(scene.folder), name)

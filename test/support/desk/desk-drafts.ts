@@ -1,6 +1,6 @@
 /** Drafts for tests of the clerk's desk, and the forms in which clerks write them. */
-import type { DraftContent, PlainQuestion, Template } from '../../../apps/desk/store/draft.ts'
-import type { Browser } from './desk.ts'
+import type { DraftContent, PlainQuestion, QuestionTemplate } from '../../../apps/desk/store/draft.ts'
+import type { DeskBrowser } from './desk.ts'
 
 /** A complete draft. */
 export const DRAFT: Omit<DraftContent, 'questions'> & { readonly questions: readonly PlainQuestion[] } = {
@@ -55,8 +55,8 @@ export function formFields(html: string): Record<string, string> {
 
 /** Begins an election, and returns its id and the fields of its draft. */
 export async function beginDraft(
-  browser: Browser,
-  template: Template = 'yes-no',
+  browser: DeskBrowser,
+  template: QuestionTemplate = 'yes-no',
 ): Promise<Record<string, string>> {
   const { election = '' } = formFields((await browser.open('new')).text)
   await browser.send('new', { election, template })
@@ -72,7 +72,7 @@ export const withoutStep = (page: string): string =>
 
 /** Returns the pages of a draft's steps as one form. */
 export async function wholeForm(
-  browser: Browser,
+  browser: DeskBrowser,
   election = '',
   steps: readonly string[] = FORM_STEPS,
 ): Promise<string> {
@@ -84,7 +84,7 @@ export async function wholeForm(
 
 /** Writes a complete draft, and returns its id. */
 export async function aDraftAtTheDesk(
-  browser: Browser,
+  browser: DeskBrowser,
   more: Readonly<Record<string, string>> = {},
 ): Promise<string> {
   const fields = await beginDraft(browser)

@@ -12,7 +12,7 @@ import { saveOfficeKey } from '../../../apps/office/keys.ts'
 import { checkTransaction, genesisFile, type Transaction } from '../../../core/ledger/index.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
-import { type Lies, viewOf } from '../client/certified-peers.ts'
+import { type PeerLies, viewOf } from '../client/certified-peers.ts'
 import { aWebPeer } from '../client/web-peers.ts'
 import {
   aChain,
@@ -23,9 +23,9 @@ import {
   type TestChain,
 } from '../ledger/ledger-builders.ts'
 import { FolderWatch, type WatchedDesk } from './folder-watch.ts'
-import { htmlFaults } from './html.ts'
-import { keepPage } from './kept-pages.ts'
-import { ruleFaults } from './page-rules.ts'
+import { htmlErrors } from './html.ts'
+import { savePage } from './kept-pages.ts'
+import { ruleViolations } from './page-rules.ts'
 import { signingForm } from './signing-form.ts'
 
 /** The passphrase of all keys of a test's desk. */
@@ -35,7 +35,7 @@ export const PASSPHRASE = 'five green apples'
 const LOOK_MS = 100
 
 /** An answer of the desk. */
-export interface Reply {
+export interface DeskReply {
   readonly status: number
   readonly headers: IncomingHttpHeaders
   readonly text: string
@@ -49,31 +49,31 @@ export interface Reply {
 const DOCUMENTS = /^(?:practice\/)?(?:letters-file|declaration-file|kept|vote|trial-letter)\b/
 
 /** A simulated browser without scripts. */
-export interface Browser {
+export interface DeskBrowser {
   /** The opened desk, such as `127.0.0.1:4711`. */
   readonly host: string
   readonly place: string
   readonly cookie: string
   /** Opens a page. Its HTML must be valid. */
-  open(page: string): Promise<Reply>
+  open(page: string): Promise<DeskReply>
   /** Sends a form, and stops at a signing page. */
-  post: Browser['send']
+  post: DeskBrowser['send']
   /** Presses the button of a signing page. */
-  sign(preview: Reply, passphrase?: string): Promise<Reply>
+  sign(preview: DeskReply, passphrase?: string): Promise<DeskReply>
   /**
    * Sends a form, and follows to the next page. A field can be a file. If the form has a passphrase and leads
    * to a signing page, also signs there.
    */
-  send(page: string, fields: Readonly<Record<string, string | Uint8Array>>): Promise<Reply>
+  send(page: string, fields: Readonly<Record<string, string | Uint8Array>>): Promise<DeskReply>
 }
 
 /** Sends a request with exactly these headers. */
-export function ask(
+export function requestPage(
   url: string,
   headers: OutgoingHttpHeaders = {},
   method = 'GET',
   body: Uint8Array = new Uint8Array(0),
-): Promise<Omit<Reply, 'page'>> {
+): Promise<Omit<DeskReply, 'page'>> {
   return new Promise((resolve, reject) => {
     const sent = request(url, { method, headers }, async (response) => {
       const bytes = Buffer.concat(await response.toArray())
@@ -87,27 +87,27 @@ export function ask(
  * Opens a desk at the address that it printed. A desk in this process can be `watched`. A browser that `unlocks`
  * types the passphrase when a page asks only for that.
  */
-export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = true): Promise<Browser> {
+export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = true): Promise<DeskBrowser> {
   const watch = new FolderWatch(watched)
   const { host, origin } = new URL(url)
-  const opened = await ask(url)
+  const opened = await requestPage(url)
   const cookie = /^[^;]+/.exec(opened.headers['set-cookie']?.[0] ?? '')?.[0] ?? ''
   const place = /url=\/([\w-]+)\//.exec(opened.text)?.[1] ?? ''
   const follow = async (
-    reply: Omit<Reply, 'page'>,
+    reply: Omit<DeskReply, 'page'>,
     page: string,
     translated?: (language: string) => Promise<string | undefined>,
-  ): Promise<Reply> => {
+  ): Promise<DeskReply> => {
     const { location } = reply.headers
     if (location !== undefined) return open(location.slice(place.length + 2))
     if (
       reply.headers['content-type']?.startsWith('text/html') === true &&
       !/^(?:letters|declaration)-file/.test(page)
     ) {
-      assert.deepEqual(await htmlFaults(reply.text), [], page)
+      assert.deepEqual(await htmlErrors(reply.text), [], page)
       if (!DOCUMENTS.test(page)) {
-        assert.deepEqual(ruleFaults(page, reply.text), [], page)
-        await keepPage(page, reply.text, translated)
+        assert.deepEqual(ruleViolations(page, reply.text), [], page)
+        await savePage(page, reply.text, translated)
       }
     }
     if (!unlocks || reply.status !== 200 || !reply.text.includes('action="unlock"')) return { ...reply, page }
@@ -116,9 +116,9 @@ export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = tru
     const next = await post('unlock', { next: hidden('next'), form: hidden('form'), passphrase: PASSPHRASE })
     return next.page === 'unlock' ? { ...next, page } : next
   }
-  const open = async (page: string): Promise<Reply> => {
-    const get = (headers = {}): ReturnType<typeof ask> =>
-      ask(`${origin}/${place}/${page}`, { cookie, ...headers })
+  const open = async (page: string): Promise<DeskReply> => {
+    const get = (headers = {}): ReturnType<typeof requestPage> =>
+      requestPage(`${origin}/${place}/${page}`, { cookie, ...headers })
     const reply = await follow(await watch.get(page, get), page, async (language) => {
       const { status, text } = await get({ 'accept-language': language })
       return status === 200 ? text : undefined
@@ -127,7 +127,7 @@ export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = tru
     await wait(LOOK_MS)
     return open(page)
   }
-  const post: Browser['send'] = async (page, fields) => {
+  const post: DeskBrowser['send'] = async (page, fields) => {
     const data = new FormData()
     for (const [name, value] of Object.entries(fields))
       if (typeof value === 'string') data.set(name, value)
@@ -135,9 +135,9 @@ export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = tru
     const encoded = new Response(data)
     const headers = { cookie, origin, 'content-type': encoded.headers.get('content-type') ?? '' }
     const body = new Uint8Array(await encoded.arrayBuffer())
-    return follow(await watch.post(() => ask(`${origin}/${place}/${page}`, headers, 'POST', body)), page)
+    return follow(await watch.post(() => requestPage(`${origin}/${place}/${page}`, headers, 'POST', body)), page)
   }
-  const sign: Browser['sign'] = ({ page, text }, passphrase = PASSPHRASE) => {
+  const sign: DeskBrowser['sign'] = ({ page, text }, passphrase = PASSPHRASE) => {
     const form = signingForm(text)
     assert.ok(form, `${page} is no signing page`)
     return post(page.startsWith('practice/') ? `practice/${form.action}` : form.action, {
@@ -145,7 +145,7 @@ export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = tru
       passphrase,
     })
   }
-  const send: Browser['send'] = async (page, fields) => {
+  const send: DeskBrowser['send'] = async (page, fields) => {
     const reply = await post(page, fields)
     const { passphrase, plan } = fields
     const isPreview = plan === undefined && reply.status === 200 && signingForm(reply.text) !== undefined
@@ -156,7 +156,7 @@ export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = tru
 
 /** A desk and its network. */
 export interface DeskScene {
-  readonly browser: Browser
+  readonly browser: DeskBrowser
   readonly chain: TestChain
   readonly folder: string
   /** The web address of the network's only node. */
@@ -164,10 +164,10 @@ export interface DeskScene {
   /** Ends the node, as if the network were away. */
   silence(): Promise<void>
   /** Stops the desk and starts it again with the same folder. */
-  restart(options?: { readonly unlocks: boolean }): Promise<Browser>
+  restart(options?: { readonly unlocks: boolean }): Promise<DeskBrowser>
 }
 
-export interface SceneOptions {
+export interface DeskSceneOptions {
   /** Whose key the desk has. Default: the first registrar's. */
   readonly registrar?: string
   /** Starts the desk. Default: in this process. */
@@ -186,7 +186,7 @@ export interface SceneOptions {
   /** Called when the network has taken transactions, before the desk gets the answer. */
   readonly taken?: () => void
   /** Changes the node's answers. */
-  readonly lies?: Lies
+  readonly lies?: PeerLies
 }
 
 /** Calls `use` with a desk that has its network, and the keys of the first administrator and a registrar. */
@@ -203,7 +203,7 @@ export function atADesk(
     sent,
     taken,
     lies,
-  }: SceneOptions = {},
+  }: DeskSceneOptions = {},
 ): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const version = protocolVersion === undefined ? {} : { protocolVersion }
@@ -212,7 +212,7 @@ export function atADesk(
       aGenesis({ noticeBlocks: 2, trustees: parties, validators, registrars, administrators, ...version }),
     )
     extend(chain, [])
-    const submit: Lies['submit'] = (batch) => {
+    const submit: PeerLies['submit'] = (batch) => {
       sent?.(batch, chain)
       const checked = batch.map((one) => checkTransaction(chain.state, one, chain.state.head.time + 1))
       const valid = batch.filter((_, i) => checked[i]!.ok)
@@ -241,7 +241,7 @@ export function atADesk(
       )
     }
     let desk = await start({ folder })
-    const browse = (unlocks = true): Promise<Browser> =>
+    const browse = (unlocks = true): Promise<DeskBrowser> =>
       aBrowser(desk.url, desk.isWorking && { folder, isWorking: desk.isWorking }, unlocks)
     try {
       await use({

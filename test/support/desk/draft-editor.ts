@@ -4,10 +4,10 @@ import { join } from 'node:path'
 import { draftProblems } from '../../../apps/desk/model/draft.ts'
 import { draftForm } from '../../../apps/desk/pages/draft/form.ts'
 import { fieldErrors } from '../../../apps/desk/pages/draft/problems.ts'
-import { type Form, formOf, withFields } from '../../../apps/desk/pages/forms.ts'
-import type { DraftContent, Presentation, Template } from '../../../apps/desk/store/draft.ts'
+import { type SubmittedForm, formOf, withFields } from '../../../apps/desk/pages/forms.ts'
+import type { DraftContent, DraftPresentation, QuestionTemplate } from '../../../apps/desk/store/draft.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
-import { type DeskScene, PASSPHRASE, type Reply } from './desk.ts'
+import { type DeskScene, PASSPHRASE, type DeskReply } from './desk.ts'
 import { beginDraft, FORM_STEPS, formFields, WRITTEN, wholeForm, withoutStep } from './desk-drafts.ts'
 
 /** Returns the fields of a form, with the options and ticks that a browser would send. */
@@ -21,7 +21,7 @@ export function allFields(page: string): Readonly<Record<string, string>> {
 }
 
 /** Draws all steps of a draft without a desk, and returns their form with these changes. */
-export function formFor(draft: DraftContent, typed: Readonly<Record<string, string>>): Form {
+export function formFor(draft: DraftContent, typed: Readonly<Record<string, string>>): SubmittedForm {
   const view = { draft, version: '', errors: {}, hasRules: true, printers: { chosen: '', options: [] } }
   const pages = FORM_STEPS.map((step) => draftForm(TEXTS, { ...view, step }).text)
   return withFields(formOf(new FormData()), { ...allFields(withoutStep(pages.join(''))), ...typed })
@@ -32,19 +32,19 @@ export function wrongFields(draft: DraftContent, now = 0): readonly string[] {
   return Object.keys(fieldErrors(TEXTS, draftProblems(draft, now), draft))
 }
 
-export interface Editor {
+export interface DraftEditor {
   readonly election: string
   /** The draft's folder. */
   readonly path: string
-  press(does: string, typed?: Readonly<Record<string, string | Uint8Array>>): Promise<Reply>
+  press(does: string, typed?: Readonly<Record<string, string | Uint8Array>>): Promise<DeskReply>
   /** Reads `draft.json`. */
-  stored(): DraftContent & { readonly questions: readonly Presentation[] }
-  publish(): Promise<Reply>
+  stored(): DraftContent & { readonly questions: readonly DraftPresentation[] }
+  publish(): Promise<DeskReply>
 }
 
-export function editorOf({ browser, folder }: DeskScene, election: string): Editor {
+export function editorOf({ browser, folder }: DeskScene, election: string): DraftEditor {
   const path = join(folder, 'elections', election)
-  const stored: Editor['stored'] = () => JSON.parse(readFileSync(join(path, 'draft.json'), 'utf8'))
+  const stored: DraftEditor['stored'] = () => JSON.parse(readFileSync(join(path, 'draft.json'), 'utf8'))
   return {
     election,
     path,
@@ -58,14 +58,14 @@ export function editorOf({ browser, folder }: DeskScene, election: string): Edit
 }
 
 /** Begins a draft that has its name, its dates and the text of its question. */
-export async function anEditor(scene: DeskScene, template?: Template): Promise<Editor> {
+export async function anEditor(scene: DeskScene, template?: QuestionTemplate): Promise<DraftEditor> {
   const editor = editorOf(scene, (await beginDraft(scene.browser, template)).election!)
   await editor.press('save', WRITTEN)
   return editor
 }
 
 /** Copies an election, a poll or a series into a new draft. */
-export async function aCopyOf(scene: DeskScene, from: string): Promise<Editor> {
+export async function aCopyOf(scene: DeskScene, from: string): Promise<DraftEditor> {
   const fields = formFields((await scene.browser.open(`new?from=${from}`)).text)
   await scene.browser.send('new', fields)
   return editorOf(scene, fields.election!)
@@ -77,7 +77,7 @@ export async function saveStep(
   election: string,
   step: string,
   typed: object,
-): Promise<Reply> {
+): Promise<DeskReply> {
   const { text } = await browser.open(`draft?election=${election}&step=${step}`)
   return browser.send('draft', { ...allFields(text), ...typed, does: 'save' })
 }

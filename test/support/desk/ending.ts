@@ -12,7 +12,7 @@ import { aDraftWith } from '../ledger/companions.ts'
 import { agreeOn } from '../ledger/endings.ts'
 import { aChange, aMotionFor, anApproval } from '../ledger/governance-builders.ts'
 import { extend, keyOf, type TestChain } from '../ledger/ledger-builders.ts'
-import type { Browser, Reply } from './desk.ts'
+import type { DeskBrowser, DeskReply } from './desk.ts'
 import { dayIn, formFields } from './desk-drafts.ts'
 import { visibleHtml } from './page-rules.ts'
 
@@ -88,14 +88,14 @@ export function replaceOfficer(
 }
 
 /** Returns the pages to which the due tasks of an election lead, in order. */
-export async function duePages(browser: Browser, uuid: string): Promise<readonly string[]> {
+export async function duePages(browser: DeskBrowser, uuid: string): Promise<readonly string[]> {
   const page = visibleHtml((await browser.open(`election?election=${uuid}`)).text)
   const due = /id="due".*?<\/ul>/s.exec(page)?.[0] ?? ''
   return [...due.matchAll(/href="([\w-]+)\?/g)].map(([, path]) => path!)
 }
 
 /** Publishes the copy that an election's page offers, and returns its uuid. */
-export async function publishCopy(browser: Browser, { text }: Reply, more = {}): Promise<string> {
+export async function publishCopy(browser: DeskBrowser, { text }: DeskReply, more = {}): Promise<string> {
   const copy = await browser.send('copy', { ...formFields(text), ...more })
   const times = { 'opens-date': dayIn(3), 'closes-date': dayIn(5) }
   await browser.send('draft', { ...formFields(copy.text), ...times, does: 'save' })

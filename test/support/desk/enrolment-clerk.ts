@@ -17,7 +17,7 @@ import {
 import { mergeFiles, THREE_VOTERS } from '../enrolment/evidence-files.ts'
 import { aPreparation, aRoll, extend, keyOf, recordOf } from '../ledger/ledger-builders.ts'
 import { publishRollAs } from '../ledger/offices.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE, type SceneOptions } from './desk.ts'
+import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE, type DeskSceneOptions } from './desk.ts'
 import { aDraftAtTheDesk, WRITTEN } from './desk-drafts.ts'
 import { bringList } from './registrar.ts'
 
@@ -46,7 +46,7 @@ export function withEnrolmentClerk(
     access,
     list = THREE_VOTERS,
     ...options
-  }: SceneOptions & { readonly access: 'log-in' | 'hidden'; readonly list?: string },
+  }: DeskSceneOptions & { readonly access: 'log-in' | 'hidden'; readonly list?: string },
   use: (clerk: EnrolmentClerk) => Promise<void>,
 ): Promise<void> {
   const run = async (scene: DeskScene): Promise<void> => {
@@ -65,7 +65,7 @@ export function withEnrolmentClerk(
     )
     const place = { network: toHex(chain.networkId), election }
     const path = join(folder, 'elections', election)
-    const send = async (fields: Parameters<Browser['send']>[1]): Promise<string> =>
+    const send = async (fields: Parameters<DeskBrowser['send']>[1]): Promise<string> =>
       (await browser.send('enrolment', { election, ...fields })).text
     await use({
       ...scene,

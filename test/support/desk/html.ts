@@ -40,7 +40,7 @@ const VALID = join(
 mkdirSync(VALID, { recursive: true })
 
 /** Returns all faults of a document, one line each: syntax, structure and accessibility. */
-export async function htmlFaults(page: string): Promise<readonly string[]> {
+export async function htmlErrors(page: string): Promise<readonly string[]> {
   const short = withShortLists(page)
   const mark = join(VALID, hash('sha256', withNumberedIds(withoutWords(short))))
   if (existsSync(mark)) return []

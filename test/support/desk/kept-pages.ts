@@ -18,7 +18,7 @@ const TRANSLATED_FROM = 8000
  * Saves a page unless a similar one is saved already. `translated` reloads it in another language; pages that
  * answer a form cannot be reloaded.
  */
-export async function keepPage(
+export async function savePage(
   page: string,
   html: string,
   translated?: (language: string) => Promise<string | undefined>,

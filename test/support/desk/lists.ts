@@ -1,15 +1,15 @@
 /** Answers the desk's questions about an uploaded list, as a browser without scripts does. */
-import type { Browser, Reply } from './desk.ts'
+import type { DeskBrowser, DeskReply } from './desk.ts'
 
 type Fields = Readonly<Record<string, string | undefined>>
 
 /** Presses the button `does`, with its form's fields as they are drawn. A change to undefined clears a tick. */
 export function pressButton(
-  browser: Browser,
-  { page, text }: Reply,
+  browser: DeskBrowser,
+  { page, text }: DeskReply,
   does: string,
   changes: Fields = {},
-): Promise<Reply> {
+): Promise<DeskReply> {
   const form = text.match(/<form.*?<\/form>/gs)?.find((one) => one.includes(`name="does" value="${does}"`))
   if (form === undefined) throw new Error(`no button "${does}" in ${/<main.*<\/main>/s.exec(text)}`)
   const patterns = [
@@ -26,7 +26,7 @@ export function pressButton(
 }
 
 /** Returns the answers that agree with the desk's proposal for a doubtful heading and for doubtful lines. */
-function proposedAnswers({ text }: Reply): Fields {
+function proposedAnswers({ text }: DeskReply): Fields {
   const asked = [...text.matchAll(/<fieldset id="(line-\d+)">.*?<\/fieldset>/gs)]
   const answers = asked.map(([question, name]) => [name, question.includes('is left out') ? 'skip' : 'keep'])
   if (/name="headingRow"[^>]*><option value="" selected/.test(text)) {
@@ -39,7 +39,7 @@ function proposedAnswers({ text }: Reply): Fields {
 }
 
 /** Agrees to the proposed columns and votes. Returns any other screen as it is, also that of an earlier release. */
-export async function agreeToColumns(browser: Browser, screen: Reply): Promise<Reply> {
+export async function agreeToColumns(browser: DeskBrowser, screen: DeskReply): Promise<DeskReply> {
   let shown = screen
   for (const does of ['columns', 'votes', 'lines']) {
     if (!shown.text.includes(`name="does" value="${does}"`)) continue
@@ -50,6 +50,6 @@ export async function agreeToColumns(browser: Browser, screen: Reply): Promise<R
 }
 
 /** Uploads a list of voters, agrees to the proposals, and returns the preview. */
-export async function previewList(browser: Browser, fields: Parameters<Browser['send']>[1]): Promise<Reply> {
+export async function previewList(browser: DeskBrowser, fields: Parameters<DeskBrowser['send']>[1]): Promise<DeskReply> {
   return agreeToColumns(browser, await browser.send('voters', { ...fields, does: 'bring' }))
 }

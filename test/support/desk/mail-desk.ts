@@ -17,7 +17,7 @@ import {
   signed,
 } from '../ledger/ledger-builders.ts'
 import { aMailServer, type TestMailServer } from '../office/mail-server.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE } from './desk.ts'
+import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE } from './desk.ts'
 import { previewList } from './lists.ts'
 import { plainCodes } from './plain-codes.ts'
 
@@ -38,7 +38,7 @@ export const ELECTION: string = DRAFT.uuid
 export interface MailScene extends DeskScene {
   readonly server: TestMailServer
   /** Lets the voting begin, and the voters at these places of the list vote. */
-  open(...voters: readonly number[]): Promise<Browser>
+  open(...voters: readonly number[]): Promise<DeskBrowser>
 }
 
 /** Calls `use` with a desk that has made codes for a list of voters, which another registrar has signed. */
@@ -55,7 +55,7 @@ export function withMail(
     try {
       extend(chain, [draft, ...keys])
       await makeCodes(scene, list)
-      const open = async (...voters: readonly number[]): Promise<Browser> => {
+      const open = async (...voters: readonly number[]): Promise<DeskBrowser> => {
         extend(chain, [], DRAFT.opensAt)
         const file = plainCodes(scene.folder, ELECTION, 'credentials.csv')
         const codes = (await readFile(file, 'utf8')).match(/\w{5}-\w{6}-\w{5}-\w{6}/g) ?? []

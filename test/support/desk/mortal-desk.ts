@@ -5,12 +5,12 @@ import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { MAIN } from '../../e2e/processes.ts'
-import type { SceneOptions } from './desk.ts'
+import type { DeskSceneOptions } from './desk.ts'
 
 const MORTAL = fileURLToPath(new URL('mortal-process.mjs', import.meta.url))
 
 export interface MortalDesk {
-  readonly start: NonNullable<SceneOptions['start']>
+  readonly start: NonNullable<DeskSceneOptions['start']>
   /** The process of the running desk. */
   pid(): number
   /** Kills the running desk now. */

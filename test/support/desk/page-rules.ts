@@ -1,7 +1,7 @@
 /** Checks the rules that hold on every page of the desk. The tests' browser applies them to each page. */
 
 /** Returns the broken rules of an English page. */
-export function ruleFaults(page: string, html: string): readonly string[] {
+export function ruleViolations(page: string, html: string): readonly string[] {
   if (!html.includes('<html lang="en"')) return []
   const times = html.match(/(?:\d{4}|status|work) at \d\d?:\d\d(?! \(| [A-Z]{2})/g) ?? []
   const faults = times.map((time) => `"${time}" names no zone`)

@@ -33,12 +33,12 @@ export const MAYOR_TOTALS: Required<PaperTotals> = {
 export const MAYOR_CSV = 'Ben,Ada,<Cy>\n1,2,\n0,0,0\n1,1,3\n1,2,\n'
 
 /** An election with a single registrar, at whose desk two people type the totals. */
-export const ONE_SIGNER: b.ElectionOptions = {
+export const ONE_SIGNER: b.ChainElectionOptions = {
   draft: { registrars: [b.keyOf('registrar 1')], registrarThreshold: 1 },
 }
 
 /** Closes an election in which the registrars have struck off five of six voters. */
-export function aPaperElection(chain: b.TestChain, options: b.ElectionOptions = {}): string {
+export function aPaperElection(chain: b.TestChain, options: b.ChainElectionOptions = {}): string {
   const names = ['registrar 1', 'registrar 2'].slice(0, options.draft?.registrarThreshold)
   const draft = {
     questions: [MAYOR],

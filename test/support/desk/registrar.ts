@@ -6,11 +6,11 @@ import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
 import { type CommandRun, runCommand } from '../../unit/cli/command-line.ts'
 import { aDraft, aTrustee, extend, keyOf, privateKeyOf, recordOf, signed } from '../ledger/ledger-builders.ts'
-import { type Browser, type DeskScene, PASSPHRASE, type SceneOptions } from './desk.ts'
+import { type DeskBrowser, type DeskScene, PASSPHRASE, type DeskSceneOptions } from './desk.ts'
 import { previewList } from './lists.ts'
 
 /** The options for the desk of the second registrar. */
-export const SECOND: SceneOptions = { registrar: 'registrar 2' }
+export const SECOND: DeskSceneOptions = { registrar: 'registrar 2' }
 
 /** Creates a draft for the two registrars and the trustee of a desk's network. It has not closed yet. */
 export function aDeskDraft(changes: Partial<ElectionDraft> = {}): ElectionDraft {
@@ -28,7 +28,7 @@ export function aDeskDraft(changes: Partial<ElectionDraft> = {}): ElectionDraft 
 export const seenIn = (page: string): string => /name="seen" value="(\w+)"/.exec(page)?.[1] ?? ''
 
 /** Imports a list of voters, and returns the next page. */
-export async function bringList(browser: Browser, election: string, list: string): Promise<string> {
+export async function bringList(browser: DeskBrowser, election: string, list: string): Promise<string> {
   const { text } = await previewList(browser, { election, list: Buffer.from(list) })
   const fields = { election, does: 'take', seen: seenIn(text), passphrase: PASSPHRASE }
   return (await browser.send('voters', fields)).text
@@ -36,7 +36,7 @@ export async function bringList(browser: Browser, election: string, list: string
 
 /** Imports another registrar's file of voters on paper, and returns the page of these voters. */
 export async function takeOver(
-  browser: Browser,
+  browser: DeskBrowser,
   election: string,
   ...lines: readonly string[]
 ): Promise<string> {
@@ -47,7 +47,7 @@ export async function takeOver(
 
 /** Signs the strike of the voters who are ticked off, and returns the next page. */
 export async function strike(
-  browser: Browser,
+  browser: DeskBrowser,
   election: string,
   more: Readonly<Record<string, string>> = {},
 ): Promise<string> {

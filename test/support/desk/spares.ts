@@ -14,7 +14,7 @@ import {
   seededRandom,
 } from '../ledger/ledger-builders.ts'
 import { openPapers, type PapersScene, succeeded, withPapers } from './ballot-papers.ts'
-import type { SceneOptions } from './desk.ts'
+import type { DeskSceneOptions } from './desk.ts'
 
 /** Spare 2 has Cy's weight. */
 export const LIST = 'Name,Number,Weight\nAda,11,1\nBen,12,1\nCy,13,2\nDora,14,1\nFay,16,1\n'
@@ -40,7 +40,7 @@ export function codesIn(file: string): readonly string[] {
 export function withSpares(
   use: (scene: SparesScene) => Promise<void>,
   file: object = {},
-  options: SceneOptions = {},
+  options: DeskSceneOptions = {},
 ): Promise<void> {
   return withPapers(
     async (scene) => {

@@ -19,7 +19,7 @@ import {
   type SentBallot,
   verifySentBallots,
 } from '../../../core/election/index.ts'
-import { aVoter, seeded, someAnswers, type Voter } from './builders.ts'
+import { aVoter, seeded, someAnswers, type TestVoter } from './builders.ts'
 
 /** The plain arithmetic, and the system's randomness. */
 export const TOOLS: BatchTools = {
@@ -30,7 +30,7 @@ export const TOOLS: BatchTools = {
 /** Creates a ballot with a valid accelerator. */
 export function anAcceleratedBallot(
   election: Election,
-  voter: Voter = aVoter(election),
+  voter: TestVoter = aVoter(election),
   answers: readonly (readonly number[])[] = someAnswers(election.questions),
 ): AcceleratedBallot & { readonly election: Election } {
   const random = seeded(`accelerated ${voter.credential}`)

@@ -114,7 +114,7 @@ export function rechained(files: readonly LooseFile[]): readonly LooseFile[] {
 }
 
 /** A leaf of a JSON document: its path and its value. */
-export interface Leaf {
+export interface JsonLeaf {
   readonly path: readonly (string | number)[]
   readonly value: string | number | boolean
 }
@@ -123,13 +123,13 @@ export interface Leaf {
  * Returns every leaf of a JSON document, including those of documents inside strings (messages of
  * certificates).
  */
-export function leaves(json: unknown, path: readonly (string | number)[] = []): readonly Leaf[] {
+export function leaves(json: unknown, path: readonly (string | number)[] = []): readonly JsonLeaf[] {
   const inner = typeof json === 'string' ? embedded(json) : json
   if (typeof inner === 'object' && inner !== null)
     return Object.entries(inner).flatMap(([key, value]) =>
       leaves(value, [...path, Array.isArray(inner) ? Number(key) : key]),
     )
-  return [{ path, value: inner as Leaf['value'] }]
+  return [{ path, value: inner as JsonLeaf['value'] }]
 }
 
 /** Returns the document with another value at the path. */
@@ -148,7 +148,7 @@ export function withLeaf(json: unknown, path: readonly (string | number)[], valu
 }
 
 /** Returns the paths of everything inside a JSON document, including its containers. */
-export function inside(json: unknown, path: readonly (string | number)[] = []): readonly Leaf['path'][] {
+export function inside(json: unknown, path: readonly (string | number)[] = []): readonly JsonLeaf['path'][] {
   const inner = typeof json === 'string' ? embedded(json) : json
   if (typeof inner !== 'object' || inner === null) return []
   return Object.entries(inner).flatMap(([key, value]) => {
@@ -158,7 +158,7 @@ export function inside(json: unknown, path: readonly (string | number)[] = []): 
 }
 
 /** Returns the document without the field or element at the path. */
-export function withoutNode(json: unknown, path: Leaf['path']): unknown {
+export function withoutNode(json: unknown, path: JsonLeaf['path']): unknown {
   const [key, ...rest] = path
   if (typeof json === 'string') return JSON.stringify(withoutNode(embedded(json), path))
   const entries = Object.entries(json as object)

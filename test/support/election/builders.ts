@@ -47,14 +47,14 @@ export const SIX_CIPHERTEXTS: readonly Question[] = [
   aQuestion({ question: 'Which animals?', answers: ['Owl', 'Fox', 'Bee'], blank: true, min: 1, max: 2 }),
 ]
 
-export interface ElectionOptions {
+export interface BeleniosElectionOptions {
   readonly seed?: string
   readonly description?: string
   readonly questions?: readonly Question[]
   readonly publicKey?: Point
 }
 
-export function anElection(options: ElectionOptions = {}): Election {
+export function anElection(options: BeleniosElectionOptions = {}): Election {
   const random = seeded(`election ${options.seed ?? ''}`)
   const uuid = createUuid(random)
   return createElection({
@@ -66,14 +66,14 @@ export function anElection(options: ElectionOptions = {}): Election {
   })
 }
 
-export interface Voter {
+export interface TestVoter {
   /** The private credential. */
   readonly credential: string
   readonly secret: bigint
   readonly publicCredential: Uint8Array
 }
 
-export function aVoter(election: Election, name = 'alice'): Voter {
+export function aVoter(election: Election, name = 'alice'): TestVoter {
   const credential = createCredential(seeded(`voter ${name}`))
   const secret = credentialSecret(election.uuid, credential)
   return { credential, secret, publicCredential: publicCredential(secret) }
@@ -88,7 +88,7 @@ export function someAnswers(questions: readonly Question[]): readonly (readonly 
 
 export function aBallot(
   election: Election,
-  voter: Voter = aVoter(election),
+  voter: TestVoter = aVoter(election),
   answers: readonly (readonly number[])[] = someAnswers(election.questions),
   seed = 'ballot',
 ): Ballot {

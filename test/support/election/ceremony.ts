@@ -27,7 +27,7 @@ import {
 import { signMessage } from '../../../core/election/schnorr.ts'
 
 /** Everything that the members create before they send shares. Lists are in the order of the members. */
-export interface Members {
+export interface TestCeremonyMembers {
   readonly context: CeremonyContext
   readonly keys: readonly CeremonyKeys[]
   readonly certificates: readonly TrusteeCertificate[]
@@ -36,7 +36,7 @@ export interface Members {
   readonly polynomials: readonly PublicPolynomial[]
 }
 
-export function ceremonyMembers(size: number, threshold: number, random: Random): Members {
+export function ceremonyMembers(size: number, threshold: number, random: Random): TestCeremonyMembers {
   const context = { size, threshold }
   const keys = Array.from({ length: size }, () => ceremonyKeys(trusteeSeedOf(random(64))))
   const certificates = keys.map((own, i) => createCertificate(context, i + 1, own, random))
@@ -48,8 +48,8 @@ export function ceremonyMembers(size: number, threshold: number, random: Random)
 }
 
 /** Returns the place of the share that `dealer` deals to `recipient`, both counted from 1. */
-export function sharePlace(
-  { certificates, polynomials }: Members,
+export function shareContext(
+  { certificates, polynomials }: TestCeremonyMembers,
   dealer: number,
   recipient: number,
 ): SharePlace {
@@ -63,7 +63,7 @@ export function sharePlace(
 
 /** Returns the share that an honest dealer deals to a recipient, both counted from 1. */
 export function honestShare(
-  { keys, certificates, secrets }: Members,
+  { keys, certificates, secrets }: TestCeremonyMembers,
   dealer: number,
   recipient: number,
   random: Random,
@@ -83,7 +83,7 @@ export interface CeremonyOptions {
   readonly wrongShare?: bigint
 }
 
-export interface Ceremony {
+export interface TestCeremony {
   readonly parameters: ThresholdParameters
   /** The decryption key S_j of each member. */
   readonly shares: readonly bigint[]
@@ -94,7 +94,7 @@ export function aCeremony(
   threshold: number,
   random: Random,
   options: CeremonyOptions = {},
-): Ceremony {
+): TestCeremony {
   const members = ceremonyMembers(size, threshold, random)
   const { context, keys, certificates, secrets, polynomials } = members
   const shares = keys.map((_, i) => {
@@ -120,7 +120,7 @@ export function aCeremony(
  * certificates.
  */
 function recertified(
-  { keys, polynomials }: Members,
+  { keys, polynomials }: TestCeremonyMembers,
   parameters: ThresholdParameters,
   options: CeremonyOptions,
   random: Random,

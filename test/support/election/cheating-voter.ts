@@ -17,7 +17,7 @@ import {
 import {
   answerText,
   BLANK_BRANCHES,
-  type Branch,
+  type ProofBranch,
   ballotText,
   blankOverallText,
   blankText,
@@ -27,7 +27,7 @@ import {
   overallBranches,
 } from '../../../core/election/homomorphic/proofs.ts'
 import type { Ballot, Election, EncryptedAnswer, Proof, Question } from '../../../core/election/index.ts'
-import { signedBy, type Voter } from './builders.ts'
+import { signedBy, type TestVoter } from './builders.ts'
 import { proveDisjunction } from './prove-disjunction.ts'
 
 interface Choice {
@@ -40,7 +40,7 @@ interface Choice {
 /** Creates a signed ballot with any plaintexts. */
 export function cheatingBallot(
   election: Election,
-  voter: Voter,
+  voter: TestVoter,
   plaintexts: readonly (readonly number[])[],
   random: Random,
 ): Ballot {
@@ -79,7 +79,7 @@ function cheatingAnswer(
   }))
   const texts = choices.map(({ alpha, beta }) => pointsToHex([alpha, beta]).join(','))
   const s = answerText(s0, texts)
-  const prove = (text: string, branches: readonly Branch[]): readonly Proof[] => {
+  const prove = (text: string, branches: readonly ProofBranch[]): readonly Proof[] => {
     const witnesses = branches.map(({ of, value }) => ({ ...(of === 'sum' ? sum : choices[of]!), value }))
     const truth = witnesses.findIndex(({ plaintext, value }) => plaintext === value)
     return proveDisjunction(text, key, witnesses, truth, random).proofs

@@ -15,11 +15,11 @@ import {
   signBallot,
 } from '../../../core/election/index.ts'
 import {
-  type Asked,
+  type EnvelopeSubject,
   dealReturnKey,
   openReturnShare,
   type ReturnKey,
-  type Sheet,
+  type DigitsContext,
 } from '../../../core/election/return-codes/index.ts'
 import { aVoter, seeded } from './builders.ts'
 
@@ -46,11 +46,11 @@ export function aDealtKey(uuid: string, size: number, threshold: number): DealtK
 }
 
 /** Makes Alice's ballot, and keeps what her device knows about it. */
-export function anAskedBallot(
+export function anEnvelopeSubject(
   election: Election,
   key: ReturnKey,
   answers: readonly (readonly number[])[],
-): { readonly asked: Asked; readonly opening: Opening } {
+): { readonly asked: EnvelopeSubject; readonly opening: Opening } {
   const { secret, publicCredential } = aVoter(election)
   const chance = recorded(seeded(`ballot ${answers}`))
   const encrypted = unwrap(encryptBallot(election, publicCredential, answers, chance.random))
@@ -61,7 +61,7 @@ export function anAskedBallot(
   }
 }
 
-export function sheetOf({ networkId, election, ballot }: Omit<Asked, 'key'>): Sheet {
+export function sheetOf({ networkId, election, ballot }: Omit<EnvelopeSubject, 'key'>): DigitsContext {
   return { ...election, networkId, credential: ballot.credential }
 }
 
@@ -77,7 +77,7 @@ export function plainDigits(power: Point): string {
 }
 
 /** Returns the text from which the point of a line, such as `0|choice|1`, is derived. */
-export function lineText({ networkId, uuid, name, questions, credential }: Sheet, line: string): string {
+export function lineText({ networkId, uuid, name, questions, credential }: DigitsContext, line: string): string {
   const written = questions.map(({ answers, blank, min, max, question }) => {
     return { answers, ...(blank && { blank }), min, max, question }
   })
@@ -94,7 +94,7 @@ export function plainPoint(text: string, counter = 0): Point {
 }
 
 /** Returns the name of each line, its ciphertext, and the value that the line claims. */
-function plainLines({ election, ballot }: Omit<Asked, 'key'>) {
+function plainLines({ election, ballot }: Omit<EnvelopeSubject, 'key'>) {
   return election.questions.flatMap(({ min, max }, question) => {
     const choices = ballot.answers[question]!.choices.map(({ alpha, beta }, j) => {
       return { line: `${question}|choice|${j}`, alpha: pointOf(alpha), beta: pointOf(beta), v: 1 }
@@ -115,7 +115,7 @@ export interface Spoiling {
 
 /** Makes a member's answer. Without `spoiling`, it equals that of the product for the same random bytes. */
 export function aPlainAnswer(
-  asked: Omit<Asked, 'key'>,
+  asked: Omit<EnvelopeSubject, 'key'>,
   index: number,
   s: bigint,
   random: Random,

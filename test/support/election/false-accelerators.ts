@@ -35,7 +35,7 @@ import type {
   Question,
 } from '../../../core/election/index.ts'
 import { withPoint } from './accelerated.ts'
-import { signedBy, type Voter } from './builders.ts'
+import { signedBy, type TestVoter } from './builders.ts'
 
 /**
  * Creates a ballot with any plaintexts, signed with the adversary's own credential. Its points and hashes are
@@ -43,7 +43,7 @@ import { signedBy, type Voter } from './builders.ts'
  */
 export function fittedBallot(
   election: Election,
-  voter: Voter,
+  voter: TestVoter,
   plaintexts: readonly (readonly number[])[],
   random: Random,
 ): AcceleratedBallot {

@@ -7,11 +7,11 @@ import {
   multiply,
   type Point,
 } from '../../../core/crypto/group.ts'
-import { piecesOf, scalarWords, wordAt } from '../../../core/election/mixnet/stored.ts'
+import { chunksOf, scalarWords, wordAt } from '../../../core/election/mixnet/stored.ts'
 
 /** Encodes g, [2]g, [3]g and so on. */
 export function multiplesOfG(count: number): Uint8Array {
-  const pieces = piecesOf(count, 1024).map(([from, to]) => {
+  const pieces = chunksOf(count, 1024).map(([from, to]) => {
     const points = [multiply(GENERATOR, BigInt(from + 1))]
     while (points.length < to - from) points.push(points.at(-1)!.add(GENERATOR))
     return encodePoints(points)

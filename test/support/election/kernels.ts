@@ -2,14 +2,14 @@
 import { strict as assert } from 'node:assert'
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
-import type { Arithmetic } from '../../../core/crypto/index.ts'
+import type { GroupArithmetic } from '../../../core/crypto/index.ts'
 import { createKernel } from '../../../core/crypto/kernel/fastest.ts'
 import { KERNEL_KINDS } from '../../../core/crypto/kernel/kinds.ts'
 import { loadWideKernel, type WideKernel } from '../../../core/crypto/kernel/wide-kernel.ts'
 import { compileWideKernel, type WideBuild } from '../../../scripts/build/wide-kernel.ts'
-import { has, type Need, reportSkipped } from '../programs/needs.ts'
+import { has, type MachineRequirement, reportSkipped } from '../programs/needs.ts'
 
-export const WIDE_COMPILER: Need = {
+export const WIDE_COMPILER: MachineRequirement = {
   name: 'Linux on x64 and GCC 12 or newer, to compile the wide kernel',
   isMet: process.platform === 'linux' && process.arch === 'x64' && compilerVersion() >= 12,
 }
@@ -56,7 +56,7 @@ export async function wideKernels(): Promise<ReadonlyMap<string, WideKernel>> {
 }
 
 /** Returns a new arithmetic for each build, by name. The first is the fastest WebAssembly build. */
-export async function everyKernel(): Promise<ReadonlyMap<string, Arithmetic>> {
+export async function everyKernel(): Promise<ReadonlyMap<string, GroupArithmetic>> {
   const builds = [...KERNEL_KINDS.map((kind) => [kind, kind] as const), ...(await wideKernels())]
   return new Map(
     builds.map(([name, build]) => {

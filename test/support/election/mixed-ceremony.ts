@@ -32,7 +32,7 @@ import {
   verifyTrustees,
 } from '../../../core/election/index.ts'
 import type { ToolDirectory } from '../programs/belenios-tool.ts'
-import { type CeremonySize, ceremonyStep } from './tool-election.ts'
+import { type ToolCeremonySize, ceremonyStep } from './tool-election.ts'
 import {
   certificateJson,
   outputJson,
@@ -58,7 +58,7 @@ export const OUR_MEMBER = 2
 /** What all steps of the ceremony need. */
 interface Run {
   readonly directory: ToolDirectory
-  readonly context: CeremonySize
+  readonly context: ToolCeremonySize
   readonly random: Random
   readonly faults: MixedFaults
   readonly indexes: readonly number[]
@@ -71,7 +71,7 @@ interface Run {
  */
 export function runMixedCeremony(
   directory: ToolDirectory,
-  context: CeremonySize,
+  context: ToolCeremonySize,
   random: Random,
   faults: MixedFaults = {},
 ): readonly string[] {

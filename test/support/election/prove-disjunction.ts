@@ -8,7 +8,7 @@ import {
   pointsToHex,
   type Random,
 } from '../../../core/crypto/index.ts'
-import { draftDisjunction, type Witness } from '../../../core/election/disjunction.ts'
+import { draftDisjunction, type BranchWitness } from '../../../core/election/disjunction.ts'
 import type { Proof } from '../../../core/election/index.ts'
 
 export interface Disjunction {
@@ -21,7 +21,7 @@ export interface Disjunction {
 export function proveDisjunction(
   text: string,
   key: Point,
-  witnesses: readonly Witness[],
+  witnesses: readonly BranchWitness[],
   truth: number,
   random: Random,
 ): Disjunction {

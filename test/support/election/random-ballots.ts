@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { modOrder } from '../../../core/crypto/index.ts'
 import type { Ballot, Proof, Question } from '../../../core/election/index.ts'
-import { signedBy, type Voter, withAnswer } from './builders.ts'
+import { signedBy, type TestVoter, withAnswer } from './builders.ts'
 
 const aRandomQuestion: fc.Arbitrary<Question> = fc
   .record({
@@ -54,7 +54,7 @@ function withChangedCiphertext(ballot: Ballot, dice: number): Ballot {
 }
 
 /** Ways to damage a ballot. */
-export const DAMAGE: readonly ((ballot: Ballot, dice: number, voter: Voter) => Ballot)[] = [
+export const DAMAGE: readonly ((ballot: Ballot, dice: number, voter: TestVoter) => Ballot)[] = [
   (ballot, dice) => withChangedProof(ballot, dice),
   (ballot, dice, { secret }) => signedBy(withChangedProof(ballot, dice), secret),
   (ballot, dice) => withChangedCiphertext(ballot, dice),

@@ -5,7 +5,7 @@
 import { toHex } from '../../../core/base/index.ts'
 import { ballotId, verifyBallot, type verifyBallots } from '../../../core/election/index.ts'
 
-export function rememberingVerifier(): typeof verifyBallots {
+export function memoizedVerifier(): typeof verifyBallots {
   const known = new Map<string, ReturnType<typeof verifyBallot>>()
   return (election, ballots) =>
     ballots.map((ballot) => {

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto'
 import type { ToolDirectory } from '../programs/belenios-tool.ts'
 import { pack, unpack } from './archive-files.ts'
 
-export interface CeremonySize {
+export interface ToolCeremonySize {
   readonly size: number
   readonly threshold: number
 }
@@ -21,7 +21,7 @@ export interface ToolElectionOptions {
   /** Number of mandatory trustees, who must all decrypt. */
   readonly singles: number
   /** Additional trustees with a threshold. `ceremony` replaces {@link runCeremony} and returns the same. */
-  readonly threshold?: CeremonySize & { readonly ceremony?: typeof runCeremony }
+  readonly threshold?: ToolCeremonySize & { readonly ceremony?: typeof runCeremony }
   /**
    * The numbers of the trustees that shuffle the ballots, in order. Only for questions of type
    * NonHomomorphic.
@@ -170,7 +170,7 @@ export function ceremonyStep(directory: ToolDirectory, args: readonly string[], 
  * Runs the Pedersen ceremony step by step. Returns the members' ids in order. Leaves `threshold.json`, and
  * for each member `ID.key` (its seed) and `ID.dkey` (its encrypted share).
  */
-export function runCeremony(directory: ToolDirectory, { size, threshold }: CeremonySize): readonly string[] {
+export function runCeremony(directory: ToolDirectory, { size, threshold }: ToolCeremonySize): readonly string[] {
   const step = (args: readonly string[], input?: string): string => ceremonyStep(directory, args, input)
   const context = (index: number): readonly string[] => [
     '--threshold-context',

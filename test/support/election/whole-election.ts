@@ -37,11 +37,11 @@ import {
   trusteesJson,
   writeArchive,
 } from '../../../core/election/index.ts'
-import { aBallot, aVoter, SIX_CIPHERTEXTS, seeded, someAnswers, type Voter } from './builders.ts'
+import { aBallot, aVoter, SIX_CIPHERTEXTS, seeded, someAnswers, type TestVoter } from './builders.ts'
 
 /** The stages of the election, up to the result. */
-export type Stage = 'open' | 'closed' | 'tallied' | 'decrypted' | 'result'
-const STAGES: readonly Stage[] = ['open', 'closed', 'tallied', 'decrypted', 'result']
+export type ElectionStage = 'open' | 'closed' | 'tallied' | 'decrypted' | 'result'
+const STAGES: readonly ElectionStage[] = ['open', 'closed', 'tallied', 'decrypted', 'result']
 
 export interface WholeElectionOptions {
   readonly seed?: string
@@ -51,7 +51,7 @@ export interface WholeElectionOptions {
   readonly weights?: readonly bigint[]
   /** The votes, in order. Default: each voter votes once, with some valid answers. */
   readonly votes?: readonly { readonly voter: number; readonly answers: readonly (readonly number[])[] }[]
-  readonly until?: Stage
+  readonly until?: ElectionStage
   readonly timestamp?: number
 }
 
@@ -59,7 +59,7 @@ export interface WholeElection {
   readonly election: Election
   readonly trustees: readonly TrusteeKind[]
   readonly trusteeKeys: readonly bigint[]
-  readonly voters: readonly Voter[]
+  readonly voters: readonly TestVoter[]
   readonly roll: readonly RollEntry[]
   readonly ballots: readonly Ballot[]
   readonly tally: EncryptedTally

@@ -1,7 +1,7 @@
 /**
  * Reads a tar to its end, for tests that need either all files or a refusal. The product reads file by file.
  */
-import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
+import { ok, type CodedError, type Result } from '../../../core/base/index.ts'
 import { sourceOf, type TarFile, type TarLimits, tarFiles } from '../../../core/election/tar.ts'
 
 /**
@@ -11,7 +11,7 @@ import { sourceOf, type TarFile, type TarLimits, tarFiles } from '../../../core/
 export function decodeTar(
   bytes: Uint8Array,
   limits?: TarLimits,
-): Result<{ readonly time: number; readonly files: readonly TarFile[] }, Refusal<'archive-malformed'>> {
+): Result<{ readonly time: number; readonly files: readonly TarFile[] }, CodedError<'archive-malformed'>> {
   const files: TarFile[] = []
   let time = 0
   for (const file of tarFiles(sourceOf(bytes), limits)) {

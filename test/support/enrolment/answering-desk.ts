@@ -16,7 +16,7 @@ import { decodeForm } from '../../../network/index.ts'
 import { keyOf, signAs } from '../basics/parties.ts'
 
 /** The election that voters enrol for, and its network. */
-export interface DeskPlace {
+export interface ServerIdentity {
   readonly network: string
   readonly election: string
 }
@@ -24,18 +24,18 @@ export interface DeskPlace {
 /**
  * An HTTP status and a body, which is JSON or plain text. With status 303, the body is the redirect address.
  */
-export type DeskAnswer = readonly [status: number, body: unknown]
+export type ScriptedResponse = readonly [status: number, body: unknown]
 
-export type DeskAnswers = (path: string, entry: Entry | undefined) => DeskAnswer
+export type ScriptedResponses = (path: string, entry: Entry | undefined) => ScriptedResponse
 
-export interface AnsweringDesk {
+export interface ScriptedServer {
   /** Without a slash at its end. */
   readonly address: string
   close(): void
 }
 
 /** Without `readsForms`, the server refuses a form as those of earlier releases do. */
-export async function startAnsweringDesk(answers: DeskAnswers, readsForms = true): Promise<AnsweringDesk> {
+export async function startScriptedServer(answers: ScriptedResponses, readsForms = true): Promise<ScriptedServer> {
   const server = createServer(async (request, response) => {
     const sent = await buffer(request)
     const inForm = decodeForm(sent)
@@ -60,8 +60,8 @@ export async function startAnsweringDesk(answers: DeskAnswers, readsForms = true
 }
 
 /** Returns a server's key, signed by a registrar of the test networks. */
-export function aDeskKey(
-  { network, election }: DeskPlace,
+export function aServerKey(
+  { network, election }: ServerIdentity,
   registrar = 'registrar 1',
   until: number = Date.now() + 3_600_000,
 ): DeskNotice['key'] {
@@ -71,17 +71,17 @@ export function aDeskKey(
 
 /** Returns a receipt, which is valid unless `changes` breaks it. */
 export function aReceipt(
-  { network, election }: DeskPlace,
+  { network, election }: ServerIdentity,
   { tickets }: Pick<Entry, 'tickets'>,
   changes: Partial<EntryReceipt> = {},
 ): EntryReceipt {
   const signed = { tickets: ticketsHash(tickets), time: 1000, ...changes }
   const signature = toHex(signAs('desk', receiptBytes(network, election, signed)))
-  return { ...signed, key: aDeskKey({ network, election }), signature, ...changes }
+  return { ...signed, key: aServerKey({ network, election }), signature, ...changes }
 }
 
 /** Returns the notice of a server that accepts entries for an hour. */
-export function aNotice({ network, election }: DeskPlace, changes: Partial<DeskNotice> = {}): DeskNotice {
+export function aNotice({ network, election }: ServerIdentity, changes: Partial<DeskNotice> = {}): DeskNotice {
   const now = Date.now()
   return {
     version: 1,
@@ -92,7 +92,7 @@ export function aNotice({ network, election }: DeskPlace, changes: Partial<DeskN
     desks: [],
     registrar: 'The court',
     provider: 'The university',
-    key: aDeskKey({ network, election }),
+    key: aServerKey({ network, election }),
     ...changes,
   }
 }

@@ -5,16 +5,16 @@
  */
 import { join } from 'node:path'
 import { decodeJwt } from 'jose'
-import { Book } from '../../../apps/enrolment/entries/book.ts'
+import { EntryStore } from '../../../apps/enrolment/entries/book.ts'
 import { EntryCheck } from '../../../apps/enrolment/entries/entry.ts'
-import { type Listed, People } from '../../../apps/enrolment/entries/people.ts'
-import type { Terms } from '../../../apps/enrolment/entries/terms.ts'
-import { RefusedEntry } from '../../../apps/enrolment/error.ts'
+import { type IndexedVoter, VoterIndex } from '../../../apps/enrolment/entries/people.ts'
+import type { EnrolmentTerms } from '../../../apps/enrolment/entries/terms.ts'
+import { RejectedEntryError } from '../../../apps/enrolment/error.ts'
 import { writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
 import {
   type Enrollee,
   type MergedChoices,
-  type MergeFault,
+  type MergeWarning,
   mergeChoices,
 } from '../../../apps/enrolment/evidence/merge.ts'
 import { ProviderKeys } from '../../../apps/enrolment/log-in/token.ts'
@@ -28,26 +28,26 @@ import { systemRandom } from '../../../node/random.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
 import { privateKeyOf } from '../ledger/ledger-builders.ts'
-import { aDeskKey } from './enrolment-desk.ts'
-import { DESKS, type TestEnrolment, type TestTicket } from './merged-desks.ts'
+import { anEnrolmentSigner } from './enrolment-desk.ts'
+import { SERVERS, type TestEnrolment, type TestTicket } from './merged-desks.ts'
 
 /**
  * One step of the scenario. `to` lists the honest servers that get an entry; `source` counts back from a
  * voter's last entry.
  */
-export type Step =
+export type CheatStep =
   | {
       readonly does: 'enrol'
       readonly name: string
       readonly isOld: boolean
-      readonly first?: Cheat | undefined
+      readonly first?: EnrolmentCheat | undefined
       readonly to: readonly number[]
     }
   /** A weight of 0 removes the person. */
   | { readonly does: 'correct'; readonly name: string; readonly weight: number }
-  | Cheat
+  | EnrolmentCheat
 
-export interface Cheat {
+export interface EnrolmentCheat {
   readonly does: 'replay' | 'own' | 'same-nonce' | 'other-nonce' | 'half-copied' | 'earlier-token'
   readonly name: string
   readonly source: number
@@ -55,11 +55,11 @@ export interface Cheat {
   readonly to: readonly number[]
 }
 
-export interface Plan {
+export interface CheatPlan {
   readonly hasExchange: boolean
   /** Whether devices use both groups of weight 1, and their reserves. */
   readonly hasReserves?: boolean
-  readonly steps: readonly Step[]
+  readonly steps: readonly CheatStep[]
   /** The third server's file for the clerks who sign. */
   readonly file: readonly Line[]
   /** Its file for a clerk who then looks for the names on their roll. */
@@ -73,7 +73,7 @@ interface Line {
 }
 
 /** A log-in of an honest voter. */
-export interface Try {
+export interface EnrolmentAttempt {
   readonly name: string
   readonly keys: readonly string[]
   readonly weight: number
@@ -83,17 +83,17 @@ export interface Try {
   readonly isKept: boolean
 }
 
-export interface Outcome {
+export interface CheatOutcome {
   /** The weights of the people on the last list. */
   readonly list: ReadonlyMap<string, number>
-  readonly tries: readonly Try[]
+  readonly tries: readonly EnrolmentAttempt[]
   readonly roll: readonly { readonly name: string; readonly key: string; readonly weight: number }[]
   /** The numbers of the exchanges on whose rolls each person is. */
   readonly places: ReadonlyMap<string, readonly number[]>
-  readonly faults: readonly MergeFault[]
+  readonly faults: readonly MergeWarning[]
   /** The names that the other clerk finds for the keys of the roll, and the notes that this clerk reads. */
   readonly register: readonly { readonly name: string; readonly key: string }[]
-  readonly otherFaults: readonly MergeFault[]
+  readonly otherFaults: readonly MergeWarning[]
 }
 
 const stripped = (entry: Entry): Entry => ({ ...entry, tickets: entry.tickets.map(withoutProof) })
@@ -107,7 +107,7 @@ const fromLast = <T>(all: readonly T[], back: number): T | undefined => all.at(-
 const TICKETS = new WeakMap<TestEnrolment, Map<string, TestTicket>>()
 
 /** Plays the steps, and merges the files of the three servers. */
-export async function play(town: TestEnrolment, plan: Plan): Promise<Outcome> {
+export async function play(town: TestEnrolment, plan: CheatPlan): Promise<CheatOutcome> {
   const world = new World(town, plan)
   await world.restart()
   for (const step of plan.steps) await world.take(step)
@@ -116,43 +116,43 @@ export async function play(town: TestEnrolment, plan: Plan): Promise<Outcome> {
 
 class World {
   readonly #town: TestEnrolment
-  readonly #terms: Terms
+  readonly #terms: EnrolmentTerms
   readonly #hasReserves: boolean
   readonly #list = new Map(Object.entries({ eve: 1, ada: 1, max: 5, ben: 5, other: 1 }))
   readonly #databases = [memoryDatabase(), memoryDatabase()]
   readonly #signers: readonly EnrolmentSigner[]
-  readonly #tries: (Omit<Try, 'isKept'> & { readonly entry: Entry })[] = []
+  readonly #tries: (Omit<EnrolmentAttempt, 'isKept'> & { readonly entry: Entry })[] = []
   readonly #ofVoters: Entry[] = []
   readonly #seen: Entry[] = []
-  #honest: { readonly book: Book; readonly desk: EnrolmentServer }[] = []
+  #honest: { readonly book: EntryStore; readonly desk: EnrolmentServer }[] = []
   #seconds = 2000
   #drawn = 0
 
-  constructor(town: TestEnrolment, { hasExchange, hasReserves = false }: Plan) {
+  constructor(town: TestEnrolment, { hasExchange, hasReserves = false }: CheatPlan) {
     const { network, election } = town.terms
     this.#town = town
     this.#hasReserves = hasReserves
     this.#terms = hasExchange ? town.terms : { ...town.terms, exchanges: [] }
-    this.#signers = DESKS.map((name) => aDeskKey(network, election, privateKeyOf(name), 1e7))
+    this.#signers = SERVERS.map((name) => anEnrolmentSigner(network, election, privateKeyOf(name), 1e7))
   }
 
   /** Starts the honest servers with the current list. */
   async restart(): Promise<void> {
-    const people = new People(this.#voters(), this.#terms.person, false)
+    const people = new VoterIndex(this.#voters(), this.#terms.person, false)
     const keys = new ProviderKeys([this.#town.providerKey])
     const check = new EntryCheck(this.#terms, people, keys)
-    const placeOf = ({ token }: Entry) => (people.find(decodeJwt(token)) as Listed | undefined)?.place
+    const placeOf = ({ token }: Entry) => (people.find(decodeJwt(token)) as IndexedVoter | undefined)?.place
     const now = (): number => 1000 * this.#seconds
     this.#honest = []
     for (const [i, database] of this.#databases.entries()) {
-      const { book } = await Book.open(database, placeOf)
+      const { book } = await EntryStore.open(database, placeOf)
       await book.keepKeys(keys.all)
       const parts = { check, book, now, keys: { keys }, key: this.#signers[i], clientId: 'ab'[i] }
       this.#honest.push({ book, desk: new EnrolmentServer(parts as never) })
     }
   }
 
-  async take(step: Step): Promise<void> {
+  async take(step: CheatStep): Promise<void> {
     if (step.does === 'correct') {
       if (step.weight === 0) this.#list.delete(step.name)
       else this.#list.set(step.name, step.weight)
@@ -170,7 +170,7 @@ class World {
     this.#tries.push({ name, entry, keys, receipts, weight: this.#list.get(name) ?? 0 })
   }
 
-  async outcome({ file, otherFile }: Plan): Promise<Outcome> {
+  async outcome({ file, otherFile }: CheatPlan): Promise<CheatOutcome> {
     const { rolls, faults } = (await this.#merge(file)).merged
     const signed = [...rolls].filter(([, roll]) => roll.length > 0)
     const accepted = new Map(signed.map(([uuid, roll]) => [uuid, hashOf(roll)]))
@@ -199,25 +199,25 @@ class World {
   #merge(file: readonly Line[]): Promise<MergedChoices> {
     const seen = this.#seen.length === 0 ? [] : file
     const lines = seen.map(({ entry, at }) => ['', { entry: fromLast(this.#seen, entry), at, arrivedAt: at }])
-    const cheating = { keys: () => [this.#town.providerKey], entries: () => lines } as unknown as Book
+    const cheating = { keys: () => [this.#town.providerKey], entries: () => lines } as unknown as EntryStore
     return inTemporaryDirectory(async (directory) => {
-      const paths = DESKS.map((name) => join(directory, name))
+      const paths = SERVERS.map((name) => join(directory, name))
       for (const [i, book] of [...this.#honest.map(({ book }) => book), cheating].entries()) {
-        const head = { terms: this.#terms, electionName: 'E', registrar: DESKS[i]! }
+        const head = { terms: this.#terms, electionName: 'E', registrar: SERVERS[i]! }
         await writeEvidence(paths[i]!, head, book, this.#signers[i]!)
       }
       return mergeChoices(paths, [], this.#voters(), {})
     })
   }
 
-  async #cheat(cheat: Cheat): Promise<void> {
+  async #cheat(cheat: EnrolmentCheat): Promise<void> {
     const made = await this.#forged(cheat)
     const entry = cheat.isStripped ? stripped(made) : made
     this.#seen.push(entry)
     await this.#handIn(entry, cheat.to)
   }
 
-  async #forged({ does, name, source }: Cheat): Promise<Entry> {
+  async #forged({ does, name, source }: EnrolmentCheat): Promise<Entry> {
     const seen = fromLast(this.#ofVoters, source)
     if (seen === undefined || does === 'own') return this.#logIn(name, this.#tickets())
     if (does === 'replay') return seen
@@ -245,7 +245,7 @@ class World {
         await this.#honest[desk]!.desk.enter(entry)
         receipts++
       } catch (error) {
-        if (!(error instanceof RefusedEntry)) throw error
+        if (!(error instanceof RejectedEntryError)) throw error
       }
     return receipts
   }

@@ -6,7 +6,7 @@ import { generateKeyPairSync } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type JWK, SignJWT } from 'jose'
-import { Book } from '../../../apps/enrolment/entries/book.ts'
+import { EntryStore } from '../../../apps/enrolment/entries/book.ts'
 import { exchangesOf } from '../../../apps/enrolment/entries/terms.ts'
 import { writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -14,8 +14,8 @@ import { systemRandom } from '../../../node/random.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { privateKeyOf } from '../basics/parties.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
-import type { DeskPlace } from './answering-desk.ts'
-import { aDeskKey } from './enrolment-desk.ts'
+import type { ServerIdentity } from './answering-desk.ts'
+import { anEnrolmentSigner } from './enrolment-desk.ts'
 import { anExchangedEntry, anOpenEntry } from './log-in-entries.ts'
 
 const ISSUER = 'https://login.example/'
@@ -25,7 +25,7 @@ const ISSUER = 'https://login.example/'
  * look like `ada@x.example`. `exchanges` holds the Belenios JSON of the election's exchanges.
  */
 export async function someEvidence(
-  { network, election }: DeskPlace,
+  { network, election }: ServerIdentity,
   people: readonly string[],
   closesAt: number,
   registrar = 'registrar 1',
@@ -34,7 +34,7 @@ export async function someEvidence(
   const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   const jwk: JWK = { ...(publicKey.export({ format: 'jwk' }) as JWK), alg: 'ES256' }
   const at = Math.floor(closesAt / 1000) - 600
-  const { book } = await Book.open(memoryDatabase(), () => undefined)
+  const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
   await book.keepKeys([jwk])
   for (const [place, name] of people.entries()) {
     const open =
@@ -58,7 +58,7 @@ export async function someEvidence(
     person: { email: 'email' },
     exchanges,
   }
-  const key = aDeskKey(network, election, privateKeyOf(registrar), closesAt + 3_600_000)
+  const key = anEnrolmentSigner(network, election, privateKeyOf(registrar), closesAt + 3_600_000)
   return inTemporaryDirectory(async (directory) => {
     const path = join(directory, toHex(systemRandom(8)))
     await writeEvidence(

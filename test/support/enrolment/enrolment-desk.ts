@@ -20,7 +20,7 @@ import { createLogger } from '../../../node/log.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { CLIENT_SECRET, type IdentityProvider } from './identity-provider.ts'
 
-export interface TestDeskOptions extends Partial<Omit<EnrolmentOptions, 'settings' | 'voters' | 'key'>> {
+export interface TestEnrolmentServerOptions extends Partial<Omit<EnrolmentOptions, 'settings' | 'voters' | 'key'>> {
   readonly provider: Pick<IdentityProvider, 'issuer'>
   /**
    * The list of voters as CSV. Log-ins are compared with the column `email`, unless the settings say
@@ -42,9 +42,9 @@ export interface TestDeskOptions extends Partial<Omit<EnrolmentOptions, 'setting
 }
 
 /** The id (UUID) of the election, unless the test gives another one. */
-export const DESK_ELECTION = 'ENroLmentE1ect'
+export const SERVER_ELECTION = 'ENroLmentE1ect'
 
-export interface TestDesk extends RunningEnrolmentServer {
+export interface TestEnrolmentServer extends RunningEnrolmentServer {
   /** All lines that it has logged. */
   readonly log: readonly string[]
 }
@@ -52,7 +52,7 @@ export interface TestDesk extends RunningEnrolmentServer {
 /**
  * Starts a server that is open for an hour. Its number among the servers, from 1, follows from its client id.
  */
-export async function anEnrolmentDesk(options: TestDeskOptions): Promise<TestDesk> {
+export async function anEnrolmentServer(options: TestEnrolmentServerOptions): Promise<TestEnrolmentServer> {
   const {
     provider,
     others = [],
@@ -69,7 +69,7 @@ export async function anEnrolmentDesk(options: TestDeskOptions): Promise<TestDes
   const settings: EnrolmentSettings = {
     ...parseSettings(
       JSON.stringify({
-        election: DESK_ELECTION,
+        election: SERVER_ELECTION,
         genesis: 'genesis.json',
         key: 'desk.json',
         data: 'data',
@@ -99,7 +99,7 @@ export async function anEnrolmentDesk(options: TestDeskOptions): Promise<TestDes
       network,
       settings,
       voters: unwrap(readVoterList(utf8(options.voters))),
-      key: aDeskKey(network, settings.election, registrarKey, settings.closesAt + 86_400_000),
+      key: anEnrolmentSigner(network, settings.election, registrarKey, settings.closesAt + 86_400_000),
     },
     {
       database: memoryDatabase(),
@@ -111,7 +111,7 @@ export async function anEnrolmentDesk(options: TestDeskOptions): Promise<TestDes
 }
 
 /** Returns a server's key, signed by a registrar. */
-export function aDeskKey(
+export function anEnrolmentSigner(
   network: string,
   election: string,
   registrarKey: Uint8Array,

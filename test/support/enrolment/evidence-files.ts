@@ -4,17 +4,17 @@ import { createHash } from 'node:crypto'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { decodeJwt } from 'jose'
-import type { Terms } from '../../../apps/enrolment/entries/terms.ts'
+import type { EnrolmentTerms } from '../../../apps/enrolment/entries/terms.ts'
 import type { EvidenceHead } from '../../../apps/enrolment/evidence/file.ts'
-import type { Merged } from '../../../apps/enrolment/evidence/merge.ts'
+import type { MergedEvidence } from '../../../apps/enrolment/evidence/merge.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
 import { privateKeyOf } from '../ledger/ledger-builders.ts'
-import { aDeskKey } from './enrolment-desk.ts'
+import { anEnrolmentSigner } from './enrolment-desk.ts'
 import { mergeEvidence } from './merge.ts'
-import { anEnrolment, DESKS, type DeskContents, type TestEnrolment } from './merged-desks.ts'
+import { anEnrolment, SERVERS, type ServerContents, type TestEnrolment } from './merged-desks.ts'
 
 /** A list of voters without weights. */
 export const THREE_VOTERS = 'Name;Email\nAda;ada@x.example\nBen;ben@x.example\nCy;cy@x.example\n'
@@ -34,7 +34,7 @@ export const FINAL: number = CLOSES_AT + 3_600_000
 
 /** Changes to the head of a file. The text `NESTED` stands for a value with 100,000 levels. */
 export type HeadChanges = Partial<Omit<EvidenceHead, 'terms' | 'exportedAt'>> & {
-  readonly terms?: Partial<Terms>
+  readonly terms?: Partial<EnrolmentTerms>
   readonly exportedAt?: number | undefined
 }
 
@@ -43,12 +43,12 @@ export type HeadChanges = Partial<Omit<EvidenceHead, 'terms' | 'exportedAt'>> & 
  */
 export function signedFile(
   number: number,
-  head: { readonly terms: Terms },
+  head: { readonly terms: EnrolmentTerms },
   entries: readonly string[],
 ): Buffer {
   const registrar = `registrar ${number}`
   const { network, election } = head.terms
-  const { privateKey, ...key } = aDeskKey(network, election, privateKeyOf(registrar), 9e12)
+  const { privateKey, ...key } = anEnrolmentSigner(network, election, privateKeyOf(registrar), 9e12)
   // JSON.stringify cannot write a value that is nested so deeply.
   const nested = '['.repeat(100_000) + ']'.repeat(100_000)
   const line = JSON.stringify({ ...head, key }).replace('"NESTED"', nested)
@@ -85,7 +85,7 @@ export function partOf(
 }
 
 /** Merges files for this list of voters. */
-export function mergeFiles(files: readonly Uint8Array[], list: string): Promise<Merged> {
+export function mergeFiles(files: readonly Uint8Array[], list: string): Promise<MergedEvidence> {
   return inTemporaryDirectory(async (directory) => {
     const paths = files.map((_, i) => join(directory, `${i}`))
     await Promise.all(paths.map((path, i) => writeFile(path, files[i]!)))
@@ -94,12 +94,12 @@ export function mergeFiles(files: readonly Uint8Array[], list: string): Promise<
 }
 
 /** Merges the files of the three servers of the shared enrolment for this list of voters. */
-export function mergeDesks(
+export function mergeServers(
   list: string,
-  contents: (desk: string, index: number) => DeskContents,
-): Promise<Merged> {
+  contents: (desk: string, index: number) => ServerContents,
+): Promise<MergedEvidence> {
   return inTemporaryDirectory(async (directory) => {
-    const files = DESKS.map((desk, i) => sharedEnrolment().evidence(directory, desk, contents(desk, i)))
+    const files = SERVERS.map((desk, i) => sharedEnrolment().evidence(directory, desk, contents(desk, i)))
     return mergeEvidence(await Promise.all(files), unwrap(readVoterList(utf8(list))))
   })
 }

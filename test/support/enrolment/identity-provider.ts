@@ -19,7 +19,7 @@ import {
 } from 'oidc-provider'
 
 /** The provider's claims about each person, by log-in name. `sub` defaults to that name. */
-export type People = Readonly<Record<string, Readonly<Record<string, unknown>>>>
+export type ProviderAccounts = Readonly<Record<string, Readonly<Record<string, unknown>>>>
 
 export interface IdentityProvider {
   /** Its address, which is also the issuer of its tokens. */
@@ -47,7 +47,7 @@ const spareKeys = new Set<KeyObject>()
 
 /** Starts a provider, by default on any free port. */
 export async function anIdentityProvider(
-  people: People,
+  people: ProviderAccounts,
   clients: readonly string[] = ['desk-1', 'desk-2', 'desk-3'],
   wantedPort = 0,
 ): Promise<IdentityProvider> {
@@ -107,7 +107,7 @@ async function listen(port: number): Promise<Server> {
 
 const FORM_PATH = '/form/'
 
-function configurationOf(people: People, clients: readonly string[], key: JWK): Configuration {
+function configurationOf(people: ProviderAccounts, clients: readonly string[], key: JWK): Configuration {
   const claims = [...new Set(Object.values(people).flatMap((one) => Object.keys(one)))]
   const policy = interactionPolicy.base()
   policy.remove('consent')
@@ -177,7 +177,7 @@ function adapterInMemory(): (model: string) => Adapter {
 /** Shows the form, and takes it: the name of a person, or `cancel`. */
 async function answerForm(
   provider: Provider,
-  people: People,
+  people: ProviderAccounts,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {

@@ -1,11 +1,11 @@
 /** Merges evidence files as a registrar does, without other selections of files. */
-import { type Merged, type MergeSteps, mergeChoices } from '../../../apps/enrolment/evidence/merge.ts'
+import { type MergedEvidence, type MergeSteps, mergeChoices } from '../../../apps/enrolment/evidence/merge.ts'
 import type { VoterList } from '../../../apps/office/reading/voters/voter-list.ts'
 
 export async function mergeEvidence(
   paths: readonly string[],
   voters: VoterList,
   steps: MergeSteps = {},
-): Promise<Merged> {
+): Promise<MergedEvidence> {
   return (await mergeChoices(paths, [], voters, steps)).merged
 }

@@ -5,8 +5,8 @@
 import { generateKeyPairSync } from 'node:crypto'
 import { join } from 'node:path'
 import { type JWK, SignJWT } from 'jose'
-import { Book } from '../../../apps/enrolment/entries/book.ts'
-import { exchangesOf, type Terms } from '../../../apps/enrolment/entries/terms.ts'
+import { EntryStore } from '../../../apps/enrolment/entries/book.ts'
+import { exchangesOf, type EnrolmentTerms } from '../../../apps/enrolment/entries/terms.ts'
 import { type EvidenceHead, writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
 import type { Entry, HandedTicket } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
@@ -23,9 +23,9 @@ import { systemRandom } from '../../../node/random.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../ledger/exchange-builders.ts'
 import { privateKeyOf, recordOf } from '../ledger/ledger-builders.ts'
-import { aDeskKey } from './enrolment-desk.ts'
+import { anEnrolmentSigner } from './enrolment-desk.ts'
 
-export const DESKS: readonly string[] = ['Athens', 'Corinth', 'Sparta']
+export const SERVERS: readonly string[] = ['Athens', 'Corinth', 'Sparta']
 
 /** A ticket, with its private code if the person who hands it in has that. */
 export interface TestTicket {
@@ -34,14 +34,14 @@ export interface TestTicket {
 }
 
 /** The contents of a server's evidence. */
-export interface DeskContents {
+export interface ServerContents {
   readonly entries: readonly Entry[]
   readonly head?: Partial<EvidenceHead>
   readonly keys?: readonly JWK[]
 }
 
 export interface TestEnrolment {
-  readonly terms: Terms
+  readonly terms: EnrolmentTerms
   readonly providerKey: JWK
   /** The exchanges: groups 0 and 1 of weight 1, their reserves, and one for weight 5. */
   readonly uuids: readonly string[]
@@ -50,7 +50,7 @@ export interface TestEnrolment {
   /** An entry with a real log-in of `name@x.example`. Tickets with a code get a proof. */
   entry(name: string, tickets: readonly TestTicket[], claims?: object): Promise<Entry>
   /** Writes the evidence of a registrar's server, and returns its path. */
-  evidence(directory: string, registrar: string, contents: DeskContents): Promise<string>
+  evidence(directory: string, registrar: string, contents: ServerContents): Promise<string>
 }
 
 export function anEnrolment(): TestEnrolment {
@@ -59,7 +59,7 @@ export function anEnrolment(): TestEnrolment {
   const uuids = drafts.map(({ uuid }) => uuid)
   const chain = aChainWithExchanges(drafts)
   const network = toHex(chain.networkId)
-  const terms: Terms = {
+  const terms: EnrolmentTerms = {
     network,
     election: ENROLLED.uuid,
     opensAt: 1_000_000,
@@ -95,19 +95,19 @@ export function anEnrolment(): TestEnrolment {
       return { network, tickets, salt: toHex(salt), token }
     },
     evidence: async (directory, registrar, { entries, head, keys = [providerKey] }) => {
-      const { book } = await Book.open(memoryDatabase(), () => undefined)
+      const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
       await book.keepKeys(keys)
       for (const [place, entry] of entries.entries())
         await book.enter({ entry, at: 1, nonce: toHex(systemRandom(32)), place, isTold: false })
       const path = join(directory, toHex(systemRandom(8)))
-      const key = aDeskKey(network, ENROLLED.uuid, privateKeyOf(registrar), 1e7)
+      const key = anEnrolmentSigner(network, ENROLLED.uuid, privateKeyOf(registrar), 1e7)
       await writeEvidence(path, { terms, electionName: 'E', registrar, ...head }, book, key)
       return path
     },
   }
 }
 
-function aTicket(terms: Terms, uuid: string): TestTicket {
+function aTicket(terms: EnrolmentTerms, uuid: string): TestTicket {
   const { belenios, group, groups } = exchangesOf(terms).get(uuid)!
   for (;;) {
     const code = createCredential(systemRandom)

@@ -9,7 +9,7 @@ import { SignJWT } from 'jose'
 export const SECRET = 'some-secret_of~a.test'
 const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
 
-export interface Habits {
+export interface ProviderQuirks {
   readonly issuer?: string
   readonly userinfo?: 'signed' | 'plain'
   /** The answer that is signed with the client's secret instead of the provider's key. */
@@ -23,7 +23,7 @@ export interface Habits {
 }
 
 export async function aStandIn(
-  habits: Habits,
+  habits: ProviderQuirks,
 ): Promise<{ readonly issuer: string; readonly server: Server }> {
   const server = createServer().listen(0, '127.0.0.1')
   await once(server, 'listening')

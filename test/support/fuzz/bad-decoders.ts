@@ -1,10 +1,10 @@
 /** Decoders that each break one promise. The judge and the watchdog must detect them. */
-import type { Target } from '../../fuzz/types.ts'
+import type { FuzzTarget } from '../../fuzz/types.ts'
 
 const SAMPLE = Uint8Array.of(1, 2, 3, 4, 5, 6, 7, 8)
 const kept: unknown[] = []
 
-function target(name: string, take: Target['take']): Target {
+function target(name: string, take: FuzzTarget['take']): FuzzTarget {
   return { name, covers: [], form: 'bytes', samples: [SAMPLE], take }
 }
 
@@ -20,7 +20,7 @@ function work(ms: number): void {
 }
 
 /** The decoders, by the promise that each breaks. All of them accept their sample correctly. */
-export const BAD_DECODERS: Readonly<Record<string, Target>> = {
+export const BAD_DECODERS: Readonly<Record<string, FuzzTarget>> = {
   good: target('good', (input) => ({ isTaken: true, again: input.slice() })),
   throws: target('throws', (input) => {
     if (!isSample(input)) throw new RangeError('offset is out of bounds')

@@ -52,13 +52,13 @@ export function aDocument(bytes = 100_000): Uint8Array {
 }
 
 /** The fields of a draft file, without name and times, and the files that they name. */
-export interface Council {
+export interface CouncilFields {
   readonly fields: { readonly questions: readonly object[]; readonly [field: string]: unknown }
   readonly files: DraftFiles
 }
 
 /** Builds a council election whose candidates each have a picture and a statement. */
-export function aCouncil(candidates = 30, question: object = {}): Council {
+export function aCouncil(candidates = 30, question: object = {}): CouncilFields {
   const answers = Array.from({ length: candidates }, (_, i) => ({
     name: `Candidate ${i + 1}`,
     statement:
@@ -81,13 +81,13 @@ export function aCouncil(candidates = 30, question: object = {}): Council {
 }
 
 /** Writes a council's files into the directory of its draft file. */
-export function saveCouncilFiles({ files }: Council, directory: string): void {
+export function saveCouncilFiles({ files }: CouncilFields, directory: string): void {
   for (const [key, bytes] of files) writeFileSync(join(directory, key.replace(/^\w+ /, '')), bytes)
 }
 
 /** Returns a council's draft with its files, as `aPreparation` and `anOpenElection` take it. */
 export function aCouncilDraft(
-  council: Council = aCouncil(),
+  council: CouncilFields = aCouncil(),
   changes: Partial<ElectionDraft> = {},
   companion: Companion = {},
 ): AccompaniedDraft {

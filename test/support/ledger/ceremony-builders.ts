@@ -37,7 +37,7 @@ import {
 import { privateKeyOf, seededRandom, signed } from '../basics/parties.ts'
 
 /** One attempt at a ceremony, and its members. */
-export interface Attempt {
+export interface CeremonyAttempt {
   readonly networkId: Uint8Array
   readonly draft: ElectionDraft
   /** In the order of the draft. */
@@ -53,33 +53,33 @@ export function anAttempt(
   draft: ElectionDraft,
   attempt = 1,
   without: readonly string[] = [],
-): Attempt {
+): CeremonyAttempt {
   return { networkId, draft, members: draft.trustees.filter(({ name }) => !without.includes(name)), attempt }
 }
 
-const label = ({ draft, attempt }: Attempt, name: string): string => `${draft.uuid}/${attempt}/${name}`
+const label = ({ draft, attempt }: CeremonyAttempt, name: string): string => `${draft.uuid}/${attempt}/${name}`
 
 /** Returns a member's private keys. */
-export function memberKeys(at: Attempt, name: string): CeremonyKeys {
+export function memberKeys(at: CeremonyAttempt, name: string): CeremonyKeys {
   return ceremonyKeys(trusteeSeedOf(seededRandom(`seed ${label(at, name)}`)(64)))
 }
 
 /** Returns a member's secret polynomial. */
-export function memberPolynomial(at: Attempt, name: string): readonly bigint[] {
+export function memberPolynomial(at: CeremonyAttempt, name: string): readonly bigint[] {
   return Array.from({ length: at.draft.trusteeThreshold }, (_, k) =>
     deriveScalar(privateKeyOf(name), `polynomial ${label(at, name)}/${k}`),
   )
 }
 
-const contextOf = ({ members, draft }: Attempt): { readonly size: number; readonly threshold: number } => ({
+const contextOf = ({ members, draft }: CeremonyAttempt): { readonly size: number; readonly threshold: number } => ({
   size: members.length,
   threshold: draft.trusteeThreshold,
 })
 
-const certificates = new WeakMap<Attempt, readonly TrusteeCertificate[]>()
+const certificates = new WeakMap<CeremonyAttempt, readonly TrusteeCertificate[]>()
 
 /** Returns the certificates of all members. They are always the same for an attempt. */
-export function memberCertificates(at: Attempt): readonly TrusteeCertificate[] {
+export function memberCertificates(at: CeremonyAttempt): readonly TrusteeCertificate[] {
   const made =
     certificates.get(at) ??
     at.members.map(({ name }, i) => {
@@ -90,14 +90,14 @@ export function memberCertificates(at: Attempt): readonly TrusteeCertificate[] {
   return made
 }
 
-const numberOf = ({ members }: Attempt, name: string): number => {
+const numberOf = ({ members }: CeremonyAttempt, name: string): number => {
   const number = members.findIndex((member) => member.name === name)
   assert.ok(number >= 0, `${name} is a member`)
   return number
 }
 
 const actOf = (
-  { draft, members, attempt }: Attempt,
+  { draft, members, attempt }: CeremonyAttempt,
   name: string,
 ): { readonly uuid: string; readonly trustee: Uint8Array; readonly attempt: number } => {
   const member = members.find((one) => one.name === name)
@@ -106,7 +106,7 @@ const actOf = (
 }
 
 /** Returns a member's certificate. Another `seed` gives another signature. */
-export function certificateBy(at: Attempt, name: string, seed?: string): Transaction {
+export function certificateBy(at: CeremonyAttempt, name: string, seed?: string): Transaction {
   const number = numberOf(at, name)
   const made =
     seed === undefined
@@ -121,7 +121,7 @@ export function certificateBy(at: Attempt, name: string, seed?: string): Transac
 }
 
 export function commitmentBy(
-  at: Attempt,
+  at: CeremonyAttempt,
   name: string,
   polynomial: readonly bigint[] = memberPolynomial(at, name),
 ): Transaction {
@@ -142,7 +142,7 @@ export interface DealingChanges {
 }
 
 export function dealingBy(
-  at: Attempt,
+  at: CeremonyAttempt,
   name: string,
   changes: DealingChanges = {},
 ): TransactionOf<'ceremonyDealing'> {
@@ -170,13 +170,13 @@ export function dealingBy(
 }
 
 /** Returns a member's share of the key, if all members dealt honestly. */
-export function memberShare(at: Attempt, name: string): bigint {
+export function memberShare(at: CeremonyAttempt, name: string): bigint {
   const index = numberOf(at, name) + 1
   const dealt = at.members.map((dealer) => polynomialAt(memberPolynomial(at, dealer.name), index))
   return modOrder(dealt.reduce((sum, share) => sum + share, 0n))
 }
 
-export function keyBy(at: Attempt, name: string, share: bigint = memberShare(at, name)): Transaction {
+export function keyBy(at: CeremonyAttempt, name: string, share: bigint = memberShare(at, name)): Transaction {
   const random = seededRandom(`key ${label(at, name)}`)
   const key = encodeMemberKey(createMemberKey(memberKeys(at, name).signing, share, random))
   return signed(at.networkId, { kind: 'ceremonyKey', ...actOf(at, name), key }, name)
@@ -184,7 +184,7 @@ export function keyBy(at: Attempt, name: string, share: bigint = memberShare(at,
 
 /** Creates a member's complaint about the share from a dealer, justified or not. */
 export function complaintBy(
-  at: Attempt,
+  at: CeremonyAttempt,
   name: string,
   dealing: TransactionOf<'ceremonyDealing'>,
   dealer: string,

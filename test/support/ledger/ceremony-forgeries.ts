@@ -30,7 +30,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { seededRandom, signed } from '../basics/parties.ts'
 import {
-  type Attempt,
+  type CeremonyAttempt,
   dealingBy,
   memberCertificates,
   memberKeys,
@@ -43,7 +43,7 @@ type Step = Extract<TransactionKind, `ceremony${string}`>
 type Content = { [K in Step]: Omit<Unsigned<TransactionOf<K>>, 'uuid' | 'trustee' | 'attempt'> }[Step]
 
 /** Creates a step of a ceremony with any content, signed by its author. */
-export function stepBy<C extends Content>(at: Attempt, name: string, content: C): TransactionOf<C['kind']> {
+export function stepBy<C extends Content>(at: CeremonyAttempt, name: string, content: C): TransactionOf<C['kind']> {
   const member = at.draft.trustees.find((trustee) => trustee.name === name)
   assert.ok(member, `${name} is a trustee`)
   const { attempt, draft, networkId } = at
@@ -52,13 +52,13 @@ export function stepBy<C extends Content>(at: Attempt, name: string, content: C)
 }
 
 /** Returns the number of a member, counted from 1. */
-export function indexOf({ members }: Attempt, name: string): number {
+export function indexOf({ members }: CeremonyAttempt, name: string): number {
   const index = members.findIndex((member) => member.name === name) + 1
   assert.ok(index > 0, `${name} is a member`)
   return index
 }
 
-const contextOf = ({ members, draft }: Attempt): CeremonyContext => ({
+const contextOf = ({ members, draft }: CeremonyAttempt): CeremonyContext => ({
   size: members.length,
   threshold: draft.trusteeThreshold,
 })
@@ -74,7 +74,7 @@ export interface CertificateChanges {
 }
 
 export function certificateOf(
-  at: Attempt,
+  at: CeremonyAttempt,
   name: string,
   changes: CertificateChanges = {},
 ): TrusteeCertificate {
@@ -102,7 +102,7 @@ export interface RevealChanges {
 
 /** Returns a dealer's encoded polynomial with these coefficients, signed. */
 export function revealed(
-  at: Attempt,
+  at: CeremonyAttempt,
   name: string,
   coefficients: readonly Point[] = coefficientPoints(memberPolynomial(at, name)),
   changes: RevealChanges = {},
@@ -120,7 +120,7 @@ export function revealed(
 
 /** Creates a dealer's commitment to any bytes. */
 export function commitmentWith(
-  at: Attempt,
+  at: CeremonyAttempt,
   name: string,
   coefficients: Uint8Array,
 ): TransactionOf<'ceremonyCommitment'> {
@@ -132,7 +132,7 @@ export function commitmentWith(
 
 /** Creates a member's dealing with any polynomial and shares. */
 export function dealingWith(
-  at: Attempt,
+  at: CeremonyAttempt,
   name: string,
   content: { readonly polynomial?: Uint8Array; readonly shares?: readonly Uint8Array[] },
 ): TransactionOf<'ceremonyDealing'> {
@@ -142,7 +142,7 @@ export function dealingWith(
 
 /** Creates a member's key share from another share, or signed with another key. */
 export function keyWith(
-  at: Attempt,
+  at: CeremonyAttempt,
   name: string,
   changes: { readonly share?: bigint; readonly signing?: bigint },
 ): TransactionOf<'ceremonyKey'> {

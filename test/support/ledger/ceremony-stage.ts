@@ -31,7 +31,7 @@ import {
   transactionId,
 } from '../../../core/ledger/index.ts'
 import {
-  type Attempt,
+  type CeremonyAttempt,
   certificateBy,
   commitmentBy,
   complaintBy,
@@ -135,14 +135,14 @@ export function memberNames(stage: CeremonyStage): readonly string[] {
   return stageCeremony(stage).members.map(({ place }) => all[place]!.name)
 }
 
-const attempts = new Map<string, Attempt>()
+const attempts = new Map<string, CeremonyAttempt>()
 
 /** Returns an attempt with these members. The same arguments return the same object. */
 export function attemptOf(
   { chain, draft }: CeremonyStage,
   attempt: number,
   names: readonly string[],
-): Attempt {
+): CeremonyAttempt {
   const { networkId } = chain
   const { uuid, mandatoryTrustees, trustees, trusteeThreshold } = draft
   const nameList = (parties: readonly Party[]): string => parties.map(({ name }) => name).join(',')
@@ -162,13 +162,13 @@ export function attemptOf(
 }
 
 /** Returns the current attempt of the ceremony. */
-export function presentAttempt(stage: CeremonyStage): Attempt {
+export function presentAttempt(stage: CeremonyStage): CeremonyAttempt {
   return attemptOf(stage, stageCeremony(stage).attempt, memberNames(stage))
 }
 
-const published = new WeakMap<Attempt, Map<string, Transaction>>()
+const published = new WeakMap<CeremonyAttempt, Map<string, Transaction>>()
 
-function once<T extends Transaction>(at: Attempt, what: string, make: () => T): T {
+function once<T extends Transaction>(at: CeremonyAttempt, what: string, make: () => T): T {
   const made = published.get(at) ?? new Map<string, Transaction>()
   published.set(at, made)
   const transaction = (made.get(what) as T | undefined) ?? make()
@@ -177,7 +177,7 @@ function once<T extends Transaction>(at: Attempt, what: string, make: () => T): 
 }
 
 /** Returns the transaction that an honest trustee publishes in a step. */
-export function honestPart(at: Attempt, step: Exclude<CeremonyStep, 'done'>, name: string): Transaction {
+export function honestPart(at: CeremonyAttempt, step: Exclude<CeremonyStep, 'done'>, name: string): Transaction {
   const { networkId, draft, attempt } = at
   if (draft.mandatoryTrustees.some((trustee) => trustee.name === name)) {
     const make = step === 'commitments' ? mandatoryCommitmentBy : mandatoryKeyBy
@@ -195,7 +195,7 @@ export function honestPart(at: Attempt, step: Exclude<CeremonyStep, 'done'>, nam
   }
 }
 
-export function honestDealing(at: Attempt, name: string): TransactionOf<'ceremonyDealing'> {
+export function honestDealing(at: CeremonyAttempt, name: string): TransactionOf<'ceremonyDealing'> {
   return once(at, `dealing ${name}`, () => dealingBy(at, name))
 }
 
@@ -328,7 +328,7 @@ export const BAD_SHARES: readonly BadShare[] = ['wrong', 'undecryptable', 'of an
 
 /** Creates a member's dealing with a bad share for another member. */
 export function badDealing(
-  at: Attempt,
+  at: CeremonyAttempt,
   name: string,
   victim: string,
   how: BadShare = 'wrong',
@@ -352,7 +352,7 @@ export function badDealing(
 
 /** Creates a member's complaint about the share from a dealer. */
 export function complaintOf(
-  at: Attempt,
+  at: CeremonyAttempt,
   name: string,
   dealing: TransactionOf<'ceremonyDealing'>,
   dealer: string,

@@ -23,7 +23,7 @@ const KINDS = {
 }
 const TRUSTEES = ['validator 1', 'validator 2']
 
-export interface Changeable {
+export interface ChangeableElection {
   readonly chain: TestChain
   readonly uuid: string
   vote(answer: 'Yes' | 'No', ...voters: readonly number[]): void
@@ -33,7 +33,7 @@ export interface Changeable {
 }
 
 /** Opens an election with the voters 0 to 3 and the spares 4 to 6. */
-export function aChangeableElection(kind: Kind): Changeable {
+export function aChangeableElection(kind: Kind): ChangeableElection {
   const chain = aChain()
   const { questions, ...answers } = KINDS[kind]
   const draft = aDraftWith({ provisions: { closing: RANGE, spares: 3 } }, { questions })
@@ -64,7 +64,7 @@ export function aChangeableElection(kind: Kind): Changeable {
  * Holds an election that ends with two Yes and one No. A thief votes with the code of voter 0. Voter 1 gets a
  * new code and then votes on paper, voter 2 is removed, and one voter is added.
  */
-export function aChangedElection(kind: Kind): Changeable {
+export function aChangedElection(kind: Kind): ChangeableElection {
   const election = aChangeableElection(kind)
   const { chain, uuid, vote, change, count } = election
   vote('No', 0, 1, 2, 3)

@@ -42,7 +42,7 @@ export const RANGE: ClosingRange = {
 export const ROLL_SIZE = 7
 
 /** Returns the places of these test voters on the sorted roll. */
-export function placesOf(voters: readonly number[]): readonly number[] {
+export function rollIndexesOf(voters: readonly number[]): readonly number[] {
   const sorted = aRoll(ROLL_SIZE)
     .map(({ credential }) => credential)
     .sort(compareCredentials)
@@ -82,7 +82,7 @@ export function frozenWith(
   const seated = [1, 2, 3, 4, 5].filter((n) => seatOf({ draft }, keyOf(`registrar ${n}`)) >= 0)
   extend(
     chain,
-    seated.slice(0, draft.registrarThreshold).map((n) => signature(n, placesOf(spares))),
+    seated.slice(0, draft.registrarThreshold).map((n) => signature(n, rollIndexesOf(spares))),
   )
   return draft.uuid
 }

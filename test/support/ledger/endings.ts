@@ -1,5 +1,5 @@
 /** Builds what the end of an election needs from protocol version 5 on: groups, releases and declarations. */
-import type { Provisions, Series } from '../../../core/election/rules/index.ts'
+import type { Provisions, ElectionSeries } from '../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   type Act,
@@ -35,16 +35,16 @@ import {
 export const TWO_REGISTRARS: readonly string[] = ['registrar 1', 'registrar 2']
 
 /** An act, or a function that gives it for each election of a request. */
-export type Asked = Act | ((record: ElectionRecord) => Act)
+export type RequestedAct = Act | ((record: ElectionRecord) => Act)
 
 export const CANCEL: Act = { kind: 'cancel' }
-export const RELEASE: Asked = (record) => ({ kind: 'release', figures: releaseFigures(record) })
+export const RELEASE: RequestedAct = (record) => ({ kind: 'release', figures: releaseFigures(record) })
 
 export function declaring(...lots: readonly Lot[]): (record: ElectionRecord) => Act {
   return (record) => ({ kind: 'declare', figures: resultFigures(record), lots })
 }
 
-export const ACCEPT: Asked = (record) => ({
+export const ACCEPT: RequestedAct = (record) => ({
   kind: 'declare',
   figures: resultFigures(record),
   lots: [],
@@ -52,7 +52,7 @@ export const ACCEPT: Asked = (record) => ({
 })
 
 /** Returns the act that takes back the strikes of these test voters. */
-export function unstriking(...voters: readonly number[]): Asked {
+export function unstriking(...voters: readonly number[]): RequestedAct {
   return (record) => unstrikeAct(record, voters.map(credentialOf))
 }
 
@@ -75,7 +75,7 @@ export function succeeding(office: ElectionOffice, leaving: string, joining: str
 }
 
 /** Returns a request for an act in one or several elections. */
-export function asking(chain: TestChain, uuids: string | readonly string[], act: Asked): Request {
+export function requestOfAct(chain: TestChain, uuids: string | readonly string[], act: RequestedAct): Request {
   const parts = [uuids]
     .flat()
     .map((uuid) => ({ uuid, act: typeof act === 'function' ? act(recordOf(chain, uuid)) : act }))
@@ -83,26 +83,26 @@ export function asking(chain: TestChain, uuids: string | readonly string[], act:
 }
 
 /** Returns one registrar's signature under {@link asking}. */
-export function askedBy(
+export function requestedBy(
   chain: TestChain,
   name: string,
   uuids: string | readonly string[],
-  act: Asked,
+  act: RequestedAct,
   isRetraction = false,
 ): Transaction {
-  return aRequestSignature(chain, name, asking(chain, uuids, act), isRetraction)
+  return aRequestSignature(chain, name, requestOfAct(chain, uuids, act), isRetraction)
 }
 
 /** Adds a block in which these registrars sign one request. */
 export function agreeOn(
   chain: TestChain,
   uuids: string | readonly string[],
-  act: Asked,
+  act: RequestedAct,
   names: readonly string[] = TWO_REGISTRARS,
 ): void {
   extend(
     chain,
-    names.map((name) => askedBy(chain, name, uuids, act)),
+    names.map((name) => requestedBy(chain, name, uuids, act)),
   )
 }
 
@@ -130,7 +130,7 @@ export function decryptBy(chain: TestChain, uuid: string, names = ['validator 1'
 }
 
 /** Returns an election's status, and for a closed one its reason to wait: `closed: release`. */
-export function standingOf(chain: TestChain, uuid: string): string {
+export function statusTextOf(chain: TestChain, uuid: string): string {
   const record = recordOf(chain, uuid)
   return [statusOf(record), record.ending?.awaits ?? []].flat().join(': ')
 }
@@ -150,7 +150,7 @@ const NAMED = { name: 'Town', nonce: aDraft().uuid }
 
 function memberUuidOf(
   { networkId }: TestChain,
-  series: Series,
+  series: ElectionSeries,
   first: ElectionDraft,
   number: number,
 ): string {
@@ -159,7 +159,7 @@ function memberUuidOf(
 
 /** Returns the drafts of a series of two ballot papers. */
 export function paperDrafts(chain: TestChain, provisions: Provisions): readonly AccompaniedDraft[] {
-  const series: Series = { kind: 'papers', ...NAMED, papers: ['Mayor', 'Council'] }
+  const series: ElectionSeries = { kind: 'papers', ...NAMED, papers: ['Mayor', 'Council'] }
   return series.papers.map((name, number) =>
     aDraftWith({ series, provisions }, { uuid: memberUuidOf(chain, series, aDraft(), number), name }),
   )
@@ -172,7 +172,7 @@ export function meetingDraft(
   provisions: Provisions = {},
   officers: Partial<ElectionDraft> = {},
 ): AccompaniedDraft {
-  const series: Series = { kind: 'meeting', ...NAMED, motions: 8 }
+  const series: ElectionSeries = { kind: 'meeting', ...NAMED, motions: 8 }
   const uuid = memberUuidOf(chain, series, aDraft(officers), number)
   return aDraftWith({ series, provisions: { ...provisions, opensByHand: true } }, { ...officers, uuid })
 }

@@ -4,8 +4,8 @@ import { toHex, unwrap } from '../../../core/base/index.ts'
 import { decodePoint, multiplySecret, ORDER } from '../../../core/crypto/index.ts'
 import {
   type AnyBallot,
-  anyBallotProblems,
-  type Exchange,
+  anyBallotRejections,
+  type ExchangeTerms,
   exchangedCredentials,
   exchangeQuestion,
   exchangeUuid,
@@ -34,7 +34,7 @@ export const ENROLLED: ElectionDraft = aDraft({
 /** Returns the draft of the exchange with this number for {@link ENROLLED}. */
 export function anExchangeDraft(
   number: number,
-  stated: Partial<Exchange> = {},
+  stated: Partial<ExchangeTerms> = {},
   changes: Partial<ElectionDraft> = {},
 ): ElectionDraft {
   const { uuid: election } = ENROLLED
@@ -68,7 +68,7 @@ export function aChainWithExchanges(exchanges: readonly ElectionDraft[], withKey
 export function exchangedBy(chain: TestChain, ballot: AnyBallot): string {
   const { uuid } = ballot
   const exchange = preparedElection(recordOf(chain, uuid), electionCeremony(chain.state, uuid)!)!
-  assert.deepEqual(anyBallotProblems(exchange, [ballot]), [[]])
+  assert.deepEqual(anyBallotRejections(exchange, [ballot]), [[]])
   const [answer] = ballot.answers
   assert.ok(answer !== undefined && isNumbersAnswer(answer))
   const { alpha, beta } = answer.choices

@@ -19,7 +19,7 @@ import type { EncodedCiphertext } from '../../../core/election/index.ts'
 import { invert } from '../../../core/election/result.ts'
 
 /** The data of an exchange that the public and the registrars can see. */
-export interface Seen {
+export interface SpyKnowledge {
   /** The ciphertext of each voter, in an order that the spy knows. */
   readonly ballots: readonly EncodedCiphertext[]
   /** The ciphertexts before the first shuffle, and after each. */
@@ -40,7 +40,7 @@ export interface CorruptTrustee {
 }
 
 /** The spy's findings about one voter. */
-export interface Trace {
+export interface SpyTrace {
   /** The credential, if the shares at hand decrypt the voter's ballot. */
   readonly opened: Uint8Array | undefined
   /** The places in the last stage at which the voter's ciphertext can be. */
@@ -48,7 +48,7 @@ export interface Trace {
 }
 
 /** Finds out as much as possible about each voter. */
-export function traces(seen: Seen, corrupt: readonly CorruptTrustee[]): readonly Trace[] {
+export function traces(seen: SpyKnowledge, corrupt: readonly CorruptTrustee[]): readonly SpyTrace[] {
   const ways = seen.shufflers.map((shuffler, i) => {
     const trustee = corrupt.find(({ number }) => number === shuffler)
     return trustee && wayThrough(seen.stages[i]!, seen.stages[i + 1]!, trustee)
@@ -67,7 +67,7 @@ export function traces(seen: Seen, corrupt: readonly CorruptTrustee[]): readonly
 }
 
 /** How the spy chooses among the places that remain. */
-type Hunch = (seen: Seen, places: readonly number[], voter: number) => number | undefined
+type Hunch = (seen: SpyKnowledge, places: readonly number[], voter: number) => number | undefined
 
 export const HUNCHES: Readonly<Record<string, Hunch>> = {
   'the same place': (_, places, voter) => places[voter % places.length],
@@ -81,7 +81,7 @@ export const HUNCHES: Readonly<Record<string, Hunch>> = {
 }
 
 /** Guesses the credential of each voter. */
-export function guesses(seen: Seen, found: readonly Trace[], hunch: Hunch): readonly Uint8Array[] {
+export function guesses(seen: SpyKnowledge, found: readonly SpyTrace[], hunch: Hunch): readonly Uint8Array[] {
   return found.map(({ opened, places }, voter) => opened ?? seen.credentials[hunch(seen, places, voter)!]!)
 }
 

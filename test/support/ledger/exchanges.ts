@@ -1,7 +1,7 @@
 /** Runs exchanges of tickets for credentials on a test chain, from the drafts to the resulting roll. */
 
 import { exchangeDrafts } from '../../../apps/office/reading/drafts/exchange-drafts.ts'
-import type { ExchangeSize } from '../../../apps/office/reading/drafts/exchange-plan.ts'
+import type { PlannedExchangeSize } from '../../../apps/office/reading/drafts/exchange-plan.ts'
 import { publicCredential } from '../../../core/election/index.ts'
 import { createExchangeBallot, exchangeIn, groupOf } from '../../../core/election/internal.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
@@ -39,7 +39,7 @@ export interface TestExchanges {
 /** Drafts an election with its exchanges. Two of three trustees can decrypt. All keys are made at once. */
 export function draftExchanges(
   chain: TestChain,
-  sizes: readonly ExchangeSize[] = [{ weight: 1n, groups: 1 }],
+  sizes: readonly PlannedExchangeSize[] = [{ weight: 1n, groups: 1 }],
 ): TestExchanges {
   const at = (seconds: number): number => GENESIS_TIME + 1000 * seconds
   const election = aDraft({ ...thresholdTrustees(3, 2), opensAt: at(1000), closesAt: at(2000) })

@@ -322,7 +322,7 @@ export function anyBeleniosOf(chain: TestChain, uuid: string): AnyElection {
  * The transactions that bring a draft to `frozen`: the keys of all trustees or their whole ceremony, the
  * chunks of the roll, and the signatures of the first registrars.
  */
-export interface Preparation {
+export interface ElectionPreparation {
   readonly draft: Transaction
   readonly keys: readonly Transaction[]
   readonly chunks: readonly Transaction[]
@@ -377,7 +377,7 @@ export function aPreparation(
   draft: ElectionDraft,
   roll: readonly RollEntry[],
   isWeighted = false,
-): Preparation {
+): ElectionPreparation {
   const { uuid } = draft
   const nameOf = (key: Uint8Array): string => {
     const all = ['validator', 'registrar', 'trustee'].flatMap((noun) => names(noun, 16))
@@ -409,7 +409,7 @@ export function aPreparation(
 }
 
 /** Options of {@link aFrozenElection} and {@link anOpenElection}. */
-export interface ElectionOptions {
+export interface ChainElectionOptions {
   /** The voting code of one more voter, for tests that type it. */
   readonly code?: string
   readonly draft?: Partial<ElectionDraft>
@@ -419,7 +419,7 @@ export interface ElectionOptions {
 }
 
 /** Drafts an election on the chain and brings it to `frozen`, in two blocks. Returns its uuid. */
-export function aFrozenElection(chain: TestChain, options: ElectionOptions = {}): string {
+export function aFrozenElection(chain: TestChain, options: ChainElectionOptions = {}): string {
   const draft = aDraft(options.draft)
   const roll = [...aRoll(options.voters ?? 3, options.weights)]
   if (options.code !== undefined)
@@ -433,7 +433,7 @@ export function aFrozenElection(chain: TestChain, options: ElectionOptions = {})
 }
 
 /** Drafts an election on the chain and opens it. Returns its uuid. */
-export function anOpenElection(chain: TestChain, options: ElectionOptions = {}): string {
+export function anOpenElection(chain: TestChain, options: ChainElectionOptions = {}): string {
   const uuid = aFrozenElection(chain, options)
   extend(chain, [], recordOf(chain, uuid).draft.opensAt)
   return uuid

@@ -14,7 +14,7 @@ import {
   aRoll,
   cast,
   extend,
-  type Preparation,
+  type ElectionPreparation,
   QUESTIONS,
   recordOf,
   type TestChain,
@@ -26,13 +26,13 @@ import { ALWAYS_REVIEWING, workInTurn } from './review-builders.ts'
 import { holdExchange, nameTickets, openTickets, ELECTION as uuid } from './ticket-builders.ts'
 
 /** A phase, or `held`: an election that is closed or on hold. */
-export type Station = Phase | 'held'
+export type LifecycleStation = Phase | 'held'
 
-export interface Life {
+export interface Lifecycle {
   readonly draft: AccompaniedDraft
-  readonly preparation: Preparation
+  readonly preparation: ElectionPreparation
   /** Lacks `held` before version 4, and `sorting` before version 3. */
-  readonly stations: ReadonlyMap<Station, TestChain>
+  readonly stations: ReadonlyMap<LifecycleStation, TestChain>
 }
 
 const TIMES = { opensAt: atSecond(100), closesAt: atSecond(200) }
@@ -53,7 +53,7 @@ function draftOf(version: number, isRanked: boolean): AccompaniedDraft {
  * 0. As far as the version allows, validators review a ranked election. A plain one has a file, return codes,
  * the mandatory trustee `court`, and an open batch of tickets from `frozen` to `sorting`.
  */
-export async function aLife(version: number, isRanked: boolean): Promise<Life> {
+export async function aLifecycle(version: number, isRanked: boolean): Promise<Lifecycle> {
   const chain = aChain(aGenesis({ validators: 4, noticeBlocks: 2, protocolVersion: version }))
   const draft = draftOf(version, isRanked)
   const { mandatoryTrustees, trustees } = draft
@@ -62,8 +62,8 @@ export async function aLife(version: number, isRanked: boolean): Promise<Life> {
   if (version >= 3) holdExchange(chain, { voters: named.length + 1, draft: { mandatoryTrustees, trustees } })
   // The exchange is counted in blocks.
   chain.state = { ...chain.state, release: ALWAYS_REVIEWING }
-  const stations = new Map<Station, TestChain>()
-  const keep = (station: Station, from: TestChain = chain): void => {
+  const stations = new Map<LifecycleStation, TestChain>()
+  const keep = (station: LifecycleStation, from: TestChain = chain): void => {
     const { phase, course } = recordOf(from, uuid)
     assert.equal(course?.heldUntil === undefined ? phase : 'held', station)
     stations.set(station, aCopy(from))

@@ -20,7 +20,7 @@ import {
 } from '../../../network/index.ts'
 import type { MemoryHub } from '../network/memory-hub.ts'
 import { aCertificate, aForgedBlock, certified } from './forged-blocks.ts'
-import { aChain, anOpenElection, commit, type ElectionOptions, type TestChain } from './ledger-builders.ts'
+import { aChain, anOpenElection, commit, type ChainElectionOptions, type TestChain } from './ledger-builders.ts'
 
 export interface MadeChain {
   readonly chain: TestChain
@@ -65,7 +65,7 @@ export function aLongChain(genesis: Genesis, length: number): MadeChain {
 /** Creates a chain with an open election, and returns its uuid, too. */
 export function aChainWithElection(
   genesis: Genesis,
-  options: ElectionOptions,
+  options: ChainElectionOptions,
 ): MadeChain & { readonly uuid: string } {
   const made = aMadeChain(genesis)
   const uuid = anOpenElection(made.chain, options)

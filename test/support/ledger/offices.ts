@@ -1,7 +1,7 @@
 /** Builds what a named administrator or registrar sends. */
 
 import { type ElectionDraft, splitRoll, type Transaction, withStep } from '../../../core/ledger/index.ts'
-import type { Stepped } from '../../../core/ledger/transactions/steps.ts'
+import type { SteppedTransaction } from '../../../core/ledger/transactions/steps.ts'
 import { extend, keyOf, recordOf, signed, type TestChain } from './ledger-builders.ts'
 
 /** Signs a draft as this administrator. */
@@ -14,7 +14,7 @@ export function draftBy(
 }
 
 /** Adds a block with this transaction of a registrar, at the election's current step. */
-export function sendAs(chain: TestChain, name: string, body: Stepped): void {
+export function sendAs(chain: TestChain, name: string, body: SteppedTransaction): void {
   const stepped = withStep(recordOf(chain, body.uuid), { ...body, registrar: keyOf(name) })
   extend(chain, [signed(chain.networkId, stepped, name)])
 }

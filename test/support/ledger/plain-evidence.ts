@@ -21,7 +21,7 @@ import {
   encodeLightRequest,
   type Protocol,
 } from '../../../network/index.ts'
-import type { Evidence } from '../../plain-verifier/verify.ts'
+import type { PlainEvidence } from '../../plain-verifier/verify.ts'
 import { aHub, aPeer, certify, sent, viewOf } from '../client/certified-peers.ts'
 import { type LooseFile, pack, rechained } from '../election/archive-files.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from './governance-builders.ts'
@@ -50,13 +50,13 @@ import { ALL_TYPES, aLongDecryption, anAnyBallot, answersOf, aShuffle } from './
 import { rollChunksBy, rollSignatureBy } from './roll-builders.ts'
 
 /** A tallied election, and an honest peer's answers about it. */
-export interface Held {
+export interface HeldElection {
   readonly chain: TestChain
   readonly uuid: string
-  readonly evidence: Evidence
+  readonly evidence: PlainEvidence
 }
 
-export async function askPeer(chain: TestChain, uuid: string): Promise<Held> {
+export async function queryPeer(chain: TestChain, uuid: string): Promise<HeldElection> {
   const { hub, transport } = await aHub()
   const view = viewOf(chain)
   const peer = await aPeer(hub, 'peer', () => view)
@@ -71,7 +71,7 @@ export async function evidenceOf(
   genesis: Genesis,
   uuid: string,
   answer: (protocol: Protocol, request: Uint8Array) => AsyncIterable<Uint8Array>,
-): Promise<Evidence> {
+): Promise<PlainEvidence> {
   const ask = async (protocol: Protocol, request: Uint8Array) => {
     const chunks: Uint8Array[] = []
     for await (const chunk of answer(protocol, request)) chunks.push(chunk)
@@ -105,7 +105,7 @@ export function aWeightedElection(
   weights: readonly bigint[],
   votes: readonly { voter: number; answers: readonly (readonly number[])[] }[],
   onPaper: readonly number[],
-): Promise<Held> {
+): Promise<HeldElection> {
   const chain = aChain(aGenesis({ validators: 4, noticeBlocks: 2 }))
   const draft = { questions: [ALL_TYPES[0]!, ...QUESTIONS], ...thresholdTrustees(3, 2, ['validator 2']) }
   const uuid = anOpenElection(chain, { draft, weights, voters: weights.length })
@@ -132,14 +132,14 @@ export function aWeightedElection(
     states('registrar 3', 1, [0n, 7n, 0n]),
     states('registrar 3', 2, [7n, 0n, 0n]),
   ])
-  return askPeer(chain, uuid)
+  return queryPeer(chain, uuid)
 }
 
 /**
  * Holds an election with lists and a ranking. It has four voters; those in `voters` cast their `answersOf`. A
  * registrar replaces the roll and the first shuffle is false, so later transactions have their longer forms.
  */
-export function aRankedElection(voters: readonly number[], onPaper: readonly number[]): Promise<Held> {
+export function aRankedElection(voters: readonly number[], onPaper: readonly number[]): Promise<HeldElection> {
   const chain = aChain()
   const named = { administratorName: 'The « clerk »', credentialAuthorityName: 'The registrars' }
   const draft = aDraft({ questions: ALL_TYPES.slice(1), ...thresholdTrustees(2, 2), ...named })
@@ -169,21 +169,21 @@ export function aRankedElection(voters: readonly number[], onPaper: readonly num
   extend(chain, aShuffle(chain, uuid, 'trustee 1', spoil))
   for (const publish of [aShuffle, aLongDecryption])
     for (const name of ['trustee 2', 'trustee 1']) extend(chain, publish(chain, uuid, name))
-  return askPeer(chain, uuid)
+  return queryPeer(chain, uuid)
 }
 
 /** Holds an election with lists and a ranking, with only mandatory trustees and without a ballot. */
-export function anEmptyElection(): Promise<Held> {
+export function anEmptyElection(): Promise<HeldElection> {
   const chain = aChain()
   const uuid = anOpenElection(chain, { draft: { questions: ALL_TYPES.slice(1) } })
   closeElection(chain, uuid)
   for (const publish of [aShuffle, aLongDecryption])
     for (const name of ['validator 1', 'validator 2']) extend(chain, publish(chain, uuid, name))
-  return askPeer(chain, uuid)
+  return queryPeer(chain, uuid)
 }
 
 /** Returns the evidence with another record, under a head that a quorum of validators has signed for it. */
-export function withRecord({ chain, uuid, evidence }: Held, changes: Partial<ElectionRecord>): Evidence {
+export function withRecord({ chain, uuid, evidence }: HeldElection, changes: Partial<ElectionRecord>): PlainEvidence {
   const record = { ...recordOf(chain, uuid), ...changes }
   const honest = proveElection(chain.state, uuid)
   const { branch, index } = honest.record!
@@ -199,10 +199,10 @@ export function withRecord({ chain, uuid, evidence }: Held, changes: Partial<Ele
 
 /** Returns the evidence with another archive, whose last event a quorum of validators has certified. */
 export function withBoard(
-  held: Held,
+  held: HeldElection,
   files: readonly LooseFile[],
   changes: Partial<ElectionRecord> = {},
-): Evidence {
+): PlainEvidence {
   const chained = rechained(files)
   const events = chained.filter(({ kind }) => kind === 'event')
   const board = { hash: sha256(utf8(events.at(-1)!.text)), height: events.length - 1 }

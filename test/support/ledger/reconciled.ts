@@ -85,7 +85,7 @@ function sealedAfterTickets(chain: TestChain): void {
   end.decryptBy(chain, uuid, ['trustee 1', 'trustee 2'])
 }
 
-export interface Reconciled {
+export interface ReconciledElection {
   readonly name: string
   readonly play: (chain: TestChain) => void
   /** The online result of the one question, counted by hand. Rankings are sorted. */
@@ -96,7 +96,7 @@ export interface Reconciled {
   readonly hasTickets?: true
 }
 
-export const UNSTRUCK: Reconciled = {
+export const UNSTRUCK: ReconciledElection = {
   name: 'weighted strikes are taken back, and a late list voids the result',
   play: unstruckAndVoided,
   result: [4, 1],
@@ -104,14 +104,14 @@ export const UNSTRUCK: Reconciled = {
   isVoided: true,
 }
 
-export const SEALED: Reconciled = {
+export const SEALED: ReconciledElection = {
   name: 'a weighted ballot stays sealed, and the declaration accepts that',
   play: sealedAndAccepted,
   result: [0, 0],
   urn: { ballots: 3, leftOut: 1, struck: 1, sealed: 1 },
 }
 
-export const RECONCILED: readonly Reconciled[] = [
+export const RECONCILED: readonly ReconciledElection[] = [
   UNSTRUCK,
   SEALED,
   {

@@ -21,7 +21,7 @@ import { inputsOf, type TestChain } from './ledger-builders.ts'
 /**
  * Where a refusal is first detected: in the cheap checks, in the proofs, or only in the execution of a block.
  */
-export type Refuser = 'check' | 'verify' | 'execution'
+export type RejectionStage = 'check' | 'verify' | 'execution'
 
 /**
  * Creates the block of a dishonest proposer: these transactions with a matching header, built by a ledger
@@ -69,7 +69,7 @@ export function assertRefused(
   chain: TestChain,
   transaction: Transaction,
   code: RejectionCode,
-  by: Refuser,
+  by: RejectionStage,
   detail?: RegExp,
 ): void {
   const checked = checkTransaction(chain.state, transaction, chain.state.head.time + 1)

@@ -29,7 +29,7 @@ export const ALWAYS_REVIEWING: ledger.Release = {
   ),
 }
 
-export interface Count {
+export interface TestCount {
   readonly chain: TestChain
   readonly uuid: string
 }
@@ -45,7 +45,7 @@ export function pieceLoader({ blocks }: Pick<TestChain, 'blocks'>): ledger.LoadP
 }
 
 /** Closes an election with three ballots, four validators and two of three trustees. Voter 0 votes twice. */
-export function aClosedCount(protocolVersion: number = ledger.NEWEST_VERSION): Count {
+export function aClosedCount(protocolVersion: number = ledger.NEWEST_VERSION): TestCount {
   const chain = aChain(aGenesis({ validators: 4, noticeBlocks: 2, protocolVersion }), ALWAYS_REVIEWING)
   const uuid = anOpenElection(chain, {
     voters: 4,
@@ -57,14 +57,14 @@ export function aClosedCount(protocolVersion: number = ledger.NEWEST_VERSION): C
   return { chain, uuid }
 }
 
-async function run({ chain, uuid }: Count, work: ledger.ReviewedWork, rows: ledger.FlatRows) {
+async function run({ chain, uuid }: TestCount, work: ledger.ReviewedWork, rows: ledger.FlatRows) {
   return memoryScratch(ledger.reviewInput(recordOf(chain, uuid), work, pieceLoader(chain)), async (input) => {
     const job = ledger.reviewJob(chain.state, uuid, work, rows, input)
     return ledger.reviewedBy(ledger.mix(job, seededRandom('review')))
   })
 }
 
-export async function rowsOf(count: Count): Promise<ledger.FlatRows> {
+export async function rowsOf(count: TestCount): Promise<ledger.FlatRows> {
   const last = recordOf(count.chain, count.uuid).review!.accepted.findLast(
     ({ kind }) => kind !== 'decryption',
   )
@@ -74,12 +74,12 @@ export async function rowsOf(count: Count): Promise<ledger.FlatRows> {
 }
 
 /** Verifies the work that waits first. */
-export async function reviewOf(count: Count): Promise<ledger.Reviewed> {
+export async function reviewOf(count: TestCount): Promise<ledger.Reviewed> {
   return run(count, recordOf(count.chain, count.uuid).review!.waiting[0]!, await rowsOf(count))
 }
 
 export function aFinding(
-  { chain, uuid }: Count,
+  { chain, uuid }: TestCount,
   number: number,
   outcome?: ledger.WorkOutcome,
 ): ledger.Transaction {
@@ -93,7 +93,7 @@ export function aFinding(
 }
 
 /** Lets three honest validators decide on all waiting work, and publish the votes. */
-export async function reviewAll(count: Count): Promise<void> {
+export async function reviewAll(count: TestCount): Promise<void> {
   const { chain, uuid } = count
   for (;;) {
     const work = recordOf(chain, uuid).review!.waiting[0]
@@ -109,7 +109,7 @@ export async function reviewAll(count: Count): Promise<void> {
 
 /** Creates the announcement and the pieces of the work that is due. `change` can falsify its bytes. */
 export async function aWork(
-  count: Count,
+  count: TestCount,
   number: number,
   change: (made: Uint8Array) => Uint8Array = (made) => made,
 ): Promise<readonly [ledger.Transaction, ...ledger.TransactionOf<'mixingPiece'>[]]> {
@@ -129,7 +129,7 @@ export async function aWork(
 }
 
 /** Lets these trustees do their due work in turn, with a review before and after each. */
-export async function workInTurn(count: Count, trustees: readonly number[]): Promise<Count> {
+export async function workInTurn(count: TestCount, trustees: readonly number[]): Promise<TestCount> {
   await reviewAll(count)
   for (const number of trustees) {
     extend(count.chain, await aWork(count, number))

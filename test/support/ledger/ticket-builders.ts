@@ -10,7 +10,7 @@ import {
   combineDecryptions,
   createExchangeBallot,
   decodeRow,
-  type Exchange,
+  type ExchangeTerms,
   exchangedCredentials,
   exchangeQuestion,
   exchangeUuid,
@@ -79,11 +79,11 @@ interface ExchangeOptions {
   /** Voters who did not hand in a credential. */
   readonly without?: readonly number[]
   readonly number?: number
-  readonly stated?: Partial<Exchange>
+  readonly stated?: Partial<ExchangeTerms>
   readonly draft?: Partial<ElectionDraft>
 }
 
-function exchangeDraft(chain: TestChain, number: number, stated: Partial<Exchange> = {}): ElectionDraft {
+function exchangeDraft(chain: TestChain, number: number, stated: Partial<ExchangeTerms> = {}): ElectionDraft {
   const question = exchangeQuestion({
     election: ELECTION,
     weight: 1n,

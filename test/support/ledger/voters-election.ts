@@ -17,7 +17,7 @@ import {
   type UnsignedBallot,
 } from '../../../core/election/index.ts'
 import { type ElectionDraft, NEWEST_VERSION, type Transaction } from '../../../core/ledger/index.ts'
-import { aCopy, ballotAnswer, viewOf } from '../client/certified-peers.ts'
+import { aCopy, ballotResponse, viewOf } from '../client/certified-peers.ts'
 import {
   aChain,
   aDraft,
@@ -86,7 +86,7 @@ function makeVotersElection(planned: ElectionDraft, protocolVersion: number): Te
 }
 
 /** A ballot of the first credential, with the randomness that encrypted it. */
-export interface MadeBallot {
+export interface BallotWithRandomness {
   readonly election: Election
   readonly ballot: Ballot
   readonly unsigned: UnsignedBallot
@@ -99,7 +99,7 @@ export function madeBallot(
   answers: readonly (readonly number[])[] = YES,
   seed = 'a device',
   election: Election = beleniosOf(chain, VOTERS_UUID),
-): MadeBallot {
+): BallotWithRandomness {
   const credential = CREDENTIALS[0]!
   const chance = recorded(seededRandom(seed))
   const encrypted = unwrap(encryptBallot(election, publicOf(credential), answers, chance.random))
@@ -112,9 +112,9 @@ export function madeBallot(
 /** Returns the parts of the ballot's challenge. The device claims that the ballot is a yes. */
 export function challengeOf(
   chain: TestChain,
-  { election, unsigned, randomness }: MadeBallot,
+  { election, unsigned, randomness }: BallotWithRandomness,
 ): ChallengeParts {
-  const { head, ...proof } = ballotAnswer(viewOf(chain), {
+  const { head, ...proof } = ballotResponse(viewOf(chain), {
     uuid: VOTERS_UUID,
     credential: unsigned.credential,
   })

@@ -1,9 +1,9 @@
 /** Denies the existence of everything, with valid proofs that something else does not exist. */
 import { proveBallot, proveNoElection } from '../../../core/ledger/index.ts'
 import { aRoll } from '../ledger/ledger-builders.ts'
-import { type Liar, type Scene, uuid } from './scene.ts'
+import { type Liar, type LiarScene, uuid } from './scene.ts'
 
-export function denier({ view, chain }: Scene): Liar {
+export function denier({ view, chain }: LiarScene): Liar {
   const absence = proveNoElection(chain.state, 'Nobody1Bridge3')!
   const nobody = { uuid, ballotId: new Uint8Array(32).fill(7), credential: aRoll(9)[7]!.credential }
   const { outline, notOnBoard, notOnRoll } = proveBallot(chain.state, nobody)

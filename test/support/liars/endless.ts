@@ -2,9 +2,9 @@
 import { encodeElectionProof, proveElection } from '../../../core/ledger/index.ts'
 import { sent } from '../client/certified-peers.ts'
 import { ASKED } from './mute.ts'
-import { type Liar, type Scene, uuid } from './scene.ts'
+import { type Liar, type LiarScene, uuid } from './scene.ts'
 
-export function endless({ view }: Scene): Liar {
+export function endless({ view }: LiarScene): Liar {
   const chunk = sent({ head: view.head, ...proveElection(view.state, uuid) }, encodeElectionProof)
   return {
     view,

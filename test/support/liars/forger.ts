@@ -2,7 +2,7 @@
 
 import type { OutlineProof } from '../../../core/ledger/index.ts'
 import { flipped } from '../client/certified-peers.ts'
-import type { Liar, Scene } from './scene.ts'
+import type { Liar, LiarScene } from './scene.ts'
 
 type Branch = readonly Uint8Array[]
 const forged = (branch: Branch): Branch => branch.map((hash) => flipped(hash))
@@ -15,7 +15,7 @@ const forgedAbsence = <T extends { readonly absence?: { readonly branch: Branch 
     ? answer
     : { ...answer, absence: { ...answer.absence, branch: forged(answer.absence.branch) } }
 
-export function forger({ view }: Scene): Liar {
+export function forger({ view }: LiarScene): Liar {
   return {
     view,
     lies: {

@@ -1,5 +1,5 @@
 /** Accepts every question and never answers. */
-import type { Liar, Scene } from './scene.ts'
+import type { Liar, LiarScene } from './scene.ts'
 
 export const ASKED = [
   'election',
@@ -14,7 +14,7 @@ export const ASKED = [
   'archive',
 ] as const
 
-export function mute({ view }: Scene): Liar {
+export function mute({ view }: LiarScene): Liar {
   return {
     view,
     takeOver: (transport) => {

@@ -1,9 +1,9 @@
 /** Answers every question with one chunk that is larger than any valid answer. */
 import { PROTOCOL_LIMITS } from '../../../network/index.ts'
 import { ASKED } from './mute.ts'
-import type { Liar, Scene } from './scene.ts'
+import type { Liar, LiarScene } from './scene.ts'
 
-export function oversized({ view }: Scene): Liar {
+export function oversized({ view }: LiarScene): Liar {
   return {
     view,
     takeOver: (transport) => {

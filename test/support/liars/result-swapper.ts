@@ -1,7 +1,7 @@
 /** Shows another result with matching decryptions, from ballots that nobody cast in this network. */
-import { aHistory, type Liar, type Scene, underHead } from './scene.ts'
+import { aHistory, type Liar, type LiarScene, underHead } from './scene.ts'
 
-export function resultSwapper(scene: Scene): Liar {
+export function resultSwapper(scene: LiarScene): Liar {
   const yes = [[1, 0]]
   return {
     view: underHead(

@@ -11,9 +11,9 @@ import {
   aHub,
   aPeer,
   aSleepClock,
-  type Lies,
+  type PeerLies,
   type TestPeer,
-  type View,
+  type PeerView,
   viewOf,
 } from '../client/certified-peers.ts'
 import { createClient } from '../client/client.ts'
@@ -38,16 +38,16 @@ import {
 export const uuid: string = aDraft().uuid
 const VOTERS = 3
 /** Voters with their choices, in the order in which they vote. */
-export type Votes = readonly (readonly [voter: number, answers: readonly (readonly number[])[]])[]
-const VOTES: Votes = [
+export type SceneVotes = readonly (readonly [voter: number, answers: readonly (readonly number[])[]])[]
+const VOTES: SceneVotes = [
   [0, [[1, 0]]],
   [1, [[0, 1]]],
   [0, [[0, 1]]],
 ]
 
 /** How a history can differ from the network's own. */
-export interface Variation {
-  readonly votes?: Votes
+export interface HistoryVariation {
+  readonly votes?: SceneVotes
   /** The first voter on the roll. */
   readonly firstVoter?: number
   /** The only trustee, instead of two. */
@@ -55,7 +55,7 @@ export interface Variation {
 }
 
 /** Creates a history of the network: drafted, opened, voted, closed, tallied. */
-export function aHistory({ votes = VOTES, firstVoter = 0, trustee }: Variation = {}): TestChain {
+export function aHistory({ votes = VOTES, firstVoter = 0, trustee }: HistoryVariation = {}): TestChain {
   const chain = aChain(aGenesis({ validators: 4 }))
   const draft = aDraft(trustee === undefined ? {} : { mandatoryTrustees: [aTrustee(trustee)] })
   const roll = aRoll(firstVoter + VOTERS).slice(firstVoter)
@@ -74,9 +74,9 @@ export function aHistory({ votes = VOTES, firstVoter = 0, trustee }: Variation =
 }
 
 /** The network's own history, and the state of its board after the first ballot. */
-export interface Scene {
+export interface LiarScene {
   readonly chain: TestChain
-  readonly view: View
+  readonly view: PeerView
   readonly earlier: BoardMark
 }
 
@@ -85,12 +85,12 @@ export interface Scene {
  * transport.
  */
 export interface Liar {
-  readonly view: View
-  readonly lies?: Lies
+  readonly view: PeerView
+  readonly lies?: PeerLies
   readonly takeOver?: (transport: Transport) => void
 }
 
-export function aScene(): Scene {
+export function aScene(): LiarScene {
   const chain = aHistory()
   const short = recordOf(aHistory({ votes: VOTES.slice(0, 1) }), uuid)
   const earlier = { uuid, ballotsRoot: short.ballotsRoot, ballots: 1, height: 4 }
@@ -98,13 +98,13 @@ export function aScene(): Scene {
 }
 
 /** Returns another state under the network's own head. */
-export function underHead({ view }: Scene, { state, ballots }: TestChain): View {
+export function underHead({ view }: LiarScene, { state, ballots }: TestChain): PeerView {
   return { ...view, state, ballots: new Map(ballots) }
 }
 
 /** Creates a client that asks these peers, in this order. */
 export async function aClientOf(
-  { chain }: Scene,
+  { chain }: LiarScene,
   peers: readonly Liar[],
 ): Promise<{
   readonly client: Client
@@ -137,7 +137,7 @@ type Answer =
   | { readonly ok: false; readonly error: ClientError }
 
 /** All questions that the client asks, by their descriptions. */
-export const QUESTIONS: Readonly<Record<string, (client: Client, scene: Scene) => Promise<Answer>>> = {
+export const QUERIES: Readonly<Record<string, (client: Client, scene: LiarScene) => Promise<Answer>>> = {
   'the election': (client) => asResult(client.election(uuid)),
   'an election that is not there': (client) => asResult(client.election('NoSuchVote1234')),
   'all elections': (client) => asResult(client.elections()),
@@ -164,10 +164,10 @@ export const QUESTIONS: Readonly<Record<string, (client: Client, scene: Scene) =
 }
 
 /** Returns an honest peer's answer to each question. */
-export async function honestAnswers(scene: Scene): Promise<ReadonlyMap<string, Answer>> {
+export async function honestResponses(scene: LiarScene): Promise<ReadonlyMap<string, Answer>> {
   const { client, close } = await aClientOf(scene, [{ view: scene.view }])
   const answers = new Map<string, Answer>()
-  for (const [question, ask] of Object.entries(QUESTIONS)) answers.set(question, await ask(client, scene))
+  for (const [question, ask] of Object.entries(QUERIES)) answers.set(question, await ask(client, scene))
   await close()
   assert.equal([...answers.values()].filter(({ ok }) => !ok).length, 1, 'only one election is not there')
   return answers

@@ -1,7 +1,7 @@
 /** Leaves out the last ballot of the board, as if it had never been cast. */
-import { aHistory, type Liar, type Scene, underHead } from './scene.ts'
+import { aHistory, type Liar, type LiarScene, underHead } from './scene.ts'
 
-export function truncator(scene: Scene): Liar {
+export function truncator(scene: LiarScene): Liar {
   return {
     view: underHead(
       scene,

@@ -5,7 +5,7 @@
  */
 
 import type { LightBlock } from '../../../client/light/block.ts'
-import type { Trust } from '../../../client/types.ts'
+import type { TrustRoot } from '../../../client/types.ts'
 import { quorum, statementBytes } from '../../../consensus/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { createSigner, type Signer, sha256 } from '../../../core/crypto/index.ts'
@@ -26,7 +26,7 @@ import { aGenesis } from '../ledger/ledger-builders.ts'
 export interface LightChain {
   readonly genesis: Genesis
   readonly networkId: Uint8Array
-  readonly trust: Trust
+  readonly trust: TrustRoot
   /** Height of the last header. */
   readonly height: number
   header(height: number): BlockHeader

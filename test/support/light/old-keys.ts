@@ -7,12 +7,12 @@ import {
   type Client,
   type LightStore,
   lightBlockOf,
-  type Trust,
+  type TrustRoot,
 } from '../../../client/index.ts'
 import { quorum } from '../../../consensus/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { setEnds, validatorsAt } from '../../../core/ledger/index.ts'
-import { aHub, aPeer, aSleepClock, certify, type Lies, viewOf } from '../client/certified-peers.ts'
+import { aHub, aPeer, aSleepClock, certify, type PeerLies, viewOf } from '../client/certified-peers.ts'
 import { createClient } from '../client/client.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../ledger/governance-builders.ts'
 import {
@@ -84,20 +84,20 @@ export function checkpointOf(chain: TestChain): Checkpoint {
   return { changes, addresses: [] }
 }
 
-export interface Visit {
+export interface ClientSession {
   readonly store?: LightStore
   /** The chain whose peers answer after all others. */
   readonly slow?: TestChain
-  readonly lies?: Lies
+  readonly lies?: PeerLies
   readonly onSleep?: () => void
   readonly onWarning?: (warning: string) => void
 }
 
 /** Creates a client with one peer for each of these chains. Each peer adds ballots to its chain. */
 export async function aClientOf(
-  trust: Trust,
+  trust: TrustRoot,
   chains: readonly TestChain[],
-  visit: Visit = {},
+  visit: ClientSession = {},
 ): Promise<Client> {
   const { hub, transport } = await aHub()
   const request = transport.request.bind(transport)
@@ -107,7 +107,7 @@ export async function aClientOf(
   }
   const peers: string[] = []
   for (const [i, chain] of chains.entries()) {
-    const submit: Lies['submit'] = (all) => {
+    const submit: PeerLies['submit'] = (all) => {
       extend(chain, all)
       return all.map(() => ({ code: 'accepted', detail: '' }))
     }

@@ -22,7 +22,7 @@ import type { LightChain } from './chain.ts'
 export type LightPeer = (request: LightRequest) => AsyncIterable<Uint8Array>
 
 /** A request of the client, and the peer that got it. */
-export interface Asked {
+export interface RecordedLightRequest {
   readonly peer: PeerName
   readonly request: LightRequest
 }
@@ -30,9 +30,9 @@ export interface Asked {
 /** Creates a transport to these peers. Each request is added to `asked`. */
 export function aLightTransport(peers: Readonly<Record<PeerName, LightPeer>>): {
   readonly transport: Transport
-  readonly asked: Asked[]
+  readonly asked: RecordedLightRequest[]
 } {
-  const asked: Asked[] = []
+  const asked: RecordedLightRequest[] = []
   const transport: Transport = {
     ...createMemoryHub().transport('client'),
     peers: () => Object.keys(peers).map((id) => ({ id, addresses: [id] })),
@@ -50,7 +50,7 @@ export function aLightTransport(peers: Readonly<Record<PeerName, LightPeer>>): {
 }
 
 /** Returns the light blocks that an honest peer answers with. */
-export function honestAnswer(chain: LightChain, { from, to }: LightRequest): readonly LightBlock[] {
+export function honestResponse(chain: LightChain, { from, to }: LightRequest): readonly LightBlock[] {
   const target = to === 0 ? chain.height : to
   if (target > chain.height) throw new NetworkError('refused', `no block ${target} yet`)
   const ends = chain.ends(from + 1, target - 1).slice(0, MAX_LIGHT_BLOCKS - 1)
@@ -59,7 +59,7 @@ export function honestAnswer(chain: LightChain, { from, to }: LightRequest): rea
 
 /** Creates an honest peer. */
 export function honest(chain: LightChain): LightPeer {
-  return sending((request) => honestAnswer(chain, request))
+  return sending((request) => honestResponse(chain, request))
 }
 
 /** Creates a peer that answers with light blocks. */

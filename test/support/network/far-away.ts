@@ -14,7 +14,7 @@ const SILENCES_MS = [60, 200, 600, 2000] as const
 /** In a multiaddr or a web address. */
 const PORT = /(?<=\/tcp\/|127\.0\.0\.1:)\d+/
 
-export interface Distance {
+export interface TripCounter {
   /** Returns an address that leads to a host of this machine from afar. */
   to(address: string): Promise<string>
   /** Returns the trips since the last call, in either direction. Two of them are a round trip. */
@@ -28,7 +28,7 @@ export interface Distance {
  */
 export async function fewestTrips(
   expected: number,
-  count: (distance: Distance) => Promise<number>,
+  count: (distance: TripCounter) => Promise<number>,
 ): Promise<number> {
   let fewest = Number.POSITIVE_INFINITY
   for (const silenceMs of SILENCES_MS) {
@@ -44,7 +44,7 @@ export async function fewestTrips(
 }
 
 /** Puts hosts of this machine far away, all at the same distance. */
-function createDistance(silenceMs: number): Distance {
+function createDistance(silenceMs: number): TripCounter {
   const servers: Server[] = []
   const sockets = new Set<Socket>()
   let held: (() => void)[] = []

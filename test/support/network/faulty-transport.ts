@@ -1,7 +1,7 @@
 /** A transport with faults: received messages can be lost, and sent messages can be observed. */
 import type { GossipHandler, Topic, Transport } from '../../../network/index.ts'
 
-export interface Faults {
+export interface TransportFaults {
   /** Whether a gossiped message is lost before this node receives it. */
   readonly isLost?: (topic: Topic, payload: Uint8Array) => boolean
   /** Called before a message is sent. The transport waits for it. */
@@ -11,7 +11,7 @@ export interface Faults {
 }
 
 /** Adds faults to a transport. */
-export function withFaults(transport: Transport, faults: Faults): Transport {
+export function withFaults(transport: Transport, faults: TransportFaults): Transport {
   return {
     self: transport.self,
     addresses: () => transport.addresses(),

@@ -1,7 +1,7 @@
 /** Nodes of libp2p with our patches, on the loopback address. */
 import '../../../network/hosts/older-engines.ts'
 import { tcp } from '@libp2p/tcp'
-import { createNode, type Node, type NodeOptions } from '../../../network/hosts/libp2p-node.ts'
+import { createLibp2pNode, type Libp2pNode, type Libp2pNodeOptions } from '../../../network/hosts/libp2p-node.ts'
 import { limitedWebSockets } from '../../../network/patches/web-sockets.ts'
 
 export const NETWORK_ID: Uint8Array = new Uint8Array(32).fill(7)
@@ -9,9 +9,9 @@ export const LOOPBACK = '/ip4/127.0.0.1/tcp/0'
 
 /** Returns a function that starts a node with a new key. The calling suite stops them after each test. */
 export function localNodes(
-  common: Partial<NodeOptions> = {},
-): (options?: Partial<NodeOptions>) => Promise<Node> {
-  let nodes: Node[] = []
+  common: Partial<Libp2pNodeOptions> = {},
+): (options?: Partial<Libp2pNodeOptions>) => Promise<Libp2pNode> {
+  let nodes: Libp2pNode[] = []
   afterEach(async () => {
     for (const { libp2p } of nodes) for (const open of libp2p.getConnections()) open.abort(new Error('over'))
     await Promise.all(nodes.map((node) => node.libp2p.stop()))
@@ -19,7 +19,7 @@ export function localNodes(
   })
 
   return async (options) => {
-    const node = await createNode({
+    const node = await createLibp2pNode({
       networkId: NETWORK_ID,
       privateKey: new Uint8Array(32).fill(nodes.length + 1),
       listen: [],

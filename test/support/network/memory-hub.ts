@@ -3,15 +3,15 @@
  * started transports of a hub are connected, unless their link is cut or one refuses the other.
  */
 
-import type { Tuning } from '../../../network/tuning.ts'
+import type { TransportTuning } from '../../../network/tuning.ts'
 import { NetworkError, type PeerName, type Topic, type Transport } from '../../../network/types.ts'
-import { type Carry, MemoryTransport, type Wires } from './memory-transport.ts'
+import { type CarryGossip, MemoryTransport, type HubWires } from './memory-transport.ts'
 
 /**
  * A network in memory. The transports of one hub reach each other, with the same contract as those of libp2p.
  */
 export interface MemoryHub {
-  transport(name: string, tuning?: Tuning): Transport
+  transport(name: string, tuning?: TransportTuning): Transport
   /** Cuts the link between two transports. No message passes, and running requests fail. */
   cut(a: string, b: string): void
   /** Restores a link that was cut. */
@@ -22,15 +22,15 @@ export interface MemoryHub {
 
 /** Creates a hub. By default, gossip takes one microtask for each hop; `carry` can change this. */
 export function createMemoryHub(
-  tuning: Tuning = {},
-  carry: Carry = (_, arrive) => queueMicrotask(arrive),
+  tuning: TransportTuning = {},
+  carry: CarryGossip = (_, arrive) => queueMicrotask(arrive),
 ): MemoryHub {
   const started = new Map<PeerName, MemoryTransport>()
   const cuts = new Set<string>()
   const requests = new Map<AbortController, string>()
   const link = (a: string, b: string): string => JSON.stringify([a, b].sort())
   const isCut = (a: string, b: string): boolean => cuts.size > 0 && cuts.has(link(a, b))
-  const wires: Wires = {
+  const wires: HubWires = {
     join: (transport) => started.set(transport.self, transport),
     leave: (transport) => {
       if (started.get(transport.self) === transport) started.delete(transport.self)

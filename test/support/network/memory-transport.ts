@@ -4,15 +4,15 @@
  * differently. So a test that controls the microtasks gets the same run each time.
  */
 import { concat, sha256Hex, utf8 } from '../../../core/base/index.ts'
-import { type CreateDeadline, type Deadline, deadlinesBy, systemTimer } from '../../../network/deadline.ts'
-import { createVerdictQueue, type VerdictQueue } from '../../../network/gossip/verdict-queue.ts'
+import { type CreateDeadline, type RestartableDeadline, deadlinesBy, systemTimer } from '../../../network/deadline.ts'
+import { createValidationQueue, type ValidationQueue } from '../../../network/gossip/verdict-queue.ts'
 import { BROKEN_FRAME_POINTS, REJECTED_MESSAGE_POINTS, SEEN_MS } from '../../../network/limits.ts'
-import { createScores, type Scores } from '../../../network/peers/scores.ts'
+import { createPeerScores, type PeerScores } from '../../../network/peers/scores.ts'
 import { TOPIC_LIMITS } from '../../../network/protocols.ts'
-import { type Admission, createAdmission, refuseBusy } from '../../../network/requests/admission.ts'
-import { answerFrames, isTheirFault, readAnswer } from '../../../network/requests/answers.ts'
-import { shareThread } from '../../../network/thread.ts'
-import { monotonic, protocolLimits, type Tuning } from '../../../network/tuning.ts'
+import { type RequestAdmission, createAdmission, refuseBusy } from '../../../network/requests/admission.ts'
+import { responseFrames, isProtocolViolation, readResponse } from '../../../network/requests/answers.ts'
+import { createFairScheduler } from '../../../network/thread.ts'
+import { monotonic, protocolLimits, type TransportTuning } from '../../../network/tuning.ts'
 import {
   type GossipHandler,
   NetworkError,
@@ -20,13 +20,13 @@ import {
   type PeerName,
   type Protocol,
   type RequestHandler,
-  type TakeTurn,
+  type FairScheduler,
   type Topic,
   type Transport,
 } from '../../../network/types.ts'
 
 /** A gossip message on its way from one transport to another. */
-export interface Passing {
+export interface GossipInFlight {
   readonly from: PeerName
   readonly to: PeerName
   readonly topic: Topic
@@ -39,24 +39,24 @@ export interface Passing {
  * Carries a gossip message. `arrive` delivers it if the link is open at that moment, and returns whether it
  * was new to the receiver. It may be called later, more than once, or never.
  */
-export type Carry = (passing: Passing, arrive: () => boolean) => void
+export type CarryGossip = (passing: GossipInFlight, arrive: () => boolean) => void
 
 /** Message ids that one transport remembers. Only a flood contains more. */
 const MAX_SEEN = 65_536
 
 interface Served {
   readonly handler: RequestHandler
-  readonly admission: Admission
+  readonly admission: RequestAdmission
 }
 
 /** The hub as its transports see it. */
-export interface Wires {
+export interface HubWires {
   join(transport: MemoryTransport): void
   leave(transport: MemoryTransport): void
   /** The transport of a peer; undefined if there is no open connection to it. */
   reach(from: MemoryTransport, to: PeerName): MemoryTransport | undefined
   names(): readonly PeerName[]
-  readonly carry: Carry
+  readonly carry: CarryGossip
   /** Runs a request. Its signal is aborted when the link is cut. */
   during<T>(a: string, b: string, run: (signal: AbortSignal) => AsyncGenerator<T>): AsyncGenerator<T>
 }
@@ -64,30 +64,30 @@ export interface Wires {
 /** A host in a network in memory, created by its hub. */
 export class MemoryTransport implements Transport {
   readonly self: PeerName
-  readonly #wires: Wires
-  readonly #tuning: Tuning
-  readonly #scores: Scores
+  readonly #wires: HubWires
+  readonly #tuning: TransportTuning
+  readonly #scores: PeerScores
   readonly #now: () => number
   readonly #deadlines: CreateDeadline
   /** The peers that count as kept. A test adds them. */
   readonly kept: Set<PeerName> = new Set()
   readonly isKept = (peer: PeerName): boolean => this.kept.has(peer)
   /** Work takes no time here, so that the order of turns does not depend on the machine. */
-  readonly takeTurn: TakeTurn = shareThread(this.isKept, () => 0)
-  readonly #queues = new Map<Topic, VerdictQueue>()
+  readonly takeTurn: FairScheduler = createFairScheduler(this.isKept, () => 0)
+  readonly #queues = new Map<Topic, ValidationQueue>()
   readonly #served = new Map<Protocol, Served>()
   /** The time at which each message was seen, oldest first. */
   readonly #seen = new Map<string, number>()
-  readonly #underWay = new Set<Deadline>()
+  readonly #underWay = new Set<RestartableDeadline>()
   #state: 'new' | 'started' | 'stopped' = 'new'
 
-  constructor(name: string, wires: Wires, tuning: Tuning) {
+  constructor(name: string, wires: HubWires, tuning: TransportTuning) {
     this.self = name
     this.#wires = wires
     this.#tuning = tuning
     this.#now = tuning.now ?? monotonic
     this.#deadlines = deadlinesBy(tuning.setTimer ?? systemTimer)
-    this.#scores = createScores(this.#now, tuning.scores)
+    this.#scores = createPeerScores(this.#now, tuning.scores)
   }
 
   addresses(): readonly string[] {
@@ -126,7 +126,7 @@ export class MemoryTransport implements Transport {
   subscribe(topic: Topic, handler: GossipHandler): void {
     this.#queues.set(
       topic,
-      createVerdictQueue(
+      createValidationQueue(
         handler,
         TOPIC_LIMITS[topic],
         () => undefined,
@@ -174,12 +174,12 @@ export class MemoryTransport implements Transport {
     const run = (link: AbortSignal): AsyncGenerator<Uint8Array> =>
       this.#within(this.#deadlines(limits.idleMs, what, link, signal), (deadline) => {
         const frames = this.#connection(peer).#answer(this.self, protocol, request.slice(), deadline.signal)
-        return readAnswer(frames, limits, deadline)
+        return readResponse(frames, limits, deadline)
       })
     try {
       yield* this.#wires.during(this.self, peer, run)
     } catch (error) {
-      if (isTheirFault(error, request, limits)) this.penalise(peer, BROKEN_FRAME_POINTS, String(error))
+      if (isProtocolViolation(error, request, limits)) this.penalise(peer, BROKEN_FRAME_POINTS, String(error))
       throw error
     }
   }
@@ -213,7 +213,7 @@ export class MemoryTransport implements Transport {
     const handler = isAdmitted ? served.handler : refuseBusy
     try {
       yield* this.#within(this.#deadlines(limits.idleMs, 'request', gone), (deadline) =>
-        answerFrames(handler(from, request, deadline.signal), limits, deadline, () => undefined),
+        responseFrames(handler(from, request, deadline.signal), limits, deadline, () => undefined),
       )
     } finally {
       if (isAdmitted) served.admission.leave(from)
@@ -221,7 +221,7 @@ export class MemoryTransport implements Transport {
   }
 
   /** Runs a request or an answer until it ends, its deadline passes or this host stops. */
-  async *#within<T>(deadline: Deadline, run: (deadline: Deadline) => AsyncGenerator<T>): AsyncGenerator<T> {
+  async *#within<T>(deadline: RestartableDeadline, run: (deadline: RestartableDeadline) => AsyncGenerator<T>): AsyncGenerator<T> {
     this.#underWay.add(deadline)
     try {
       yield* run(deadline)

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ROOT } from '../../../scripts/build/settings.ts'
 
-export interface Patch {
+export interface Libp2pPatch {
   readonly file: string
   /** The function that applies the patch. */
   readonly name: string
@@ -15,6 +15,6 @@ export interface Patch {
 const FOLDER = join(ROOT, 'network/patches')
 const ROW = /^\| `(.+?)` \| `(\w+)` \| .+ \| \[(.+)\]\((.+)\) \|$/gm
 
-export const PATCHES: readonly Patch[] = [
+export const PATCHES: readonly Libp2pPatch[] = [
   ...readFileSync(join(FOLDER, 'README.md'), 'utf8').matchAll(ROW),
 ].map(([, file = '', name = '', title = '', test = '']) => ({ file, name, title, test: join(FOLDER, test) }))

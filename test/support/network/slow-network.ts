@@ -8,7 +8,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { checkTransaction, genesisFile, type Transaction, transactionId } from '../../../core/ledger/index.ts'
 import { BUSY_LOADING, NetworkError, type Transport } from '../../../network/index.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
-import { aPeer, type Lies, viewOf } from '../client/certified-peers.ts'
+import { aPeer, type PeerLies, viewOf } from '../client/certified-peers.ts'
 import { extend, type TestChain } from '../ledger/ledger-builders.ts'
 import { createMemoryHub } from './memory-hub.ts'
 
@@ -18,14 +18,14 @@ const MAX_SKIP_MS = 1000
 const HEARTBEAT_MS = 1000
 
 /** A question to a peer, with the times at which it was sent and answered. `to` is infinite without an answer. */
-export interface Asked {
+export interface TimedRequest {
   readonly protocol: string
   readonly peer: string
   readonly from: number
   to: number
 }
 
-export interface SlowPeer extends Lies {
+export interface SlowPeer extends PeerLies {
   /** Returns how many blocks the peer is behind. */
   readonly lag?: () => number
   /** Returns how much longer than a round trip the peer takes. */
@@ -55,7 +55,7 @@ export interface SlowNetwork {
   /** Stops the time during work that asks no peer but takes real time, such as loading code. */
   atOnce(work: Promise<unknown>): Promise<unknown>
   /** The questions so far, in the order in which they were sent. */
-  readonly asked: readonly Asked[]
+  readonly asked: readonly TimedRequest[]
   /** The times at which the voter was told that a read waits in line. */
   readonly busy: readonly number[]
   /** Lets a voter act until it is done. Returns how long that took. */
@@ -70,7 +70,7 @@ export async function aSlowNetwork(chain: TestChain, options: SlowNetworkOptions
   const sleep = (ms: number): Promise<void> => sleepOn(clock, ms)
   const views = [viewOf(chain)]
   const submitted = new Map<string, { readonly transaction: Transaction; dueAt: number }>()
-  const submit: Lies['submit'] = (batch) =>
+  const submit: PeerLies['submit'] = (batch) =>
     batch.map((transaction) => {
       const id = toHex(transactionId(transaction))
       if (submitted.has(id)) return { code: 'accepted', detail: '' }
@@ -108,7 +108,7 @@ export async function aSlowNetwork(chain: TestChain, options: SlowNetworkOptions
       extend(chain, transactions, Math.max(clock.now(), chain.state.head.time + 1))
     if (views.at(-1)!.state !== chain.state) views.push(viewOf(chain))
   }
-  const [asked, busy]: [Asked[], number[]] = [[], []]
+  const [asked, busy]: [TimedRequest[], number[]] = [[], []]
   const run: SlowNetwork['run'] = async (act) => {
     const voter = await openVoter(
       {
@@ -152,7 +152,7 @@ function sleepOn(clock: ManualClock, ms: number): Promise<void> {
 function slowed(
   transport: Transport,
   clock: ManualClock,
-  asked: Asked[],
+  asked: TimedRequest[],
   peers: ReadonlyMap<string, SlowPeer>,
   roundTripMs = ROUND_TRIP_MS,
 ): Transport {
@@ -188,8 +188,8 @@ function slowed(
 /**
  * Returns the longest sequence of questions in which each was sent only after the previous one was answered.
  */
-export function oneAfterTheOther(asked: readonly Asked[]): readonly string[] {
-  const row: Asked[] = []
+export function oneAfterTheOther(asked: readonly TimedRequest[]): readonly string[] {
+  const row: TimedRequest[] = []
   for (const one of [...asked].sort((a, b) => a.to - b.to))
     if (one.from >= (row.at(-1)?.to ?? 0)) row.push(one)
   return row.map(({ protocol }) => protocol)

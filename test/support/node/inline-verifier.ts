@@ -8,7 +8,7 @@ import {
 } from '../../../core/election/index.ts'
 import type { Clock } from '../../../node/clock.ts'
 import { MAX_VERIFIER_JOBS } from '../../../node/verifier/limits.ts'
-import type { BallotJob, BallotVerifier, Urgency } from '../../../node/verifier/verifier.ts'
+import type { BallotJob, BallotVerifier, VerificationPriority } from '../../../node/verifier/verifier.ts'
 
 interface Waiting {
   readonly job: BallotJob
@@ -16,12 +16,12 @@ interface Waiting {
 }
 
 /** Verifies one ballot. */
-export type Verify = (election: AnyElection, ballot: AnyBallot) => BallotOutcome['verdict']
+export type VerifyOneBallot = (election: AnyElection, ballot: AnyBallot) => BallotOutcome['verdict']
 
 export interface InlineVerifierOptions {
   readonly clock: Clock
   /** Defaults to `verifyAnyBallots`. Tests may pass a function that remembers earlier results. */
-  readonly verify?: Verify
+  readonly verify?: VerifyOneBallot
   /** Defaults to MAX_VERIFIER_JOBS. */
   readonly maxJobs?: number
 }
@@ -30,7 +30,7 @@ export interface InlineVerifierOptions {
 export function createInlineVerifier(options: InlineVerifierOptions): BallotVerifier {
   const maxJobs = options.maxJobs ?? MAX_VERIFIER_JOBS
   const verify = options.verify ?? ((election, ballot) => verifyAnyBallots(election, [ballot])[0]!)
-  const queues: Record<Urgency, Waiting[]> = { urgent: [], normal: [], background: [] }
+  const queues: Record<VerificationPriority, Waiting[]> = { urgent: [], normal: [], background: [] }
   let isRunning = false
   let isStopped = false
 

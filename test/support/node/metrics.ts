@@ -2,18 +2,18 @@
 import { strict as assert } from 'node:assert'
 import { createLibp2pTransport } from '../../../network/index.ts'
 import { createMetrics, type Metrics } from '../../../node/metrics/metrics.ts'
-import { createFigures } from '../../../node/web/metrics.ts'
+import { createWebMetrics } from '../../../node/web/metrics.ts'
 import { aNodeNetwork, type NodeNetwork, nameOf } from './node-network.ts'
 
 /** One line of the text format. */
-export interface Sample {
+export interface MetricSample {
   readonly name: string
   readonly labels: Readonly<Record<string, string>>
   readonly value: number
 }
 
 /** Parses the samples of a text. Fails if a line has another form. */
-export function readSamples(text: string): readonly Sample[] {
+export function readSamples(text: string): readonly MetricSample[] {
   const lines = text.split('\n').filter((line) => line !== '' && !line.startsWith('#'))
   return lines.map((line) => {
     const [, name, labels = '', value] = /^(\w+)(?:\{(.*)\})? (\S+)$/.exec(line) ?? []
@@ -50,7 +50,7 @@ export async function allMetrics(): Promise<string> {
   const listen = ['/ip4/127.0.0.1/tcp/0', '/ip4/127.0.0.1/tcp/0/ws']
   const options = { networkId: new Uint8Array(32), listen, bootstrap: [], gossip: true }
   const host = await createLibp2pTransport({ ...options, ...metrics.host })
-  createFigures(metrics.registry)
+  createWebMetrics(metrics.registry)
   const network = aNodeNetwork(1)
   await host.start()
   try {

@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import type { Clock, NodePorts } from '../../../node/index.ts'
 import { withFaults } from '../network/faulty-transport.ts'
-import { aCrashingDisk, aVolatileJournal } from '../storage/crashing-disk.ts'
+import { aCrashingDisk, aVolatileWal } from '../storage/crashing-disk.ts'
 import { type NodeNetwork, nameOf, type TestNode } from './node-network.ts'
 
 export interface MortalNodes {
@@ -17,7 +17,7 @@ export interface MortalNodes {
 
 /** Makes the nodes of a network killable. */
 export function mortalNodes(network: NodeNetwork): MortalNodes {
-  const journals = network.disks.map(() => aVolatileJournal())
+  const journals = network.disks.map(() => aVolatileWal())
   const kills = new Map<number, () => void>()
   return {
     start: (index, ports) => {

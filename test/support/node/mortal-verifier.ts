@@ -6,7 +6,7 @@
 import { parentPort } from 'node:worker_threads'
 import { assert } from '../../../core/base/index.ts'
 import type { Ballot } from '../../../core/election/index.ts'
-import type { Batch, Verdicts } from '../../../node/verifier/verifier-worker.ts'
+import type { VerifierBatch, BatchResults } from '../../../node/verifier/verifier-worker.ts'
 
 /** The election names that make the thread crash. */
 export const DEATHS = { company: 'dies of company', poison: 'dies of poison', always: 'dies' } as const
@@ -14,7 +14,7 @@ export const DEATHS = { company: 'dies of company', poison: 'dies of poison', al
 export const POISON = 7n
 
 let json = ''
-parentPort?.on('message', async (batch: Batch) => {
+parentPort?.on('message', async (batch: VerifierBatch) => {
   json = batch.elections[0]?.json ?? json
   const { name } = JSON.parse(json) as { name: string }
   if (name === DEATHS.always || (name === DEATHS.company && batch.lengths.length > 2)) process.exit(1)
@@ -35,6 +35,6 @@ parentPort?.on('message', async (batch: Batch) => {
   const election = parseElection(json)
   assert(election.ok, 'the pool sends elections')
   const faults = verifyBallots(election.value, ballots).map((verdict) => (verdict.ok ? null : verdict.error))
-  const verdicts: Verdicts = { number: batch.number, faults, accelerators: [], made: [] }
+  const verdicts: BatchResults = { number: batch.number, faults, accelerators: [], made: [] }
   parentPort?.postMessage(verdicts)
 })

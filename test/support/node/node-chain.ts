@@ -14,7 +14,7 @@ import {
 import { type BoardArchive, createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
 import { type Meter, NO_METER } from '../../../node/meter.ts'
-import { Pool, type PoolOptions } from '../../../node/pool/pool.ts'
+import { Mempool, type MempoolOptions } from '../../../node/pool/pool.ts'
 import type { BallotVerifier } from '../../../node/verifier/verifier.ts'
 import { type ChainStore, openChainStore } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
@@ -42,13 +42,13 @@ export interface NodeChain {
   readonly ballots: BoardArchive
   readonly verifier: BallotVerifier
   readonly chain: Chain
-  readonly pool: Pool
+  readonly pool: Mempool
   /** Adds a block with these transactions, at the clock's time or at a later one. */
   extend(transactions: readonly Transaction[], time?: number): Promise<void>
 }
 
 export interface NodeChainOptions {
-  readonly pool?: PoolOptions
+  readonly pool?: MempoolOptions
   readonly maxJobs?: number
   readonly meter?: Meter
   readonly genesis?: Genesis
@@ -68,7 +68,7 @@ export async function aNodeChain(options: NodeChainOptions = {}): Promise<NodeCh
   const { maxJobs } = options
   const verifier = createInlineVerifier({ clock, ...(maxJobs === undefined ? {} : { maxJobs }) })
   const chain = await Chain.open({ genesis, networkId }, { store, verifier, ballots, clock })
-  const pool = new Pool(options.pool ?? {}, { chain, verifier, clock, meter: options.meter ?? NO_METER })
+  const pool = new Mempool(options.pool ?? {}, { chain, verifier, clock, meter: options.meter ?? NO_METER })
   chain.onCommit((committed) => pool.afterCommit(committed))
   return {
     genesis,
@@ -92,7 +92,7 @@ export async function aNodeChain(options: NodeChainOptions = {}): Promise<NodeCh
 }
 
 /** Returns the chain's present state in the form that the builders of transactions take. */
-export function placeOf({ networkId, chain }: NodeChain): Pick<TestChain, 'networkId' | 'state'> {
+export function chainViewOf({ networkId, chain }: NodeChain): Pick<TestChain, 'networkId' | 'state'> {
   return { networkId, state: chain.state() }
 }
 

@@ -33,14 +33,14 @@ import {
 } from '../../../node/index.ts'
 import {
   type Database,
-  type Journal,
+  type WriteAheadLog,
   type LastSigned,
-  memoryJournal,
+  memoryWal,
   memoryLastSigned,
 } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
-import { rememberSignatures } from '../consensus/remembered-signatures.ts'
+import { memoizeSignatures } from '../consensus/remembered-signatures.ts'
 import {
   aBallot,
   aDraft,
@@ -56,22 +56,22 @@ import {
 } from '../ledger/ledger-builders.ts'
 import { named } from '../ledger/replacements.ts'
 import { createMemoryHub, type MemoryHub } from '../network/memory-hub.ts'
-import type { Passing } from '../network/memory-transport.ts'
+import type { GossipInFlight } from '../network/memory-transport.ts'
 import { createInlineMixer } from '../trustees/inline-mixer.ts'
 import { createInlineSealer } from '../trustees/inline-sealer.ts'
 import { createInlineVerifier } from './inline-verifier.ts'
 
 /** The data that a node keeps when it stops. */
-export interface Disk {
+export interface NodeDisk {
   readonly database: Database
-  readonly journal: Journal
+  readonly journal: WriteAheadLog
   readonly lastSigned: LastSigned
 }
 
 /** Creates an empty disk. `close` does nothing, so the next run of the node finds all data. */
-export function aDisk(): Disk {
+export function aDisk(): NodeDisk {
   const database = memoryDatabase()
-  const journal = memoryJournal()
+  const journal = memoryWal()
   const lastSigned = memoryLastSigned()
   const close = async (): Promise<void> => {}
   return {
@@ -139,7 +139,7 @@ export interface NodeNetwork {
   readonly networkId: Uint8Array
   readonly clock: ManualClock
   readonly hub: MemoryHub
-  readonly disks: readonly Disk[]
+  readonly disks: readonly NodeDisk[]
   /** The running nodes, by index. */
   readonly running: Map<number, TestNode>
   /** Starts validator `index` with its disk. Some ports or options can be replaced. */
@@ -157,13 +157,13 @@ export interface NodeNetwork {
 }
 
 /** Returns how many milliseconds a gossip message takes at a certain time; undefined if it never arrives. */
-export type Travel = (passing: Passing, nowMs: number) => number | undefined
+export type GossipDelay = (passing: GossipInFlight, nowMs: number) => number | undefined
 
 /** Creates a network of `n` validators, none of which runs yet. By default, gossip takes no time. */
 export function aNodeNetwork(
   n: number,
   logger: Logger = SILENT,
-  travel?: Travel,
+  travel?: GossipDelay,
   founding: {
     readonly noticeBlocks?: number
     readonly protocolVersion?: number
@@ -173,7 +173,7 @@ export function aNodeNetwork(
   } = {},
   common: Partial<NodeOptions> = {},
 ): NodeNetwork {
-  rememberSignatures()
+  memoizeSignatures()
   const trustees = Array.from({ length: n }, (_, index) => trusteeAt(index))
   const genesis = aGenesis({
     validators: n,
@@ -273,7 +273,7 @@ export async function aRunningNetwork(n: number, logger?: Logger): Promise<NodeN
 }
 
 /** Returns the lowest height of the running nodes. */
-export function leastHeight(network: NodeNetwork): number {
+export function minHeight(network: NodeNetwork): number {
   return Math.min(...[...network.running.keys()].map((index) => network.height(index)))
 }
 
@@ -347,6 +347,6 @@ export function validatorKey(index: number): Uint8Array {
 }
 
 /** Returns a running node's present state in the form that the builders of transactions take. */
-export function placeIn(network: NodeNetwork, index = 0): Pick<TestChain, 'networkId' | 'state'> {
+export function chainViewIn(network: NodeNetwork, index = 0): Pick<TestChain, 'networkId' | 'state'> {
   return { networkId: network.networkId, state: network.running.get(index)!.node.chain.state() }
 }

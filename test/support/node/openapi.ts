@@ -19,7 +19,7 @@ export const OPEN_API: OpenApi = JSON.parse(
 
 const AJV = new Ajv2020({ schemas: OPEN_API.components.schemas, formats: { int64: true, binary: true } })
 
-export interface Received {
+export interface ReceivedResponse {
   readonly status: number
   readonly type: string | null | undefined
   readonly text: string
@@ -41,7 +41,7 @@ export function assertDocumentedRequest(route: string, body: unknown): void {
 }
 
 /** Asserts that the document has the route, status, type and every field of an answer. Returns the route. */
-export function assertDocumented(path: string, { status, type, text }: Received): string {
+export function assertDocumented(path: string, { status, type, text }: ReceivedResponse): string {
   const fits = (route: string): boolean =>
     new RegExp(`^${route.replaceAll('.', '\\.').replace(/\{\w+\}/g, '[^/]+')}(?:\\?|$)`).test(path)
   const routes = Object.keys(OPEN_API.paths).filter(fits)

@@ -19,7 +19,7 @@ import type { Transport } from '../../../network/index.ts'
 import type { Clock, RunningNode } from '../../../node/index.ts'
 import { readOwn } from '../../simulator/adversaries/speech.ts'
 import { createDice } from '../../simulator/dice.ts'
-import type { Adversary, Hands, MadeBallot, Sending } from '../../simulator/types.ts'
+import type { SimulatedAdversary, Hands, SimulatedBallot, Sending } from '../../simulator/types.ts'
 import { withWholeBlock } from '../../simulator/world/whole.ts'
 import { aBallot, cast, signAs } from '../ledger/ledger-builders.ts'
 import {
@@ -38,7 +38,7 @@ const TWIN_LEAD_MS = 7
 
 export interface PuppetOptions {
   readonly index: number
-  readonly adversary: Adversary
+  readonly adversary: SimulatedAdversary
   readonly seed?: string
   /** The name of a second node with the same key. It has its own disk. */
   readonly twin?: string
@@ -91,7 +91,7 @@ function aheadOf(clock: Clock): Clock {
 
 /** Creates a puppet's transport. The adversary decides what it sends and what the node receives. */
 function ownedBy(
-  adversary: Adversary,
+  adversary: SimulatedAdversary,
   network: NodeNetwork,
   hands: Hands,
   node: () => RunningNode | undefined,
@@ -186,7 +186,7 @@ function handsOf(
 }
 
 /** Creates a ballot with one invalid proof. Without an election, returns bytes that are not a ballot. */
-function aForgedBallot(network: NodeNetwork, uuid: string | undefined): MadeBallot {
+function aForgedBallot(network: NodeNetwork, uuid: string | undefined): SimulatedBallot {
   const [reader] = network.running.keys()
   if (uuid === undefined || reader === undefined) {
     return { id: '', credential: '', answers: [], isValid: false, bytes: new Uint8Array(100) }

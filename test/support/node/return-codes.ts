@@ -11,10 +11,10 @@ import { aDraftWithReturnCodes, RETURN_SECRET } from '../ledger/return-codes.ts'
 import { ceremonyIn } from '../trustees/on-network.ts'
 import {
   aNodeNetwork,
-  leastHeight,
+  minHeight,
   type NodeElection,
   type NodeNetwork,
-  type Travel,
+  type GossipDelay,
 } from './node-network.ts'
 
 export { RETURN_SECRET }
@@ -23,11 +23,11 @@ export { RETURN_SECRET }
 export async function aNewestNetwork(
   n: number,
   ports: (index: number) => Partial<NodePorts> = () => ({}),
-  travel?: Travel,
+  travel?: GossipDelay,
 ): Promise<NodeNetwork> {
   const network = aNodeNetwork(n, undefined, travel)
   for (let index = 0; index < n; index++) await network.start(index, ports(index))
-  await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+  await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
   return network
 }
 

@@ -22,7 +22,7 @@ import { type NodeNetwork, nameOf } from './node-network.ts'
  * Creates the transport of validator `index`. Before each of its proposals, prepares or commits, it sends
  * another one for the same slot.
  */
-export function twoTongued(
+export function doubleSigner(
   network: NodeNetwork,
   index: number,
   kinds: readonly Exclude<StatementKind, 'roundChange'>[],

@@ -1,17 +1,17 @@
 /** Builds the vital signs of a healthy node, which a test can then change. */
 import { quorum } from '../../../consensus/index.ts'
 import { LOW_DISK_BYTES } from '../../../node/health/limits.ts'
-import type { Presence, Vitals } from '../../../node/health/vitals.ts'
+import type { ValidatorPresence, Vitals } from '../../../node/health/vitals.ts'
 
 /** A test's changes to the vital signs. `undefined` removes a measurement. */
-export type Ailments = { readonly [K in keyof Vitals]?: Vitals[K] | undefined } & {
+export type VitalsOverrides = { readonly [K in keyof Vitals]?: Vitals[K] | undefined } & {
   /** Number of validators. This node is the first. */
   readonly count?: number
   /** Validators that were last heard 40 seconds ago. */
   readonly silent?: readonly number[]
 }
 
-export function someVitals({ count = 4, silent = [], ...changes }: Ailments = {}): Vitals {
+export function someVitals({ count = 4, silent = [], ...changes }: VitalsOverrides = {}): Vitals {
   const validators = Array.from({ length: count }, (_, index) => aPresence(index, silent.includes(index)))
   const vitals = {
     isValidator: true,
@@ -42,7 +42,7 @@ export function someVitals({ count = 4, silent = [], ...changes }: Ailments = {}
  * Returns the presence of validator `index`, which is named `node-1`, `node-2`, ...; the first one is this
  * node.
  */
-export function aPresence(index: number, isSilent = false): Presence {
+export function aPresence(index: number, isSilent = false): ValidatorPresence {
   const isSelf = index === 0
   const silentMs = isSelf ? 0 : isSilent ? 40_000 : 300
   return {

@@ -13,7 +13,7 @@ export const DASHBOARD_FILES: ReadonlyMap<string, string> = new Map(
 )
 
 /** One alert. */
-export interface Alert {
+export interface AlertRule {
   readonly alert: string
   readonly expr: string
   readonly labels?: { readonly severity?: string }
@@ -21,13 +21,13 @@ export interface Alert {
 }
 
 /** Returns all alerts of a text in the format of Prometheus rules. */
-export function alertsIn(text: string): readonly Alert[] {
-  const { groups } = parse(text) as { readonly groups: readonly { readonly rules: readonly Alert[] }[] }
+export function alertsIn(text: string): readonly AlertRule[] {
+  const { groups } = parse(text) as { readonly groups: readonly { readonly rules: readonly AlertRule[] }[] }
   return groups.flatMap(({ rules }) => rules)
 }
 
 /** Returns the alerts that operators load. */
-export function allAlerts(): readonly Alert[] {
+export function allAlerts(): readonly AlertRule[] {
   return alertsIn(readFileSync(ALERTS, 'utf8'))
 }
 

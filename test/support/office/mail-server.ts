@@ -5,7 +5,7 @@ import { SMTPServer, type SMTPServerOptions } from 'smtp-server'
 import type { MailServer } from '../../../apps/office/output/mail/server.ts'
 
 /** An e-mail as the server got it. */
-export interface Received {
+export interface ReceivedMail {
   readonly to: string
   readonly from: string
   /** Headers and text, as they came over the wire. */
@@ -16,13 +16,13 @@ export interface Received {
  * A hook that runs before the server answers an e-mail. To refuse the e-mail, throw a {@link refusal}. `drop`
  * closes all connections.
  */
-export type Reaction = (mail: Received, drop: () => void) => void | Promise<void>
+export type MailReaction = (mail: ReceivedMail, drop: () => void) => void | Promise<void>
 
 export interface TestMailServer {
   /** Settings for it, without a password. */
   readonly settings: MailServer
   /** The e-mails that it has taken, in their order. */
-  readonly mails: readonly Received[]
+  readonly mails: readonly ReceivedMail[]
   /** The number of connections until now. */
   readonly connections: () => number
   /** Everything that clients have sent after the server's greeting, undecoded. */
@@ -31,7 +31,7 @@ export interface TestMailServer {
 }
 
 /** Creates an SMTP refusal such as `550 no such user`. */
-export function refusal(code: number, text: string): Error {
+export function smtpRejection(code: number, text: string): Error {
   return Object.assign(new Error(text), { responseCode: code })
 }
 
@@ -42,9 +42,9 @@ export async function aMailServer({
   ...options
 }: SMTPServerOptions & {
   readonly refuses?: (address: string) => Error | undefined
-  readonly reacts?: Reaction
+  readonly reacts?: MailReaction
 } = {}): Promise<TestMailServer> {
-  const mails: Received[] = []
+  const mails: ReceivedMail[] = []
   const sockets = new Set<Socket>()
   const drop = (): void => {
     for (const socket of sockets) socket.destroy()

@@ -2,8 +2,8 @@
  * A process that sends a mailing, so that a test can kill it:
  * `tsx mailing-process.ts BOOK SERVER RECIPIENTS`, the last two as JSON.
  */
-import { MailBook } from '../../../apps/office/output/mail/book.ts'
-import type { Recipient } from '../../../apps/office/output/mail/recipients.ts'
+import { MailLog } from '../../../apps/office/output/mail/book.ts'
+import type { MailRecipient } from '../../../apps/office/output/mail/recipients.ts'
 import { sendMailing } from '../../../apps/office/output/mail/send.ts'
 import type { MailServer } from '../../../apps/office/output/mail/server.ts'
 
@@ -12,10 +12,10 @@ const never = new AbortController().signal
 await sendMailing(
   {
     mailing: 'notice',
-    book: new MailBook(book),
+    book: new MailLog(book),
     password: '',
     server: JSON.parse(server) as MailServer,
-    recipients: JSON.parse(recipients) as readonly Recipient[],
+    recipients: JSON.parse(recipients) as readonly MailRecipient[],
     mailTo: async ({ name }) => ({ subject: 'Vote', text: `Good day ${name}` }),
   },
   { pause: never, stop: never },

@@ -11,7 +11,7 @@ import { text } from 'node:stream/consumers'
 import { jwtVerify } from 'jose'
 import type { SMTPServerOptions } from 'smtp-server'
 import type { OAuth } from '../../../apps/office/output/mail/grants.ts'
-import { refusal } from './mail-server.ts'
+import { smtpRejection } from './mail-server.ts'
 
 export const MAILBOX = 'vote@athens.example'
 const SECRET = 'green~pears+&.'
@@ -107,9 +107,9 @@ export async function withTokenIssuer(use: (service: TokenIssuer) => Promise<voi
       allowInsecureAuth: true,
       authMethods: ['LOGIN', 'XOAUTH2'],
       onAuth: ({ method, username, accessToken }, _session, done) => {
-        if (method !== 'XOAUTH2') done(refusal(550, '5.7.30 Basic authentication is not supported'))
+        if (method !== 'XOAUTH2') done(smtpRejection(550, '5.7.30 Basic authentication is not supported'))
         // Microsoft refuses at once, and Google after a challenge.
-        else if (username !== MAILBOX) done(refusal(535, '5.7.3 Authentication unsuccessful'))
+        else if (username !== MAILBOX) done(smtpRejection(535, '5.7.3 Authentication unsuccessful'))
         else
           done(
             null,

@@ -6,7 +6,7 @@ import { aChain, type TestChain } from '../ledger/ledger-builders.ts'
 
 type Seat = 1 | 2 | 3 | 4
 
-export interface Town extends ChainCommands {
+export interface OfficeTown extends ChainCommands {
   readonly chain: TestChain
   /** Runs `psephos change` as a registrar, without being asked. */
   readonly change: (registrar: Seat, ...args: readonly string[]) => Promise<CommandRun>
@@ -17,14 +17,14 @@ export interface Town extends ChainCommands {
 }
 
 /** Runs commands whose clock shows the time of the chain. */
-export function inTown(use: (town: Town) => Promise<void>, chain: TestChain = aChain()): Promise<void> {
+export function inTown(use: (town: OfficeTown) => Promise<void>, chain: TestChain = aChain()): Promise<void> {
   const { now } = Date
   Date.now = () => chain.state.head.time
   return withChainCommands(chain, async (commands) => {
     const { run, key } = commands
     const administrator = await key('administrator 1')
     const keys = new Map<Seat, string>()
-    const as: Town['as'] = async (registrar, ...args) => {
+    const as: OfficeTown['as'] = async (registrar, ...args) => {
       if (!keys.has(registrar)) keys.set(registrar, await key(`registrar ${registrar}`))
       return run(...args, '--yes', '--key', keys.get(registrar)!)
     }

@@ -2,17 +2,17 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 
 /** A cell: its text, a number with a style, or the content of its XML element. */
-export type Cell =
+export type TestCell =
   | string
   | { readonly value: number; readonly style?: number }
   | { readonly xml: string; readonly type?: string }
 
 /** A formula without a result, as programs that cannot calculate write it. */
-export const FORMULA: Cell = { xml: '<f>X1</f><v></v>' }
+export const FORMULA: TestCell = { xml: '<f>X1</f><v></v>' }
 
 export interface SheetContent {
   readonly name: string
-  readonly rows: readonly (readonly Cell[])[]
+  readonly rows: readonly (readonly TestCell[])[]
   readonly hiddenRows?: readonly number[]
   readonly isHidden?: boolean
 }

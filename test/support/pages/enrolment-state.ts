@@ -2,14 +2,14 @@
 
 import { TEXTS } from '../../../apps/locales/compiled/vote-enrolment.ts'
 import { writeTime } from '../../../apps/pages/parts/times.ts'
-import type { State } from '../../../apps/pages/vote/enrolment/state.ts'
+import type { EnrolmentState } from '../../../apps/pages/vote/enrolment/state.ts'
 import { memoryKeys } from './page-parts.ts'
 
 /** Returns the address of the server with this name. */
 export const addressOf = (name: string): string => `https://${name}.example/`
 
 /** Creates the state for the draft `election` on a site with these servers. */
-export function aState(names: readonly string[], client: object): State {
+export function aState(names: readonly string[], client: object): EnrolmentState {
   const words = new Proxy({}, { get: (_, name) => () => name })
   return {
     keys: memoryKeys(),

@@ -8,7 +8,7 @@ import { once } from 'node:events'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { until } from '../../e2e/processes.ts'
-import { findProgram, type Need } from './needs.ts'
+import { findProgram, type MachineRequirement } from './needs.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from './pebble.ts'
 
 const PROGRAM = findProgram('apache2', '/usr/sbin')
@@ -16,7 +16,7 @@ const RECOMMENDED = '/etc/modsecurity/modsecurity.conf-recommended'
 const DEBIAN_RULES = '/usr/share/modsecurity-crs/owasp-crs.load'
 const MODULES = ['mpm_event', 'authz_core', 'proxy', 'proxy_http', 'ssl', 'http2', 'unique_id', 'security2']
 
-export const APACHE: Need = {
+export const APACHE: MachineRequirement = {
   name: "Debian's packages apache2-bin, libapache2-mod-security2 and modsecurity-crs",
   isMet: PROGRAM !== undefined && existsSync(RECOMMENDED) && existsSync(DEBIAN_RULES),
 }

@@ -6,13 +6,13 @@ import { type SpawnSyncReturns, spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { findProgram, type Need, skipWithout } from './needs.ts'
+import { findProgram, type MachineRequirement, skipWithout } from './needs.ts'
 
 /** The path of the executable; undefined if it is missing. */
 export const beleniosTool: string | undefined =
   process.env.BELENIOS_TOOL || findProgram('belenios-tool', '/opt/belenios/bin')
 
-export const BELENIOS_TOOL: Need = {
+export const BELENIOS_TOOL: MachineRequirement = {
   name: 'belenios-tool, which scripts/install-belenios-tool installs',
   isMet: beleniosTool !== undefined,
 }

@@ -6,13 +6,13 @@ import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
 /** A requirement that a machine may not meet. */
-export interface Need {
+export interface MachineRequirement {
   /** Completes the sentence "Some tests need ...". */
   readonly name: string
   readonly isMet: boolean
 }
 
-export const LINUX: Need = { name: 'Linux', isMet: process.platform === 'linux' }
+export const LINUX: MachineRequirement = { name: 'Linux', isMet: process.platform === 'linux' }
 
 /** Returns the path of a program on PATH or in one of the other directories; undefined if it is missing. */
 export function findProgram(name: string, ...others: readonly string[]): string | undefined {
@@ -23,7 +23,7 @@ export function findProgram(name: string, ...others: readonly string[]): string 
 }
 
 /** Returns the need for a program on PATH. */
-export function program(name: string): Need {
+export function program(name: string): MachineRequirement {
   return { name: `the program ${name}`, isMet: findProgram(name) !== undefined }
 }
 
@@ -37,7 +37,7 @@ export function reportSkipped(need: string): void {
 }
 
 /** Whether all needs are met. Use it to skip only a part of a test. */
-export function has(...needs: readonly Need[]): boolean {
+export function has(...needs: readonly MachineRequirement[]): boolean {
   const missing = needs.find(({ isMet }) => !isMet)
   if (missing === undefined) return true
   if (process.env.PSEPHOS_REQUIRE_INTEROP === '1')
@@ -47,6 +47,6 @@ export function has(...needs: readonly Need[]): boolean {
 }
 
 /** Skips a test, or the suite of a `before` hook, unless all needs are met. */
-export function skipWithout(context: Mocha.Context, ...needs: readonly Need[]): void {
+export function skipWithout(context: Mocha.Context, ...needs: readonly MachineRequirement[]): void {
   if (!has(...needs)) context.skip()
 }

@@ -7,12 +7,12 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { freePorts } from '../../../apps/cli/ports.ts'
 import { ROOT } from '../source/source-files.ts'
-import { findProgram, type Need } from './needs.ts'
+import { findProgram, type MachineRequirement } from './needs.ts'
 
 /** Debian installs it in a directory that is only on the path of root. */
 const PROGRAM = findProgram('nginx', '/usr/sbin')
 
-export const NGINX: Need = { name: "Debian's package nginx", isMet: PROGRAM !== undefined }
+export const NGINX: MachineRequirement = { name: "Debian's package nginx", isMet: PROGRAM !== undefined }
 
 /** Returns the server blocks for nginx on a page of the manual. */
 export function serverBlocks(page: string): readonly string[] {

@@ -11,12 +11,12 @@ import { promisify } from 'node:util'
 import { freePorts } from '../../../apps/cli/ports.ts'
 import { MAX_WAIT_MS } from '../basics/max-wait.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
-import type { Need } from './needs.ts'
+import type { MachineRequirement } from './needs.ts'
 
 const MASTER = '/usr/lib/postfix/sbin/master'
 const USER = process.getuid?.()
 
-export function postfixNeed(): Need {
+export function postfixNeed(): MachineRequirement {
   return {
     name: "Debian's Postfix, and root or sudo",
     isMet: existsSync(MASTER) && (USER === 0 || spawnSync('sudo', ['-n', 'true']).status === 0),

@@ -2,12 +2,12 @@
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { ROOT } from '../source/source-files.ts'
-import { findProgram, type Need } from './needs.ts'
+import { findProgram, type MachineRequirement } from './needs.ts'
 
 /** The alert rules that operators load. */
 export const ALERTS: string = join(ROOT, 'ops/prometheus/alerts.yml')
 
-export const PROMETHEUS: Need = {
+export const PROMETHEUS: MachineRequirement = {
   name: "Debian's package prometheus",
   isMet: ['prometheus', 'promtool'].every((name) => findProgram(name) !== undefined),
 }

@@ -85,7 +85,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
  * Further entry files of folders, besides `index.ts`. Each loads only a part of its folder, so that processes
  * and threads start faster, or holds exports that pages should not load.
  */
-export const SECOND_DOORS: readonly string[] = [
+export const FURTHER_ENTRIES: readonly string[] = [
   'client/archive/index.ts',
   'client/causes/index.ts',
   'client/changes/index.ts',
@@ -120,14 +120,14 @@ export const SECOND_DOORS: readonly string[] = [
 const NODE_NAMES: readonly string[] = ['process', 'Buffer', 'require', '__dirname', '__filename']
 
 /** One import or re-export. */
-export interface Import {
+export interface SourceImport {
   readonly specifier: string
   readonly line: number
 }
 
 /** Returns all imports of a file: static, dynamic and re-exporting. */
-export function importsOf(file: SourceFile): readonly Import[] {
-  const found: Import[] = []
+export function importsOf(file: SourceFile): readonly SourceImport[] {
+  const found: SourceImport[] = []
   for (const match of file.code.matchAll(IMPORT)) {
     // `code` contains the quotes, but only `text` contains what is between them.
     const start = match.index + match[0].length
@@ -157,7 +157,7 @@ export function checkFolders(files: readonly SourceFile[]): readonly string[] {
       if (own === undefined || folder === undefined)
         return [`${place}: imports ${target}, outside the product`]
       if (!ALLOWED_IMPORTS[own].includes(folder)) return [`${place}: ${own} may not import ${folder}`]
-      if (target === `${folder}/index.ts` || SECOND_DOORS.includes(target)) return []
+      if (target === `${folder}/index.ts` || FURTHER_ENTRIES.includes(target)) return []
       if (OPEN_FOLDERS.includes(folder)) return []
       if (target === `${folder}/${BROWSER_ENTRY}` && (file.path === FOR_PAGES || own === 'apps/pages'))
         return []
@@ -328,7 +328,7 @@ export function checkIndexes(
     const others = files.filter(
       ({ path }) =>
         path === `${folder}/${BROWSER_ENTRY}` ||
-        (SECOND_DOORS.includes(path) && folderOf(path) === folder && ![SITE, STATUS, POLL_ID].includes(path)),
+        (FURTHER_ENTRIES.includes(path) && folderOf(path) === folder && ![SITE, STATUS, POLL_ID].includes(path)),
     )
     return [...index, ...others].flatMap(({ path, code }) => {
       const rest = code.replace(REEXPORT, (found) => found.replace(/[^\n]/g, ' '))

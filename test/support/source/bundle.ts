@@ -6,7 +6,7 @@ import { BROWSER_ALIASES } from '../../../scripts/build/settings.ts'
 import { ROOT } from './source-files.ts'
 
 /** The output of the bundler. */
-export interface Bundle {
+export interface BrowserBundle {
   /** The minified code. */
   readonly code: Uint8Array
   readonly gzipBytes: number
@@ -34,7 +34,7 @@ const SETTINGS = {
 /** An entry: a path relative to the checkout, or source text. `without` names imports to leave out. */
 export type BundleEntry = { readonly path: string; readonly without?: string[] } | { readonly text: string }
 
-const made = new Map<string, Promise<Bundle>>()
+const made = new Map<string, Promise<BrowserBundle>>()
 
 /**
  * Bundles the entry into one file for browsers, once in a process. Rejects if the code needs something that
@@ -43,14 +43,14 @@ const made = new Map<string, Promise<Bundle>>()
 export function bundleForBrowsers(
   entry: BundleEntry,
   aliases: Readonly<Record<string, string>> = {},
-): Promise<Bundle> {
+): Promise<BrowserBundle> {
   const name = JSON.stringify([entry, aliases])
   const bundle = made.get(name) ?? makeBundle(entry, aliases)
   made.set(name, bundle)
   return bundle
 }
 
-async function makeBundle(entry: BundleEntry, aliases: Readonly<Record<string, string>>): Promise<Bundle> {
+async function makeBundle(entry: BundleEntry, aliases: Readonly<Record<string, string>>): Promise<BrowserBundle> {
   const result = await build({
     ...('path' in entry
       ? { entryPoints: [entry.path], external: entry.without ?? [] }
@@ -75,7 +75,7 @@ async function makeBundle(entry: BundleEntry, aliases: Readonly<Record<string, s
  * Bundles the entry like {@link bundleForBrowsers}, but into several files, as pages are published. Returns
  * only what a page loads at first, without the parts that it loads on demand.
  */
-export async function loadedFirst(path: string): Promise<Pick<Bundle, 'gzipBytes' | 'byOrigin' | 'files'>> {
+export async function loadedFirst(path: string): Promise<Pick<BrowserBundle, 'gzipBytes' | 'byOrigin' | 'files'>> {
   const { outputFiles, metafile } = await build({
     ...SETTINGS,
     entryPoints: [path],

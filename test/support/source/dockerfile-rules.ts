@@ -4,7 +4,7 @@
  */
 
 /** One instruction, with its continuation lines joined. */
-export interface Instruction {
+export interface DockerInstruction {
   readonly name: string
   readonly text: string
 }
@@ -17,7 +17,7 @@ const KNOWN: ReadonlySet<string> = new Set(
 )
 
 /** Returns the instructions of a file, without comments. */
-export function instructionsOf(file: string): readonly Instruction[] {
+export function instructionsOf(file: string): readonly DockerInstruction[] {
   return file
     .replace(/^\s*#.*\n/gm, '')
     .replace(/\\\n\s*/g, '')

@@ -1,11 +1,11 @@
 /** A disk that can be copied while its node runs, as when an operator copies a home or restores a backup. */
-import { type LastSigned, memoryJournal, memoryLastSigned, type Operation } from '../../../storage/index.ts'
+import { type LastSigned, memoryWal, memoryLastSigned, type BatchOperation } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
-import { aDisk, type Disk } from '../node/node-network.ts'
+import { aDisk, type NodeDisk } from '../node/node-network.ts'
 
-export interface CopiedDisk extends Disk {
+export interface CopiedDisk extends NodeDisk {
   /** Returns a new disk with the current content. */
-  copy(): Promise<Disk>
+  copy(): Promise<NodeDisk>
 }
 
 /** Creates an empty {@link CopiedDisk}. */
@@ -28,8 +28,8 @@ export function aCopiedDisk(): CopiedDisk {
       close: () => lastSigned.close(),
     },
     copy: async () => {
-      const copy = { database: memoryDatabase(), journal: memoryJournal(), lastSigned: memoryLastSigned() }
-      const batch: Operation[] = []
+      const copy = { database: memoryDatabase(), journal: memoryWal(), lastSigned: memoryLastSigned() }
+      const batch: BatchOperation[] = []
       for await (const [key, value] of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) }))
         batch.push({ type: 'put', key, value })
       await copy.database.write(batch)

@@ -3,12 +3,12 @@
  * records of the journal are lost. It also checks "persist, then speak": nothing may be signed while records
  * are unsynced.
  */
-import type { Journal } from '../../../storage/index.ts'
-import type { Disk } from '../node/node-network.ts'
+import type { WriteAheadLog } from '../../../storage/index.ts'
+import type { NodeDisk } from '../node/node-network.ts'
 
 export interface CrashingDisk {
   /** The disk of the running node. It no longer responds after the power cut. */
-  readonly disk: Disk
+  readonly disk: NodeDisk
   /** Whether the power was cut. */
   isDead(): boolean
   /** Cuts the power now, unless it was already cut. */
@@ -25,12 +25,12 @@ export interface CrashingDisk {
 }
 
 /** A journal that can lose unsynced records. */
-export interface VolatileJournal extends Journal {
+export interface VolatileWal extends WriteAheadLog {
   pending(): number
   cutPower(): void
 }
 
-export function aVolatileJournal(): VolatileJournal {
+export function aVolatileWal(): VolatileWal {
   let durable: { readonly height: number; readonly records: readonly Uint8Array[] } = {
     height: 0,
     records: [],
@@ -62,7 +62,7 @@ export function aVolatileJournal(): VolatileJournal {
  * Creates a disk that loses power at moment number `at`, just before or after an operation. With Infinity, it
  * never does.
  */
-export function aCrashingDisk(below: Disk, journal: VolatileJournal, at: number): CrashingDisk {
+export function aCrashingDisk(below: NodeDisk, journal: VolatileWal, at: number): CrashingDisk {
   const spokeTooEarly: string[] = []
   let moments = 0
   let isDead = false

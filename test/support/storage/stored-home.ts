@@ -14,7 +14,7 @@ import {
   openChainStore,
   openGuards,
   openLevelDatabase,
-  saveJournal,
+  saveWal,
   saveLastSigned,
   systemFiles,
 } from '../../../storage/index.ts'
@@ -81,6 +81,6 @@ export async function aWorkingHome(directory: string, validators: number): Retur
     slot: { height: made.height, round: 0, step: 3 },
     hash: sha256('commit'),
   })
-  await saveJournal(paths.journal, made.height + 1, [])
+  await saveWal(paths.journal, made.height + 1, [])
   return made
 }

@@ -22,11 +22,11 @@ import {
   decodeTransactionBatch,
   encodeOutcomes,
 } from '../../../network/index.ts'
-import { type Decryptions, memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import { type DecryptionRecords, memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { type Logger, sleep, trusteePublicKey } from '../../../node/index.ts'
-import { accepted, serveAnswers } from '../../../node/peers/answers.ts'
-import { createArchiveAnswers } from '../../../node/peers/archive-answer.ts'
-import { lightAnswer } from '../../../node/peers/light-answer.ts'
+import { accepted, serveElectionQueries } from '../../../node/peers/answers.ts'
+import { createArchiveHandler } from '../../../node/peers/archive-answer.ts'
+import { lightResponse } from '../../../node/peers/light-answer.ts'
 import { shuffleCheck } from '../../../node/trustee/mixer.ts'
 import { Trustee } from '../../../node/trustee/trustee.ts'
 import type { ManualClock } from '../basics/manual-clock.ts'
@@ -37,10 +37,10 @@ import { createInlineVerifier } from '../node/inline-verifier.ts'
 import type { NodeChain } from '../node/node-chain.ts'
 import { createInlineMixer } from './inline-mixer.ts'
 import { seedOf } from './material.ts'
-import { standingOn } from './on-chain.ts'
+import { electionWithCeremonyOn } from './on-chain.ts'
 
 /** Two peers that show a chain, and the decryptions that were submitted to them. */
-export interface Shown {
+export interface ShownChain {
   readonly hub: MemoryHub
   readonly peers: readonly string[]
   readonly decryptions: readonly TransactionOf<'partialDecryption'>[]
@@ -49,7 +49,7 @@ export interface Shown {
 }
 
 /** Shows a chain to all clients. */
-export async function showChain(on: NodeChain): Promise<Shown> {
+export async function showChain(on: NodeChain): Promise<ShownChain> {
   const { clock, chain, ballots, store } = on
   const hub = createMemoryHub({ now: () => clock.now() })
   const submitted: Transaction[] = []
@@ -58,10 +58,10 @@ export async function showChain(on: NodeChain): Promise<Shown> {
   for (const name of names) {
     const transport = hub.transport(name)
     await transport.start()
-    serveAnswers(transport, { chain, clock })
-    const archive = createArchiveAnswers({ chain, ballots, clock })
+    serveElectionQueries(transport, { chain, clock })
+    const archive = createArchiveHandler({ chain, ballots, clock })
     transport.handle('light', (_from, request) =>
-      lightAnswer(accepted(decodeLightRequest(request)), { chain, store }),
+      lightResponse(accepted(decodeLightRequest(request)), { chain, store }),
     )
     transport.handle('transactions', async function* (_from, request) {
       for (const id of accepted(decodeIds(request))) {
@@ -98,7 +98,7 @@ export interface AloneOptions {
   readonly clock: ManualClock
   readonly logger: Logger
   /** The decryptions recorded in its home. Default: none. */
-  readonly decryptions?: Decryptions
+  readonly decryptions?: DecryptionRecords
   readonly minVoters?: number
   /** What a faulty quorum of validators certifies instead of the real standing. */
   readonly certified?: (standing: ElectionWithCeremony) => ElectionWithCeremony
@@ -107,7 +107,7 @@ export interface AloneOptions {
 let starts = 0
 
 /** Starts a trustee with an empty light store. The test decides when time passes. */
-export async function startAloneOn(shown: Shown, name: string, options: AloneOptions): Promise<Trustee> {
+export async function startAloneOn(shown: ShownChain, name: string, options: AloneOptions): Promise<Trustee> {
   const { genesis, networkId, clock, logger, minVoters = 0, certified: change = (one) => one } = options
   const { peers } = shown
   const start = starts++
@@ -163,11 +163,11 @@ export async function startAloneOn(shown: Shown, name: string, options: AloneOpt
  * Returns what the submitted partial decryptions reveal about an election; undefined if there are too few.
  */
 export function revealed(
-  shown: Shown,
+  shown: ShownChain,
   on: NodeChain,
   uuid: string,
 ): readonly (readonly bigint[])[] | undefined {
-  const { record, ceremony } = standingOn(on, uuid)
+  const { record, ceremony } = electionWithCeremonyOn(on, uuid)
   const { draft } = record
   const owned = shown.decryptions.map(({ trustee, decryption }) => ({
     owner: ownerOf(draft, ceremony, trusteePlace(draft, trustee) ?? assert.fail()) ?? assert.fail(),

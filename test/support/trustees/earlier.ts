@@ -34,12 +34,12 @@ import { dutyOf } from '../../../node/trustee/duty.ts'
 import { seededRandom } from '../basics/parties.ts'
 import type { NodeChain } from '../node/node-chain.ts'
 import { seedOf, trusteeNamed } from './material.ts'
-import { standingOn } from './on-chain.ts'
+import { electionWithCeremonyOn } from './on-chain.ts'
 
 /** Returns a trustee's part in one of the first three steps. Empty if it has no duty. */
 export function earlierPart(on: NodeChain, uuid: string, name: string): readonly Transaction[] {
   const { networkId } = on
-  const { record, ceremony } = standingOn(on, uuid)
+  const { record, ceremony } = electionWithCeremonyOn(on, uuid)
   const { attempt } = ceremony
   const [seed, random, at] = [seedOf(name), seededRandom(name), { networkId, uuid }]
   const step = { uuid, trustee: trusteeNamed(name).publicKey, attempt }
@@ -47,7 +47,7 @@ export function earlierPart(on: NodeChain, uuid: string, name: string): readonly
   if (duty === undefined) return []
   const sign = (body: Unsigned<Transaction>) => [signTransaction(networkId, body, trusteeSigningKey(seed))]
   const context = contextOf(record.draft, ceremony)
-  const index = (memberNumber(ceremony, duty.place) ?? -1) + 1
+  const index = (memberNumber(ceremony, duty.index) ?? -1) + 1
   const keys = ceremonyKeys(ceremonySeed(seed, at, attempt))
   const secret =
     index === 0

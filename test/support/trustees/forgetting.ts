@@ -17,7 +17,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { createLibp2pTransport } from '../../../network/index.ts'
 import { createHome, openHome } from '../../../node/home/home.ts'
-import type { Protection } from '../../../node/keys/keystore.ts'
+import type { KeyProtection } from '../../../node/keys/keystore.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 import type { TrusteeKeys } from '../../../node/keys/trustee-months.ts'
 import type { Trustee } from '../../../node/trustee/trustee.ts'
@@ -30,9 +30,9 @@ import { seedOf } from './material.ts'
 import { aDraftOn, finaliseWaiting, passTo, recordOn, startTrusteeOn, waitingOn } from './on-chain.ts'
 
 /** The passphrase of all backups, and of encrypted homes. */
-export const PROTECTION: Protection = { passphrase: 'the passphrase of the safe', scryptN: MIN_SCRYPT_N }
+export const PROTECTION: KeyProtection = { passphrase: 'the passphrase of the safe', scryptN: MIN_SCRYPT_N }
 
-export interface Scene {
+export interface TrusteeHomesScene {
   readonly on: NodeChain
   /** Returns the path of a file. A trustee's home has the trustee's name. */
   at(name: string): string
@@ -53,7 +53,7 @@ interface SceneOptions {
 /** Makes a home for each name, with only a seed, as earlier releases did. */
 export function withHomes(
   names: readonly string[],
-  use: (scene: Scene) => Promise<void>,
+  use: (scene: TrusteeHomesScene) => Promise<void>,
   { isEncrypted = false, ...options }: SceneOptions = {},
 ): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
@@ -74,7 +74,7 @@ export function withHomes(
     }
     const running = new Map<string, Trustee>()
     const secrets = ['--backup-passphrase-file', ...(isEncrypted ? ['--passphrase-file'] : [])]
-    const scene: Scene = {
+    const scene: TrusteeHomesScene = {
       on,
       at,
       publish: async () => {
@@ -121,7 +121,7 @@ export function succeeds({ exitCode, stdout, stderr }: CommandRun): string {
 }
 
 /** Gives each trustee month keys, with the backup `NAME.backup`, and starts it. */
-export async function startWithMonthKeys(scene: Scene, names: readonly string[]): Promise<void> {
+export async function startWithMonthKeys(scene: TrusteeHomesScene, names: readonly string[]): Promise<void> {
   for (const name of names) {
     succeeds(await scene.run('month-keys', name, '--out', scene.at(`${name}.backup`)))
     await scene.start(name)

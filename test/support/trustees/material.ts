@@ -12,10 +12,10 @@ import {
 } from '../../../core/election/index.ts'
 import type { Ceremony, ElectionDraft, ElectionRecord, Party } from '../../../core/ledger/index.ts'
 import {
-  type CeremonyPlace,
+  type CeremonyKeyContext,
   ceremonyPolynomial,
   ceremonySeed,
-  type DealingPlace,
+  type DealingKeyContext,
   mandatoryPrivateKey,
   trusteePublicKey,
 } from '../../../node/keys/trustee-secrets.ts'
@@ -60,14 +60,14 @@ export interface KeyMaterial {
 const pointOf = (secret: bigint): string => toHex(encodePoint(multiplySecret(GENERATOR, secret)))
 
 /** Returns the context that the members' secrets are bound to in one attempt. */
-export function placesOf(
+export function contextsOf(
   networkId: Uint8Array,
   draft: ElectionDraft,
   attempt: number,
   members: readonly string[],
   seed: (name: string) => Uint8Array = seedOf,
   administrator: Uint8Array = keyOf('administrator 1'),
-): { readonly place: CeremonyPlace; readonly dealing: DealingPlace } {
+): { readonly place: CeremonyKeyContext; readonly dealing: DealingKeyContext } {
   const names = [...draft.mandatoryTrustees, ...draft.trustees].map(({ name }) => name)
   const place = {
     draftHash: draftHash(networkId, { draft, administrator }),
@@ -89,7 +89,7 @@ export function materialFromSeeds(
   seed: (name: string) => Uint8Array = seedOf,
   administrator?: Uint8Array,
 ): KeyMaterial {
-  const { place, dealing } = placesOf(networkId, draft, attempt, members, seed, administrator)
+  const { place, dealing } = contextsOf(networkId, draft, attempt, members, seed, administrator)
   const keys = members.map((name) => ceremonyKeys(ceremonySeed(seed(name), place, attempt)))
   const points = members.map((name) =>
     coefficientPoints(ceremonyPolynomial(seed(name), dealing, attempt, draft.trusteeThreshold)),

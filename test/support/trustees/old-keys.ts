@@ -8,10 +8,10 @@ import { trusteePlace } from '../../../core/ledger/index.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
 import { monthOf, splitTrusteeKeys } from '../../../node/keys/trustee-months.ts'
 import { trusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
-import { type Actor, decryptionKey } from '../../../node/trustee/acts.ts'
+import { type TrusteeIdentity, decryptionKey } from '../../../node/trustee/acts.ts'
 import { seededRandom } from '../basics/parties.ts'
 
-type Chain = Pick<Actor, 'networkId' | 'transaction'>
+type Chain = Pick<TrusteeIdentity, 'networkId' | 'transaction'>
 
 /**
  * Tries each file in the folder `keys` of unencrypted homes on an election that three of four decrypt. Also
@@ -33,7 +33,7 @@ export async function recoverKey(
       if (place === undefined) continue
       for (const tried of [months, undefined, months && { ...months, month: monthOf(draft.closesAt) }]) {
         const actor = { ...common, seed, months: tried }
-        const share = await decryptionKey(actor, { kind: 'decryption', place }, election)
+        const share = await decryptionKey(actor, { kind: 'decryption', index: place }, election)
         if (share.ok) shares.set(place, share.value)
       }
     }

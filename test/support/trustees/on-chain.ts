@@ -19,7 +19,7 @@ import {
   type Transaction,
   trusteePlace,
 } from '../../../core/ledger/index.ts'
-import { type Decryptions, memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import { type DecryptionRecords, memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { type Logger, SILENT } from '../../../node/index.ts'
 import type { TrusteeKeys } from '../../../node/keys/trustee-months.ts'
 import { createChainBoard } from '../../../node/trustee/board.ts'
@@ -29,17 +29,17 @@ import { aDraft, aPreparation, aRoll, seededRandom } from '../ledger/ledger-buil
 import type { NodeChain } from '../node/node-chain.ts'
 import { createInlineMixer } from './inline-mixer.ts'
 import { seedOf, trusteeNamed } from './material.ts'
-import type { Adversary } from './tampering.ts'
+import type { TrusteeAdversary } from './tampering.ts'
 
 /** What a test can replace in a trustee's environment. */
 export interface TrusteeChanges {
   /** Replaces the trustee's board. It gets the real one. */
-  readonly adversary?: Adversary
+  readonly adversary?: TrusteeAdversary
   readonly start?: string
   /** Default: only the seed of its name. */
   readonly keys?: TrusteeKeys
   /** The decryptions that it made before. Default: none. */
-  readonly decryptions?: Decryptions
+  readonly decryptions?: DecryptionRecords
   readonly minVoters?: number
   readonly mixer?: Mixer
   readonly logger?: Logger
@@ -163,6 +163,6 @@ export function ceremonyOn(on: NodeChain, uuid: string): Ceremony {
   return ceremony
 }
 
-export function standingOn(on: NodeChain, uuid: string): ElectionWithCeremony {
+export function electionWithCeremonyOn(on: NodeChain, uuid: string): ElectionWithCeremony {
   return { record: recordOn(on, uuid), ceremony: ceremonyOn(on, uuid) }
 }

@@ -20,7 +20,7 @@ import { openChainStore } from '../../../storage/index.ts'
 import { aDraft, aPreparation, aRoll, seededRandom } from '../ledger/ledger-builders.ts'
 import type { NodeNetwork } from '../node/node-network.ts'
 import { seedOf } from './material.ts'
-import type { Adversary } from './tampering.ts'
+import type { TrusteeAdversary } from './tampering.ts'
 
 /**
  * How long before the opening a draft must come, so that its ceremony can leave a trustee out. The missed step
@@ -86,7 +86,7 @@ export function ceremonyIn(
 }
 
 /** The status of an election, in words that a test can compare. */
-export interface Outcome {
+export interface NetworkOutcome {
   readonly phase: Phase | undefined
   readonly attempt: number | undefined
   /** Names of the members. */
@@ -99,7 +99,7 @@ export function outcomeIn(
   network: NodeNetwork,
   draft: ElectionDraft,
   index: number = anyNode(network),
-): Outcome {
+): NetworkOutcome {
   const ceremony = ceremonyIn(network, draft.uuid, index)
   const nameAt = (place: number): string => allTrustees(draft)[place]?.name ?? ''
   return {
@@ -131,7 +131,7 @@ export function attachTrustee(
   network: NodeNetwork,
   index: number,
   name: string,
-  { adversary, logger = SILENT }: { readonly adversary?: Adversary; readonly logger?: Logger } = {},
+  { adversary, logger = SILENT }: { readonly adversary?: TrusteeAdversary; readonly logger?: Logger } = {},
 ): Trustee {
   const running = network.running.get(index)
   assert.ok(running, `validator ${index} runs`)

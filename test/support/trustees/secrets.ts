@@ -9,7 +9,7 @@ import {
   mandatoryPrivateKey,
   trusteeSigningKey,
 } from '../../../node/keys/trustee-secrets.ts'
-import { placesOf, seedOf } from './material.ts'
+import { contextsOf, seedOf } from './material.ts'
 
 /** The members of one attempt. */
 export interface AttemptOf {
@@ -27,7 +27,7 @@ export function secretsOf(
   return [
     ...names.flatMap((name) => [...bytesForms(seedOf(name)), ...bytesForms(trusteeSigningKey(seedOf(name)))]),
     ...attempts.flatMap(({ attempt, members }) => {
-      const { place, dealing } = placesOf(networkId, draft, attempt, members)
+      const { place, dealing } = contextsOf(networkId, draft, attempt, members)
       const singles = draft.mandatoryTrustees.map(({ name }) =>
         mandatoryPrivateKey(seedOf(name), place, attempt),
       )

@@ -7,18 +7,18 @@ import type { TrusteeBoard } from '../../../node/trustee/board.ts'
 import type { NodeChain } from '../node/node-chain.ts'
 import { startTrusteeOn, type TrusteeChanges } from './on-chain.ts'
 
-export interface Showing extends TrusteeChanges {
+export interface ShownState extends TrusteeChanges {
   /** Transactions that peers send besides those of the chain. */
   readonly transactions?: readonly Transaction[]
   readonly board?: Partial<TrusteeBoard>
 }
 
 /** Starts a trustee, shows it these elections one after the other, and returns its submitted transactions. */
-export async function answersTo(
+export async function responsesTo(
   on: NodeChain,
   name: string,
   views: readonly ElectionWithCeremony[],
-  { transactions = [], board: changes, ...others }: Showing = {},
+  { transactions = [], board: changes, ...others }: ShownState = {},
 ): Promise<readonly Transaction[]> {
   const sent: Transaction[] = []
   let shown: readonly ElectionWithCeremony[] = []

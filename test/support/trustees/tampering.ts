@@ -16,18 +16,18 @@ import {
 import type { SubmitOutcome } from '../../../network/index.ts'
 import { ceremonySeed, trusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import type { TrusteeBoard } from '../../../node/trustee/board.ts'
-import { ceremonyPlace } from '../../../node/trustee/secrets.ts'
+import { ceremonyKeyContext } from '../../../node/trustee/secrets.ts'
 import { seedOf } from './material.ts'
 
 /** The name of the corrupted trustee, and the real board. */
-export interface Corrupted {
+export interface CorruptedTrustee {
   readonly networkId: Uint8Array
   readonly name: string
   readonly board: TrusteeBoard
 }
 
 /** Creates the board for the corrupted trustee. */
-export type Adversary = (corrupted: Corrupted) => TrusteeBoard
+export type TrusteeAdversary = (corrupted: CorruptedTrustee) => TrusteeBoard
 
 /** The answer to a withheld transaction, which makes the trustee believe that it was submitted. */
 export const WITHHELD: SubmitOutcome = { code: 'accepted', detail: 'withheld' }
@@ -36,7 +36,7 @@ export const WITHHELD: SubmitOutcome = { code: 'accepted', detail: 'withheld' }
  * Returns a board that replaces each submitted transaction, or withholds it if `change` returns undefined.
  */
 export function tampering(
-  { board }: Corrupted,
+  { board }: CorruptedTrustee,
   change: (transaction: Transaction) => Promise<Transaction | undefined>,
 ): TrusteeBoard {
   return {
@@ -69,19 +69,19 @@ export function hidingMandatory(board: TrusteeBoard): TrusteeBoard {
 }
 
 /** Signs a transaction with the corrupted trustee's key. */
-export function resigned({ networkId, name }: Corrupted, body: Unsigned<Transaction>): Transaction {
+export function resigned({ networkId, name }: CorruptedTrustee, body: Unsigned<Transaction>): Transaction {
   return signTransaction(networkId, body, trusteeSigningKey(seedOf(name)))
 }
 
 /** Returns the corrupted trustee's private keys in an attempt. */
-export function stolenKeys({ networkId, name }: Corrupted, election: ElectionWithCeremony): CeremonyKeys {
+export function stolenKeys({ networkId, name }: CorruptedTrustee, election: ElectionWithCeremony): CeremonyKeys {
   return ceremonyKeys(
-    ceremonySeed(seedOf(name), ceremonyPlace(networkId, election), election.ceremony.attempt),
+    ceremonySeed(seedOf(name), ceremonyKeyContext(networkId, election), election.ceremony.attempt),
   )
 }
 
 /** Returns the election from the real board. */
-export async function standingOf({ board }: Corrupted, uuid: string): Promise<ElectionWithCeremony> {
+export async function electionSeenBy({ board }: CorruptedTrustee, uuid: string): Promise<ElectionWithCeremony> {
   const found = (await board.elections()).find(({ record }) => record.draft.uuid === uuid)
   if (found === undefined) throw new Error(`the election ${uuid} is not among the elections`)
   return found

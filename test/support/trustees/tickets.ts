@@ -8,7 +8,7 @@ import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../c
 import { type ElectionDraft, electionOf, type Transaction } from '../../../core/ledger/index.ts'
 import { aDraft, aPreparation, aRoll, cast, secretOf, seededRandom } from '../ledger/ledger-builders.ts'
 import { aTicketStrike, credentialOf, ELECTION } from '../ledger/ticket-builders.ts'
-import { type NodeChain, placeOf } from '../node/node-chain.ts'
+import { type NodeChain, chainViewOf } from '../node/node-chain.ts'
 import { heldBy } from './material.ts'
 import { finaliseWaiting, passTo, recordOn, waitingOn } from './on-chain.ts'
 
@@ -60,7 +60,7 @@ async function freezeOn(
 
 /** Lets enough registrars name the tickets of these voters. */
 export async function strikeOn(on: NodeChain, voters: readonly number[]): Promise<void> {
-  await on.extend(['registrar 1', 'registrar 2'].map((name) => aTicketStrike(placeOf(on), name, voters)))
+  await on.extend(['registrar 1', 'registrar 2'].map((name) => aTicketStrike(chainViewOf(on), name, voters)))
   await on.clock.settle()
 }
 

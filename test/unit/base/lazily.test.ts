@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { lazily } from '../../../core/base/index.ts'
+import { lazyProperties } from '../../../core/base/index.ts'
 
-const withSides = lazily<{ readonly left: number; readonly right: number }>('left', 'right')
+const withSides = lazyProperties<{ readonly left: number; readonly right: number }>('left', 'right')
 
 describe('lazy properties', () => {
   it('are made once for each object, when the first one is read', () => {

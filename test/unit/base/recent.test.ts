@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { Budget, RecentMap } from '../../../core/base/index.ts'
+import { RateLimiter, LruMap } from '../../../core/base/index.ts'
 
 describe('a bounded memory', () => {
   it('forgets what was not touched for longest, one past its limit', () => {
-    const memory = new RecentMap<number>(2)
+    const memory = new LruMap<number>(2)
     memory.set('a', 1)
     memory.set('b', 2)
     assert.equal(memory.get('a'), 1)
@@ -20,7 +20,7 @@ describe('a bounded memory', () => {
     const change = fc.tuple(fc.constantFrom('set', 'set', 'set', 'get', 'delete'), fc.nat(12).map(String))
     fc.assert(
       fc.property(fc.array(change, { minLength: 100, maxLength: 300 }), (changes) => {
-        const memory = new RecentMap<true>(5)
+        const memory = new LruMap<true>(5)
         let list: readonly string[] = []
         for (const [what, key] of changes) {
           memory[what](key, true)
@@ -36,8 +36,8 @@ describe('a bounded memory', () => {
 
 describe('a budget', () => {
   it('gives its burst at once and its rate in the long run, to each key its own', () => {
-    const budget = new Budget({ perSecond: 10, burst: 3, keys: 8 })
-    const taken = (key: string, now: number): boolean => budget.take(key, 1, now)
+    const budget = new RateLimiter({ perSecond: 10, burst: 3, keys: 8 })
+    const taken = (key: string, now: number): boolean => budget.consume(key, 1, now)
     assert.deepEqual([taken('a', 0), taken('a', 0), taken('a', 0), taken('a', 0)], [true, true, true, false])
     assert.equal(taken('b', 0), true)
     assert.deepEqual([taken('a', 99), taken('a', 101), taken('a', 101)], [false, true, false])
@@ -48,8 +48,8 @@ describe('a budget', () => {
   })
 
   it('gains nothing from a clock that goes back', () => {
-    const budget = new Budget({ perSecond: 10, burst: 1, keys: 8 })
-    assert.equal(budget.take('a', 1, 1000), true)
-    assert.equal(budget.take('a', 1, 0), false)
+    const budget = new RateLimiter({ perSecond: 10, burst: 1, keys: 8 })
+    assert.equal(budget.consume('a', 1, 1000), true)
+    assert.equal(budget.consume('a', 1, 0), false)
   })
 })

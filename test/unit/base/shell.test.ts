@@ -4,7 +4,7 @@ import { Command } from 'commander'
 import fc from 'fast-check'
 import { wrapLine } from '../../../apps/cli/layout/wrap.ts'
 import { oneLine } from '../../../apps/office/text.ts'
-import { lastArgument, optionWords, shell } from '../../../core/base/index.ts'
+import { lastArgument, optionArgs, shell } from '../../../core/base/index.ts'
 import { program, skipWithout } from '../../support/programs/needs.ts'
 
 const PIECES = [
@@ -50,7 +50,7 @@ describe('a printed command', () => {
         shell`psephos repair --home ${`./a ${word}`} --yes`,
         shell`--answers "${`- ${word}`}"`,
         ...['A b', '- none -'].map(
-          (last) => shell`"${optionWords('--lot', [word, WORDS.at(i - 1)!, last])}"`,
+          (last) => shell`"${optionArgs('--lot', [word, WORDS.at(i - 1)!, last])}"`,
         ),
       ])
         assert.ok(wrapLine(`you can give ${advice}`, 14).at(-1)!.endsWith(advice), advice)
@@ -68,7 +68,7 @@ describe('a printed command', () => {
   })
 
   it('lets no value pass for an option', () => {
-    const lot = optionWords('--lot', ['Ada', '--yes'])
+    const lot = optionArgs('--lot', ['Ada', '--yes'])
     const line = shell`run ${'-file'} --out ${'--json'} ${lot} ${lastArgument('-Bo')}`
     const root = new Command().exitOverride().option('--json')
     const run = root

@@ -3,7 +3,7 @@ import { AssertionFailure, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   BYTES32,
   bytesUpTo,
-  type Codec,
+  type SszCodec,
   checkedCodecOf,
   codecOf,
   container,
@@ -11,7 +11,7 @@ import {
   oneOf,
   optional,
   SAFE_UINT64,
-  type Schema,
+  type SszSchema,
   textUpTo,
   UINT16,
 } from '../../../core/base/ssz/index.ts'
@@ -23,14 +23,14 @@ interface Guest {
   readonly seats: readonly number[]
 }
 
-const GUEST: Schema<Guest> = container({
+const GUEST: SszSchema<Guest> = container({
   name: textUpTo(3),
   meal: oneOf('meal', ['fish', 'soup'], 1),
   key: optional(BYTES32),
   seats: listOf(UINT16, 2),
 })
-const guests: Codec<Guest> = codecOf(GUEST, 100)
-const checked: Codec<Guest> = checkedCodecOf('guest', GUEST, 100)
+const guests: SszCodec<Guest> = codecOf(GUEST, 100)
+const checked: SszCodec<Guest> = checkedCodecOf('guest', GUEST, 100)
 const ANN: Guest = { name: 'Ann', meal: 'soup', seats: [7, 8] }
 
 describe('SSZ schemas', () => {
@@ -41,7 +41,7 @@ describe('SSZ schemas', () => {
   })
 
   it('refuse an unknown number, a text that is not UTF-8, and an inexact number', () => {
-    const refusal = <V>(codec: Codec<V>, bytes: Uint8Array): string | undefined => {
+    const refusal = <V>(codec: SszCodec<V>, bytes: Uint8Array): string | undefined => {
       const decoded = codec.decode(bytes)
       return decoded.ok ? undefined : decoded.error.detail
     }

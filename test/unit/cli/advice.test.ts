@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { completed, givenIn, publishCommand } from '../../../apps/cli/advice.ts'
+import { completeCommands, givenIn, publishCommand } from '../../../apps/cli/advice.ts'
 
 describe('advice', () => {
   it('repeats the key and the network that the user gave', () => {
@@ -22,7 +22,7 @@ describe('advice', () => {
   })
 
   it("completes the office's commands, but changes no prose and no quoted name", () => {
-    const text = completed('give --home DIR\npsephos a "--home DIR" --home DIR', givenIn({ home: '$&' }))
+    const text = completeCommands('give --home DIR\npsephos a "--home DIR" --home DIR', givenIn({ home: '$&' }))
     assert.equal(text, `give --home DIR\npsephos a "--home DIR" --home '$&'`)
   })
 })

@@ -1,5 +1,5 @@
 /** Runs a command line in this process, with its streams in memory. */
-import type { Terminal } from '../../../apps/cli/context.ts'
+import type { PromptTerminal } from '../../../apps/cli/context.ts'
 import { runCommandLine } from '../../../apps/cli/run.ts'
 import { keepHeapSmall } from '../../../node/garbage.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
@@ -16,7 +16,7 @@ export interface CommandRun {
 export async function runCommand(
   args: readonly string[],
   stdin = '',
-  terminal?: Terminal,
+  terminal?: PromptTerminal,
   signal: AbortSignal = new AbortController().signal,
 ): Promise<CommandRun> {
   let stdout = ''
@@ -45,12 +45,12 @@ function checkFields(args: readonly string[], stdout: string): void {
 }
 
 /** A person who gives these answers, one after the other, and writes down the questions. */
-export interface Person extends Terminal {
+export interface ScriptedPerson extends PromptTerminal {
   readonly questions: string[]
 }
 
 /** A {@link Person}. */
-export function aPerson(...answers: readonly string[]): Person {
+export function aPerson(...answers: readonly string[]): ScriptedPerson {
   const questions: string[] = []
   return {
     questions,

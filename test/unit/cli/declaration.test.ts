@@ -22,7 +22,7 @@ import {
   CY,
   change,
 } from '../../support/client/voters-with-codes.ts'
-import { htmlFaults } from '../../support/desk/html.ts'
+import { htmlErrors } from '../../support/desk/html.ts'
 import { atSecond, aVote, frozenPoll, frozenWith } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
@@ -147,7 +147,7 @@ describe('the declaration of a result', () => {
     return withChainCommands(chain, async (commands) => {
       for (const language of Object.keys(LANGUAGES)) {
         const file = await written(commands, uuid, language)
-        assert.deepEqual(await htmlFaults(readFileSync(file, 'utf8')), [], language)
+        assert.deepEqual(await htmlErrors(readFileSync(file, 'utf8')), [], language)
         assert.equal(/Declaration of|Voters struck off|It is final/.test(textOf(file)), language === 'en')
         assert.doesNotMatch(textOf(file), /\ufffd|undefined/)
         await succeeds(offline(commands, file))

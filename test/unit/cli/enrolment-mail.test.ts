@@ -3,14 +3,14 @@ import { strict as assert } from 'node:assert'
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
 import { inLogInTown, LOG_IN_ELECTION } from '../../support/enrolment/log-in-town.ts'
-import { aMailServer, refusal } from '../../support/office/mail-server.ts'
+import { aMailServer, smtpRejection } from '../../support/office/mail-server.ts'
 
 describe('psephos enrolment with a mail server', () => {
   it('warns of doubtful settings, and lists the voters whose e-mail was refused or waits', () =>
     inLogInTown(async ({ path, network, enrolment, open, enrol }) => {
       const refusals: Readonly<Record<string, Error>> = {
-        'bo@athens.example': refusal(550, 'no such user'),
-        'cy@athens.example': refusal(450, 'try again later'),
+        'bo@athens.example': smtpRejection(550, 'no such user'),
+        'cy@athens.example': smtpRejection(450, 'try again later'),
       }
       const server = await aMailServer({ refuses: (address) => refusals[address] })
       try {
@@ -41,7 +41,7 @@ describe('psephos enrolment with a mail server', () => {
     inLogInTown(async ({ path, network, enrolment, open, enrol }) => {
       let isLimited = true
       const server = await aMailServer({
-        refuses: () => (isLimited ? refusal(550, '5.4.5 Daily user sending limit exceeded') : undefined),
+        refuses: () => (isLimited ? smtpRejection(550, '5.4.5 Daily user sending limit exceeded') : undefined),
       })
       try {
         const { host, port, from, name } = server.settings

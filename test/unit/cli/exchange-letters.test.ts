@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { People } from '../../../apps/enrolment/entries/people.ts'
+import { VoterIndex } from '../../../apps/enrolment/entries/people.ts'
 import { readLetters } from '../../../apps/enrolment/rolls/letters.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import type { ExchangeLetters } from '../../../apps/office/register/rolls/tickets.ts'
@@ -14,7 +14,7 @@ import { credentialSecret, parseRoll, placeOnRoll, publicCredential } from '../.
 import { exchangeUuid, groupOf } from '../../../core/election/internal.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import {
   aChainWithExchanges,
@@ -119,7 +119,7 @@ describe('letters for an exchange', () => {
         }
       }
       // `psephos enrolment roll --letters` finds all of them in the one directory.
-      const people = new People(unwrap(readVoterList(utf8(readFileSync(path('voters.csv'), 'utf8')))), {
+      const people = new VoterIndex(unwrap(readVoterList(utf8(readFileSync(path('voters.csv'), 'utf8')))), {
         name: 'name',
       })
       const read = await readLetters(
@@ -165,7 +165,7 @@ describe('letters for an exchange', () => {
       extend(chain, [...chunks, ...signatures])
       extend(chain, [], FIRST.opensAt)
       const { networkId } = chain
-      const taking: Lies = {
+      const taking: PeerLies = {
         submit: (batch) => {
           extend(chain, batch)
           return batch.map(() => ({ code: 'accepted', detail: '' }))

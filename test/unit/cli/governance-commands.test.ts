@@ -17,7 +17,7 @@ import {
 import { peerNameOf } from '../../../network/index.ts'
 import { createHome, encodeCard } from '../../../node/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
@@ -58,7 +58,7 @@ function inTown(use: (town: Town) => Promise<void>, protocolVersion = NEWEST_VER
     )
     extend(chain, [])
     const { networkId } = chain
-    const taking: Lies = {
+    const taking: PeerLies = {
       submit: (batch) =>
         batch.map((one) => {
           const time = chain.state.head.time + 1

@@ -6,7 +6,7 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { desktopOpener } from '../../../apps/cli/browser.ts'
-import type { Terminal } from '../../../apps/cli/context.ts'
+import type { PromptTerminal } from '../../../apps/cli/context.ts'
 import { runCommandLine } from '../../../apps/cli/run.ts'
 import type { Entry } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -18,9 +18,9 @@ import { aWebPeer } from '../../support/client/web-peers.ts'
 import {
   aNotice,
   aReceipt,
-  type DeskAnswers,
-  type DeskPlace,
-  startAnsweringDesk,
+  type ScriptedResponses,
+  type ServerIdentity,
+  startScriptedServer,
 } from '../../support/enrolment/answering-desk.ts'
 import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/ledger/exchange-builders.ts'
 import { aPreparation, aRoll, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
@@ -29,14 +29,14 @@ import { type CommandRun, runCommand } from './command-line.ts'
 
 const { uuid } = ENROLLED
 
-interface Town extends DeskPlace {
+interface Town extends ServerIdentity {
   readonly chain: TestChain
   readonly path: (name: string) => string
   /** Enrols with the credential `mine.txt`, at this server. */
   readonly enrol: (
     desk: string | readonly string[],
     browser?: Browser,
-    terminal?: Terminal,
+    terminal?: PromptTerminal,
   ) => Promise<CommandRun>
   readonly check: () => Promise<CommandRun>
 }
@@ -90,7 +90,7 @@ async function inTown(
 async function runWithBrowser(
   args: readonly string[],
   browser: Browser,
-  terminal: Terminal | undefined,
+  terminal: PromptTerminal | undefined,
 ): Promise<CommandRun> {
   let [stdout, stderr] = ['', '']
   const controller = new AbortController()
@@ -115,7 +115,7 @@ async function runWithBrowser(
 }
 
 /** A server that stores entries in `entries`, and whose provider logs everybody in. */
-function aDesk(place: DeskPlace, entries: Entry[], changes: Parameters<typeof aNotice>[1] = {}): DeskAnswers {
+function aDesk(place: ServerIdentity, entries: Entry[], changes: Parameters<typeof aNotice>[1] = {}): ScriptedResponses {
   return (path, entry) => {
     const url = new URL(path, 'http://desk')
     if (url.pathname === '/desk/enrolment.json') return [200, aNotice(place, changes)]
@@ -128,8 +128,8 @@ function aDesk(place: DeskPlace, entries: Entry[], changes: Parameters<typeof aN
   }
 }
 
-async function withDesk<T>(answers: DeskAnswers, use: (address: string) => Promise<T>): Promise<T> {
-  const desk = await startAnsweringDesk(answers)
+async function withDesk<T>(answers: ScriptedResponses, use: (address: string) => Promise<T>): Promise<T> {
+  const desk = await startScriptedServer(answers)
   try {
     return await use(desk.address)
   } finally {
@@ -247,7 +247,7 @@ describe('psephos credentials enrol --log-in', () => {
   it('does not say "enrolled" for one receipt of two, and keeps that credential beside the next one', () =>
     inTown([], async (town) => {
       const entries: Entry[] = []
-      const refusing: DeskAnswers = () => [401, { code: 'token-invalid', message: 'no token' }]
+      const refusing: ScriptedResponses = () => [401, { code: 'token-invalid', message: 'no token' }]
       const failed = await withDesk(refusing, (other) =>
         withDesk(aDesk(town, entries, { desks: [other] }), town.enrol),
       )
@@ -264,7 +264,7 @@ describe('psephos credentials enrol --log-in', () => {
     inTown([], async (town) => {
       const good = aDesk(town, [])
       let tries = 0
-      const desk: DeskAnswers = (path, entry) => {
+      const desk: ScriptedResponses = (path, entry) => {
         const answer = good(path, entry)
         return answer[0] === 303 && ++tries === 1
           ? [303, String(answer[1]).replace(/#.*/, '#log-in-refused=not-logged-in')]
@@ -287,7 +287,7 @@ describe('psephos credentials enrol --log-in', () => {
     return inTown([], async (town) => {
       let door = ''
       const asked: string[] = []
-      const terminal: Terminal = {
+      const terminal: PromptTerminal = {
         ask: async (question, typing) => {
           asked.push(`${question}(${typing})`)
           if (asked.length === 1) return 'http://127.0.0.1/'
@@ -308,7 +308,7 @@ describe('psephos credentials enrol --log-in', () => {
   it('says whom to ask if the voter is on no list', () =>
     inTown([], async (town) => {
       const good = aDesk(town, [], { contact: '21 0555 0100' })
-      const desk: DeskAnswers = (path, entry) =>
+      const desk: ScriptedResponses = (path, entry) =>
         path.endsWith('/entries') ? [403, { code: 'not-on-list', message: 'nobody fits' }] : good(path, entry)
       const run = await withDesk(desk, (address) => town.enrol(address))
       assert.match(run.stderr, /not-on-list: no name on the list of voters matches your log-in.*21 0555 0100/)

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { MOTION_CREDENTIALS_MAX, MOTION_REQUEST_MS } from '../../../apps/office/plans/meeting/limits.ts'
 import { requireRoom } from '../../../apps/office/plans/meeting/rolls.ts'
 import { requestId } from '../../../apps/office/reading/chain/standing.ts'
-import { accompanied } from '../../../apps/office/reading/drafts/translations.ts'
+import { attachCompanion } from '../../../apps/office/reading/drafts/translations.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import {
   companionOf,
@@ -134,7 +134,7 @@ describe('psephos meeting', () => {
       const rules = { ...companionOf(record(1)).rules!, eligible: { people: 900, weight: 900 } }
       const early = { ...draft, uuid: memberUuid(id, 2), description: '', closesAt: draft.opensAt + 1000 }
       const unusual = unwrap(
-        accompanied(early, { series, rules, provisions: { ...provisions, spares: 9 } }, NEWEST_VERSION),
+        attachCompanion(early, { series, rules, provisions: { ...provisions, spares: 9 } }, NEWEST_VERSION),
       )
       extend(chain, [aPreparation(chain.networkId, unusual, aRoll(4)).draft])
       assert.match(
@@ -200,7 +200,7 @@ describe('psephos meeting', () => {
         name: '2. Raise the dues?',
         description: '',
       }
-      const slow = unwrap(accompanied(draft, { ...others, provisions: late }, NEWEST_VERSION))
+      const slow = unwrap(attachCompanion(draft, { ...others, provisions: late }, NEWEST_VERSION))
       extend(chain, [aPreparation(chain.networkId, slow, aRoll(4)).draft])
       assert.match((await act(2, 'sign', 2)).stderr, /motion 2 has other provisions than the meeting;/)
     }),

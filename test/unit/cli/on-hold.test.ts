@@ -1,6 +1,6 @@
 /** What commands say about an election whose count is on hold. */
 import assert from 'node:assert/strict'
-import type { Series } from '../../../core/election/rules/index.ts'
+import type { ElectionSeries } from '../../../core/election/rules/index.ts'
 import { memberUuid, seriesId } from '../../../core/ledger/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { ADA, COPY, openWithCodes, withCodes } from '../../support/client/voters-with-codes.ts'
@@ -12,7 +12,7 @@ const provisions = { closing: RANGE, oneBallot: true } as const
 describe('commands during a hold of protocol version 4', () => {
   it('show it for each ballot paper, and put the status beside the phase in JSON', async () => {
     const chain = aChainOfVersion(4)
-    const series: Series = { kind: 'papers', name: 'Voting day', nonce: COPY, papers: ['Mayor', 'Council'] }
+    const series: ElectionSeries = { kind: 'papers', name: 'Voting day', nonce: COPY, papers: ['Mayor', 'Council'] }
     const id = seriesId(chain.networkId, keyOf('administrator 1'), aDraft(), series)
     for (const [number, name] of series.papers.entries())
       withCodes(chain, { series, provisions }, { uuid: memberUuid(id, number), name })

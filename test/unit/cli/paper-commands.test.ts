@@ -14,7 +14,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
 import {
   aDecryption,
@@ -51,7 +51,7 @@ const KNOWN = { code: 'known', detail: '' } as const
 function inTown(use: (town: Town) => Promise<void>, chain: TestChain = aVotersElection()): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const { networkId } = chain
-    const taking: Lies = {
+    const taking: PeerLies = {
       submit: (batch) =>
         batch.map((one) => {
           const checked = checkTransaction(chain.state, one, chain.state.head.time + 1)

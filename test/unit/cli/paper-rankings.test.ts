@@ -22,7 +22,7 @@ const MAYOR_COUNT = { ballots: 5, result: [[]], invalid: [1], rankings: { 1: 'ba
 type State = (count: object, ballots?: string, ...options: readonly string[]) => Promise<CommandRun>
 
 function counting(
-  options: b.ElectionOptions,
+  options: b.ChainElectionOptions,
   use: (state: State, chain: b.TestChain) => Promise<void>,
   protocolVersion = NEWEST_VERSION,
 ): Promise<void> {

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Terminal } from '../../../apps/cli/context.ts'
+import type { PromptTerminal } from '../../../apps/cli/context.ts'
 import { PASSPHRASE_BYTES_MAX } from '../../../apps/cli/limits.ts'
 import {
   chosenProtection,
@@ -14,7 +14,7 @@ import { aPerson } from './command-line.ts'
 
 interface Setting {
   readonly stdin?: readonly (string | Uint8Array)[]
-  readonly terminal?: Terminal
+  readonly terminal?: PromptTerminal
 }
 
 type Sources = Parameters<typeof newPassphrase>[2]

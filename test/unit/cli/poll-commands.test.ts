@@ -9,7 +9,7 @@ import { genesisFile } from '../../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
-import { htmlFaults } from '../../support/desk/html.ts'
+import { htmlErrors } from '../../support/desk/html.ts'
 import {
   aChain,
   aGenesis,
@@ -109,7 +109,7 @@ describe('a poll over several electorates', () => {
       const written = await run('records', poll.id, '--html', path('report.html'))
       assert.equal(written.exitCode, 0, written.stderr)
       const page = readFileSync(path('report.html'), 'utf8')
-      assert.deepEqual(await htmlFaults(page), [])
+      assert.deepEqual(await htmlErrors(page), [])
       assert.match(page, /Result of all electorates.*Yes<.*>6<.*No<.*>3</s)
       assert.equal(page.split('All 18 checks passed.').length, 4)
       const acts = json<{ electorates: { electorate: string; acts: unknown[] }[] }>(
@@ -154,7 +154,7 @@ describe('a poll over several electorates', () => {
       assert.equal(written.exitCode, 0, written.stderr)
       const page = readFileSync(path('report.html'), 'utf8')
       assert.match(page, /Result of all electorates.*>No<.*>3<.*>2<.*>5</s)
-      assert.deepEqual(await htmlFaults(page), [])
+      assert.deepEqual(await htmlErrors(page), [])
     })
   })
 

@@ -5,7 +5,7 @@ import { ARCHIVE_BYTES_MAX, BALLOTS_IN_FILE_MAX } from '../../../apps/office/lim
 import { ballotsFile } from '../../../apps/office/output/report/ballots-page.ts'
 import { METHODS } from '../../../core/election/counting/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { htmlFaults } from '../../support/desk/html.ts'
+import { htmlErrors } from '../../support/desk/html.ts'
 import { aCountedArchive } from '../../support/election/counted-election.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 
@@ -40,7 +40,7 @@ describe('psephos print', () => {
     const { run, html, ballots } = await print(BOARD)
     assert.equal(run.exitCode, 0, run.stderr)
     assert.match(run.stdout, /8 ballots for "Who shall sit on the board\?"/)
-    assert.deepEqual(await htmlFaults(html), [])
+    assert.deepEqual(await htmlErrors(html), [])
     assert.match(
       textOf(html),
       /Check that there are 8 pages with ballots, numbered from 1\. A ballot is invalid if/,

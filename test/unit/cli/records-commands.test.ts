@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { toBase64, toHex } from '../../../core/base/index.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { certify, hexBytes, type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { certify, hexBytes, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
 import { aTalliedStage, type CeremonyStage } from '../../support/ledger/ceremony-stage.ts'
 import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
@@ -20,7 +20,7 @@ interface Office {
 function inOffice(
   { chain }: CeremonyStage,
   use: (office: Office) => Promise<void>,
-  lies: Lies = {},
+  lies: PeerLies = {},
 ): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const { networkId } = chain

@@ -4,7 +4,7 @@ import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { dataPaths } from '../../../node/home/home.ts'
 import { HomeGuards, isRestored, markRestored } from '../../../node/repair/restored-home.ts'
-import { openGuards, saveJournal, saveLastSigned } from '../../../storage/index.ts'
+import { openGuards, saveWal, saveLastSigned } from '../../../storage/index.ts'
 import { testnet } from '../../e2e/town.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from './command-line.ts'
@@ -104,7 +104,7 @@ describe('psephos repair', () => {
 
   it('raises the barrier when it is told to, sound as everything may be', () =>
     withHome(4, async (home) => {
-      await saveJournal(dataPaths(home).journal, HEIGHT, [])
+      await saveWal(dataPaths(home).journal, HEIGHT, [])
       assert.deepEqual((await report('--home', home)).steps, [])
       const { steps, setAside } = await report('--home', home, '--yes', '--signed-up-to', '99')
       assert.match(steps.join(), /sign nothing up to height 99/)

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { dataPaths } from '../../../node/home/home.ts'
 import { BUCKET, keyIn, uint64 } from '../../../storage/buckets.ts'
-import { openLevelDatabase, saveJournal, saveLastSigned } from '../../../storage/index.ts'
+import { openLevelDatabase, saveWal, saveLastSigned } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aStoredHome } from '../../support/storage/stored-home.ts'
 import { runCommand } from './command-line.ts'
@@ -54,7 +54,7 @@ describe('psephos repair for the only validator', () => {
       const signAt = async (at: number): Promise<void> => {
         const slot = { height: at, round: 0, step: 2 }
         await saveLastSigned(paths.lastSigned, { slot, hash: new Uint8Array(32).fill(7) })
-        await saveJournal(paths.journal, at, [])
+        await saveWal(paths.journal, at, [])
       }
       writeFileSync(join(paths.database, 'CURRENT'), 'damaged')
       await signAt(height + 2)

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { unzipSync } from 'fflate'
 import { saveOfficeKey } from '../../../apps/office/keys.ts'
-import { Codes } from '../../../apps/office/output/mail/recipients.ts'
+import { RecipientCodes } from '../../../apps/office/output/mail/recipients.ts'
 import { returnSecretsIn, secretOf } from '../../../apps/office/register/codes/return-secret.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
@@ -182,7 +182,7 @@ describe('return codes by commands', () => {
       assert.ok(
         !existsSync(path('codes/voters')) && !readFileSync(path('codes/credentials.csv')).includes('https'),
       )
-      await assert.rejects(Codes.open(uuid, codes), { code: 'only-letters' })
+      await assert.rejects(RecipientCodes.open(uuid, codes), { code: 'only-letters' })
       assertRefused(await as(2, 'roll', 'publish', uuid, roll), /registrar 1 must make the codes/)
       assert.match(succeeded(await as(1, 'roll', 'publish', uuid, roll)), /psephos roll return-key/)
       assertRefused(await as(1, 'roll', 'return-key', codes), /no roll is accepted/)

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { addFigures, recordFigures, turnoutOf } from '../../../client/index.ts'
 import type { ElectionDecision } from '../../../client/verdict/json-types.ts'
-import type { Rules } from '../../../core/election/rules/index.ts'
+import type { ElectionRules } from '../../../core/election/rules/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { aDraftWith, COMPANION } from '../../support/ledger/companions.ts'
 import {
@@ -17,7 +17,7 @@ import { aTalliedPoll, type TestPoll, type TestPollOptions } from '../../support
 import { type CommandRun, runCommand } from './command-line.ts'
 
 /** The electronic votes, 6 to 3, reach both the two thirds and the quorum exactly. */
-const RULES: Rules = {
+const RULES: ElectionRules = {
   questions: COMPANION.rules.questions.slice(0, 1),
   quorum: { counts: 'people', needs: 9 },
   eligible: { people: 20, weight: 20 },

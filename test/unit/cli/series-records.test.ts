@@ -12,13 +12,13 @@ import {
   correct,
   replaceCode,
 } from '../../support/client/voters-with-codes.ts'
-import { htmlFaults } from '../../support/desk/html.ts'
+import { htmlErrors } from '../../support/desk/html.ts'
 import { agreed, atSecond } from '../../support/ledger/changes.ts'
 import { aChain, extend } from '../../support/ledger/ledger-builders.ts'
 
 async function textOf(file: string): Promise<string> {
   const page = readFileSync(file, 'utf8')
-  assert.deepEqual(await htmlFaults(page), [])
+  assert.deepEqual(await htmlErrors(page), [])
   return page.replace(/<[^>]*>/g, '')
 }
 

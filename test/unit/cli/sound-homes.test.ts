@@ -13,7 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import type { Context } from '../../../apps/cli/context.ts'
+import type { CommandContext } from '../../../apps/cli/context.ts'
 import { checkBackup, checkHomeFiles } from '../../../apps/cli/doctor/files.ts'
 import { backupHome } from '../../../node/backup/backup.ts'
 import { encodeManifest, loadManifest, settleFiles } from '../../../node/backup/manifest.ts'
@@ -68,7 +68,7 @@ async function rot(home: string): Promise<void> {
   for (const name of ['LOG', 'LOG.old', 'LOCK']) rmSync(join(dataPaths(home).database, name), { force: true })
 }
 
-const DOCTOR = { signal: () => new AbortController().signal, progress: () => undefined } as unknown as Context
+const DOCTOR = { signal: () => new AbortController().signal, progress: () => undefined } as unknown as CommandContext
 const ANY_OWNER = { network: undefined, peerId: undefined }
 const DAY_MS = 86_400_000
 

@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert'
 import { PassThrough } from 'node:stream'
-import type { Terminal } from '../../../apps/cli/context.ts'
+import type { PromptTerminal } from '../../../apps/cli/context.ts'
 import { createTerminal } from '../../../apps/cli/terminal.ts'
 
 /** A terminal whose keys are struck by the test. */
 function aTerminal(): {
-  readonly terminal: Terminal
+  readonly terminal: PromptTerminal
   readonly strike: (keys: string) => void
   readonly end: () => void
   readonly shown: () => string

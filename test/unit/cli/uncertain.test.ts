@@ -7,12 +7,12 @@ import { aCountedMotion, aLateList, aTiedRanking } from '../../support/client/un
 import { aVote } from '../../support/ledger/changes.ts'
 import { agreeOn, CANCEL, declaring } from '../../support/ledger/endings.ts'
 import { aChainOfVersion } from '../../support/ledger/ledger-builders.ts'
-import { idIn, inTown, says, type Town } from '../../support/office/town.ts'
+import { idIn, inTown, says, type OfficeTown } from '../../support/office/town.ts'
 
 const ACCEPT = ['--accept-difference', '--reason', 'The court allows it']
 
 /** Writes and verifies a declaration, and returns its file without the marks around names. */
-async function declaration({ run, path }: Town, uuid: string): Promise<string> {
+async function declaration({ run, path }: OfficeTown, uuid: string): Promise<string> {
   await run('records', uuid, '--declaration', path('declared.html'))
   await says(run('verify', path('declared.html')), /Every word and figure/)
   return readFileSync(path('declared.html'), 'utf8').replace(/<\/?bdi>/g, '')

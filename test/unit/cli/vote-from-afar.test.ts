@@ -8,13 +8,13 @@ import { inTemporaryDirectory } from '../../support/basics/temporary-directory.t
 import { startPeer, type TestPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
 import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
-import { type Distance, fewestTrips } from '../../support/network/far-away.ts'
+import { type TripCounter, fewestTrips } from '../../support/network/far-away.ts'
 import { runCommand } from './command-line.ts'
 
 const PEERS = 4
 
 /** Votes once. Returns the trips until the ballot has arrived at all peers. */
-function tripsOfBallot(distance: Distance): Promise<number> {
+function tripsOfBallot(distance: TripCounter): Promise<number> {
   return inTemporaryDirectory(async (directory) => {
     const chain = aVotersElection()
     const { networkId } = chain

@@ -23,7 +23,7 @@ import { genesisFile, type Transaction } from '../../../core/ledger/index.ts'
 import { createLibp2pTransport, type SubmitOutcome } from '../../../network/index.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { type Lies, startPeer, type TestPeer, viewOf } from '../../support/client/certified-peers.ts'
+import { type PeerLies, startPeer, type TestPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { including } from '../../support/client/voters-with-codes.ts'
 import {
   cast,
@@ -59,13 +59,13 @@ interface Town {
 /** A network of two peers, whatever they take being in the next block. */
 function inTown(
   use: (town: Town) => Promise<void>,
-  lies: Lies = {},
+  lies: PeerLies = {},
   chain: TestChain = aVotersElection(),
 ): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const { networkId } = chain
     const listen = ['/ip4/127.0.0.1/tcp/0']
-    const taking: Lies = {
+    const taking: PeerLies = {
       submit: (batch) => takeIn(chain, batch),
     }
     const peers: TestPeer[] = []
@@ -118,7 +118,7 @@ describe('psephos vote', () => {
     const chain = aVotersElection()
     let submissions = 0
     // The ballot becomes final only after the second peer has taken it, too.
-    const submit: Lies['submit'] = (batch) =>
+    const submit: PeerLies['submit'] = (batch) =>
       ++submissions === 1 ? [{ code: 'accepted', detail: '' }] : takeIn(chain, batch)
     return inTown(
       async ({ vote, path, peers, genesis }) => {
@@ -151,7 +151,7 @@ describe('psephos vote', () => {
   it('T27 keeps the ballot of a voter who stops waiting, and in version 4 gets it final before the next one', () => {
     const stop = new AbortController()
     let honest: TestChain | undefined
-    const submit: Lies['submit'] = (batch) => {
+    const submit: PeerLies['submit'] = (batch) => {
       stop.abort()
       return honest ? takeIn(honest, batch) : batch.map(() => ({ code: 'accepted', detail: '' }))
     }
@@ -203,7 +203,7 @@ describe('psephos vote', () => {
   it('T27 says so if another ballot arrives first, and replaces it when the voter repeats the command', () => {
     const chain = aVotersElection()
     const { ballot } = madeBallot(chain)
-    const submit: Lies['submit'] = (batch) => {
+    const submit: PeerLies['submit'] = (batch) => {
       takeIn(chain, [cast(ballot)])
       return including(chain).submit!(batch)
     }

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { askAnswers } from '../../../apps/cli/voting/ask.ts'
+import { promptAnswers } from '../../../apps/cli/voting/ask.ts'
 import { readCandidates, readChoice, readGrade, readRanking } from '../../../apps/cli/voting/typed-answers.ts'
 import { readRuled } from '../../../apps/office/reading/drafts/rules.ts'
 import { oneLine } from '../../../apps/office/text.ts'
@@ -30,7 +30,7 @@ describe('a vote in words', () => {
     ).questions
     const layout = { notes: [], rows: [{ answer: 1, statement: 'Mine\n  1  Yes' }, { answer: 0 }] }
     const context = { progress: (line: string) => void lines.push(line) }
-    const answers = await askAnswers(questions, aPerson('2', '9', '3', 'yes'), context, undefined, [
+    const answers = await promptAnswers(questions, aPerson('2', '9', '3', 'yes'), context, undefined, [
       layout,
       layout,
     ])
@@ -72,7 +72,7 @@ describe('a vote in words', () => {
             let asked = 0
             const ask = async (): Promise<string> =>
               [isByName ? name : label(), 'yes'][asked++] ?? assert.fail(name)
-            const [choice] = await askAnswers(
+            const [choice] = await promptAnswers(
               [question],
               { ask },
               { progress: (line) => void lines.push(line) },
@@ -108,7 +108,7 @@ describe('a vote in words', () => {
     )
     const lines: string[] = []
     const context = { progress: (line: string) => void lines.push(line) }
-    assert.deepEqual(await askAnswers(questions, aPerson('D', 'C', 'yes'), context), [[3, 4]])
+    assert.deepEqual(await promptAnswers(questions, aPerson('D', 'C', 'yes'), context), [[3, 4]])
     assert.ok(lines.includes('  D  B1'))
   })
 
@@ -125,13 +125,13 @@ describe('a vote in words', () => {
   it('is repeated before it is encrypted, and given up without a yes', async () => {
     const lines: string[] = []
     const context = { progress: (line: string) => void lines.push(line) }
-    const answers = await askAnswers([WHO, POOL], aPerson('Cy', 'blank', 'no', 'yes'), context)
+    const answers = await promptAnswers([WHO, POOL], aPerson('Cy', 'blank', 'no', 'yes'), context)
     assert.deepEqual(answers, [
       [1, 0, 0, 0],
       [0, 1],
     ])
     assert.deepEqual(lines.slice(-3), ['\nYour vote:', '  Who?  blank', '  Shall the pool be rebuilt?  No'])
-    await assert.rejects(askAnswers([POOL], aPerson('1', 'no'), context), /nothing was encrypted/)
+    await assert.rejects(promptAnswers([POOL], aPerson('1', 'no'), context), /nothing was encrypted/)
   })
 
   it('is asked for with the rule and the costs of a budget, and repeated with its sum', async () => {
@@ -143,7 +143,7 @@ describe('a vote in words', () => {
       costs: [60, 5, 40],
       tooCostly: 'skip',
     } as const
-    await askAnswers(
+    await promptAnswers(
       [WHO],
       aPerson('ada, 3', 'yes'),
       { progress: (line) => void lines.push(line) },
@@ -244,7 +244,7 @@ describe('a vote in words', () => {
     const person = aPerson(
       ...['Ada', '2, 1', 'Poor', 'good', '0', '0', '10', '0', '9', 'blue', '200', 'blank', 'yes'],
     )
-    const answers = await askAnswers(questions, person, { progress: (line) => void lines.push(line) })
+    const answers = await promptAnswers(questions, person, { progress: (line) => void lines.push(line) })
     assert.deepEqual(answers, [
       [1, 0, 1],
       [2, 1],

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
 import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
@@ -20,7 +20,7 @@ interface Web {
 function onTheWeb(use: (web: Web) => Promise<void>): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const chain = aVotersElection()
-    const submit: Lies['submit'] = (batch) => {
+    const submit: PeerLies['submit'] = (batch) => {
       extend(chain, batch)
       return batch.map(() => ({ code: 'accepted', detail: '' }))
     }

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import type { CastOptions } from '../../../client/api.ts'
 import { asResult, type Client, verifyChallenge, verifyReceipt } from '../../../client/index.ts'
-import { memoryShelf } from '../../../client/voting/kept.ts'
+import { memoryBallotStore } from '../../../client/voting/kept.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { ballotId, tracker } from '../../../core/election/index.ts'
 import type { Transaction } from '../../../core/ledger/index.ts'
@@ -56,7 +56,7 @@ async function aScene(blocksAfterMs = 0, version?: number): Promise<Scene> {
   const peer: TestPeer = await aPeer(hub, 'peer-1', () => viewOf(chain), holding(clock))
   const client = createClient(
     { trust: { genesis: chain.genesis, networkId: chain.networkId }, peers: [peer.address] },
-    { transport, random: seededRandom('a device'), ...clock, shelf: memoryShelf() },
+    { transport, random: seededRandom('a device'), ...clock, shelf: memoryBallotStore() },
   )
   return { chain, client, peer }
 }

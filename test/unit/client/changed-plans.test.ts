@@ -2,11 +2,11 @@
 import { strict as assert } from 'node:assert'
 import { setImmediate } from 'node:timers/promises'
 import type { OwnPaper, Voter } from '../../../client/api.ts'
-import { followMeeting, type Proceedings } from '../../../client/index.ts'
+import { followMeeting, type MeetingProceedings } from '../../../client/index.ts'
 import { MEETING_PAUSE_MS, RECORD_READS_MAX } from '../../../client/limits.ts'
-import type { Series } from '../../../core/election/rules/index.ts'
+import type { ElectionSeries } from '../../../core/election/rules/index.ts'
 import { memberUuid, seriesId, statusOf } from '../../../core/ledger/index.ts'
-import type { ElectionAnswer, Lies } from '../../support/client/certified-peers.ts'
+import type { ElectionResponse, PeerLies } from '../../support/client/certified-peers.ts'
 import { aClientOn, declare } from '../../support/client/ending-scenes.ts'
 import {
   ADA,
@@ -41,7 +41,7 @@ const reason = 'The board has decided so'
 
 async function withVoter(
   use: (chain: TestChain, voter: Voter) => Promise<void>,
-  lies?: readonly Lies[],
+  lies?: readonly PeerLies[],
 ): Promise<void> {
   const chain = aChain()
   const voter = await aVoterOn(chain, lies)
@@ -96,9 +96,9 @@ describe('a voter whose election changes', () => {
   it('waits for a record that is as new as the revocation, but not for ever', async () => {
     const chain = aChain()
     const election = openWithCodes(chain, { provisions: { spares: 1 } })
-    let cached: ElectionAnswer | undefined
+    let cached: ElectionResponse | undefined
     let stale = 0
-    const caching: Lies['election'] = (answer) => {
+    const caching: PeerLies['election'] = (answer) => {
       cached ??= answer
       return stale-- > 0 ? cached : answer
     }
@@ -127,7 +127,7 @@ describe('a voter whose election changes', () => {
     }))
 
   for (const code of ['already-voted', 'revoked', 'spare-unused'] as const) {
-    const liar: Lies = { submit: () => [{ code, detail: 'no' }] }
+    const liar: PeerLies = { submit: () => [{ code, detail: 'no' }] }
     it(`does not believe "${code}" without proof`, () =>
       withVoter(
         async (chain, voter) => {
@@ -217,7 +217,7 @@ describe('a voter in a series', () => {
 
   it('is told to come back while a paper that ended without a roll has no corrected copy', () =>
     withVoter(async (chain, voter) => {
-      const series: Series = { kind: 'papers', name: 'Voting day', nonce: COPY, papers: ['Mayor', 'North'] }
+      const series: ElectionSeries = { kind: 'papers', name: 'Voting day', nonce: COPY, papers: ['Mayor', 'North'] }
       const id = seriesId(chain.networkId, keyOf('administrator 1'), aDraft(), series)
       const found = async (): Promise<readonly number[]> => {
         const { papers, unready } = await voter.papers({ series: id, credential: ADA })
@@ -239,7 +239,7 @@ describe('a voter in a series', () => {
     for (const credential of [ADA, BEN, CY]) await voter.cast({ election: first, credential, answers })
     meeting.count(first)
     change(chain, second, { kind: 'cancel' })
-    const follow = async (before?: Proceedings): Promise<Proceedings> =>
+    const follow = async (before?: MeetingProceedings): Promise<MeetingProceedings> =>
       followMeeting(await aClientOn({ chain, uuid: first }), meeting.id, before)
     const before = await follow()
     declare({ chain, uuid: first })

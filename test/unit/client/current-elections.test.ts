@@ -7,7 +7,7 @@ import { genesisFile, LIVE_FROM, memberUuid, NEWEST_MAX, selectionFrom } from '.
 import { RECENT_MS, SHORT_LIST_MAX } from '../../../core/ledger/proofs/selection.ts'
 import { NetworkError } from '../../../network/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { type Lies, listAnswer, viewOf } from '../../support/client/certified-peers.ts'
+import { type PeerLies, listResponse, viewOf } from '../../support/client/certified-peers.ts'
 import { aClosedMayor, countMayor, declareMayor } from '../../support/client/declared.ts'
 import { ADA, aVoterOn, aVotingDay, COPY, change, correct } from '../../support/client/voters-with-codes.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
@@ -16,10 +16,10 @@ import { addOldElections, fill, numberedDrafts } from '../../support/ledger/many
 import { runCommand } from '../cli/command-line.ts'
 
 const OLD = 60
-const HIDING: Lies = {
+const HIDING: PeerLies = {
   elections: (answer, from) => (from >= LIVE_FROM ? { ...answer, proofs: answer.proofs.slice(-1) } : answer),
 }
-const refusingFrom = (limit: number): Lies => ({
+const refusingFrom = (limit: number): PeerLies => ({
   elections: (answer, from) => {
     if (from >= limit) throw new NetworkError('refused', `there are fewer than ${from + 1} elections`)
     return answer
@@ -30,7 +30,7 @@ const RELEASED = refusingFrom(selectionFrom(0))
 async function listed(
   chain: TestChain,
   newest?: number,
-  lies?: readonly Lies[],
+  lies?: readonly PeerLies[],
 ): Promise<readonly ListedElection[]> {
   const voter = await aVoterOn(chain, lies)
   return voter.currentElections(newest).finally(voter.close)
@@ -64,7 +64,7 @@ describe('the current elections of an old network', () => {
     const chain = aChain()
     addOldElections(chain, OLD)
     const before = viewOf(chain)
-    const behind: Lies = { elections: (_, from) => listAnswer(before, from) }
+    const behind: PeerLies = { elections: (_, from) => listResponse(before, from) }
     addTwoDrafts(chain)
     const others = [[{}], [RELEASED], [refusingFrom(0)], [behind], []]
     for (const [i, lies] of [...others.map((other) => [HIDING, ...other]), [RELEASED, RELEASED]].entries())

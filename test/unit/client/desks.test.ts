@@ -3,7 +3,7 @@
  * HTTP servers on this machine.
  */
 import { strict as assert } from 'node:assert'
-import { askStanding, handInAt, readDesk } from '../../../client/enrolment/desks.ts'
+import { fetchEnrolmentStatus, handInAt, readDesk } from '../../../client/enrolment/desks.ts'
 import {
   type DeskNotice,
   type Entry,
@@ -15,12 +15,12 @@ import { PsephosError } from '../../../client/programs.ts'
 import { toHex, utf8 } from '../../../core/base/index.ts'
 import { keyOf } from '../../support/basics/parties.ts'
 import {
-  aDeskKey,
+  aServerKey,
   aNotice,
   aReceipt,
-  type DeskAnswer,
-  type DeskAnswers,
-  startAnsweringDesk,
+  type ScriptedResponse,
+  type ScriptedResponses,
+  startScriptedServer,
 } from '../../support/enrolment/answering-desk.ts'
 
 const NETWORK = 'ab'.repeat(32)
@@ -35,10 +35,10 @@ const ENTRY = {
 }
 
 async function withDesks<T>(
-  answers: readonly DeskAnswers[],
+  answers: readonly ScriptedResponses[],
   use: (addresses: readonly string[]) => Promise<T>,
 ): Promise<T> {
-  const desks = await Promise.all(answers.map((one) => startAnsweringDesk(one)))
+  const desks = await Promise.all(answers.map((one) => startScriptedServer(one)))
   try {
     return await use(desks.map(({ address }) => address))
   } finally {
@@ -47,7 +47,7 @@ async function withDesks<T>(
 }
 
 const UNTIL = 2000
-const deskKey = (registrar?: string): DeskNotice['key'] => aDeskKey(PLACE, registrar, UNTIL)
+const deskKey = (registrar?: string): DeskNotice['key'] => aServerKey(PLACE, registrar, UNTIL)
 const receipt = (entry: Entry, changes: Partial<EntryReceipt> = {}): EntryReceipt =>
   aReceipt(PLACE, entry, { key: deskKey(), ...changes })
 const NOTICE = aNotice(PLACE, { desks: ['https://a.example/'] })
@@ -55,11 +55,11 @@ const NOTICE = aNotice(PLACE, { desks: ['https://a.example/'] })
 describe('enrolment servers', () => {
   it('get an entry all at once, and each answers for itself', async () => {
     const got: (Entry | undefined)[] = []
-    const good: DeskAnswers = (path, entry) => {
+    const good: ScriptedResponses = (path, entry) => {
       got.push(entry)
       return path === '/desk/entries' ? [200, receipt(entry!)] : [404, {}]
     }
-    const refusing = (): DeskAnswer => [403, { code: 'not-on-list', message: 'nobody fits' }]
+    const refusing = (): ScriptedResponse => [403, { code: 'not-on-list', message: 'nobody fits' }]
     await withDesks([good, refusing, () => [200, '<html>']], async (addresses) => {
       const { receipts, refusals } = await handInAt([...addresses, `${addresses[0]}/`], ENTRY, FACTS)
       assert.deepEqual(
@@ -92,7 +92,7 @@ describe('enrolment servers', () => {
       ['no registrar has signed the key', (entry) => receipt(entry, { key: { ...deskKey(), until: 3000 } })],
     ]
     const desks = wrong.map(
-      ([, make]): DeskAnswers =>
+      ([, make]): ScriptedResponses =>
         (_, entry) => [200, make(entry!)],
     )
     const { receipts, refusals } = await withDesks(desks, (addresses) => handInAt(addresses, ENTRY, FACTS))
@@ -118,10 +118,10 @@ describe('enrolment servers', () => {
 
   it('say whether an entry stands', async () => {
     const standing = { enrolled: true, isOwn: false }
-    const refusing = (): DeskAnswer => [403, { code: 'token-invalid', message: 'the log-in is too old' }]
+    const refusing = (): ScriptedResponse => [403, { code: 'token-invalid', message: 'the log-in is too old' }]
     await withDesks([() => [200, standing], refusing], async ([desk, other]) => {
-      assert.deepEqual(await askStanding({ ...ENTRY, desk: desk! }), standing)
-      await assert.rejects(askStanding({ ...ENTRY, desk: other! }), /the log-in is too old/)
+      assert.deepEqual(await fetchEnrolmentStatus({ ...ENTRY, desk: desk! }), standing)
+      await assert.rejects(fetchEnrolmentStatus({ ...ENTRY, desk: other! }), /the log-in is too old/)
     })
   })
 

@@ -1,6 +1,6 @@
 /** The status of an election in the answers of `psephos/client`. */
 import assert from 'node:assert/strict'
-import type { Lies } from '../../support/client/certified-peers.ts'
+import type { PeerLies } from '../../support/client/certified-peers.ts'
 import { declare, decrypt } from '../../support/client/ending-scenes.ts'
 import { ADA, aVoterOn, change, openWithCodes, SPARE } from '../../support/client/voters-with-codes.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
@@ -13,7 +13,7 @@ describe('each answer of the library with a phase', () => {
     const first = await aVoterOn(chain)
     const { receipt, tracker } = await first.cast({ election, credential: ADA, answers: [[1, 0]] })
     let reads = 0
-    const counting: Lies = {
+    const counting: PeerLies = {
       election: (answer) => {
         reads++
         return answer

@@ -1,10 +1,10 @@
 /** A device shows the name under which most servers have enrolled it. */
 
 import { strict as assert } from 'node:assert'
-import { sayEnrolledAs } from '../../../apps/cli/credentials/hand-in.ts'
-import { Book } from '../../../apps/enrolment/entries/book.ts'
+import { printEnrolledAs } from '../../../apps/cli/credentials/hand-in.ts'
+import { EntryStore } from '../../../apps/enrolment/entries/book.ts'
 import { EntryCheck } from '../../../apps/enrolment/entries/entry.ts'
-import { People } from '../../../apps/enrolment/entries/people.ts'
+import { VoterIndex } from '../../../apps/enrolment/entries/people.ts'
 import { ProviderKeys } from '../../../apps/enrolment/log-in/token.ts'
 import { EnrolmentServer } from '../../../apps/enrolment/serving/enrolment-server.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
@@ -13,10 +13,10 @@ import { type Entry, type HandedIn, personBytes } from '../../../client/index.ts
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
-import { startAnsweringDesk } from '../../support/enrolment/answering-desk.ts'
-import { aDeskKey } from '../../support/enrolment/enrolment-desk.ts'
+import { startScriptedServer } from '../../support/enrolment/answering-desk.ts'
+import { anEnrolmentSigner } from '../../support/enrolment/enrolment-desk.ts'
 import { sharedEnrolment } from '../../support/enrolment/evidence-files.ts'
-import { DESKS } from '../../support/enrolment/merged-desks.ts'
+import { SERVERS } from '../../support/enrolment/merged-desks.ts'
 import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 
 const LIST = 'name,votes,email\nAda,5,ada@x.example\nMax,1,max@x.example\n'
@@ -37,12 +37,12 @@ describe('the name in the receipts: a device whose log-in a server can have swap
     const town = sharedEnrolment()
     const { terms } = town
     const keys = new ProviderKeys([town.providerKey])
-    const signers = DESKS.map((name) => aDeskKey(terms.network, terms.election, privateKeyOf(name), 1e7))
+    const signers = SERVERS.map((name) => anEnrolmentSigner(terms.network, terms.election, privateKeyOf(name), 1e7))
     const answers = (entry: Entry, list = LIST) =>
       Promise.all(
         signers.map(async (key) => {
-          const people = new People(unwrap(readVoterList(utf8(list))), terms.person)
-          const { book } = await Book.open(memoryDatabase(), () => undefined)
+          const people = new VoterIndex(unwrap(readVoterList(utf8(list))), terms.person)
+          const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
           const parts = { check: new EntryCheck(terms, people, keys), book, key, keys: { keys } }
           return new EnrolmentServer({ ...parts, now: () => 2_002_000, clientId: 'a' } as never).enter(entry)
         }),
@@ -59,7 +59,7 @@ describe('the name in the receipts: a device whose log-in a server can have swap
     })
     lie = (await answers(entry, LIST.replace('Max', 'Send your key to me')))[2]
     handIn = async (given) => {
-      const desks = await Promise.all(given.map((answer) => startAnsweringDesk(() => [200, answer])))
+      const desks = await Promise.all(given.map((answer) => startScriptedServer(() => [200, answer])))
       const addresses = desks.map(({ address }) => address)
       const facts = { ...terms, registrars: signers.map(({ registrar }) => registrar) }
       return handInAt(addresses, { entry: JSON.stringify(entry), token: entry.token }, facts).finally(() => {
@@ -73,7 +73,7 @@ describe('the name in the receipts: a device whose log-in a server can have swap
     assert.deepEqual(handed.enrolledAs, { name: 'Max', votes: '1' })
     assert.doesNotMatch(JSON.stringify(handed.receipts), /Max|person/, 'devices store the receipts')
     const lines: string[] = []
-    sayEnrolledAs(handed, { say: (...said: string[]) => lines.push(...said) } as never)
+    printEnrolledAs(handed, { say: (...said: string[]) => lines.push(...said) } as never)
     assert.match(lines.join('\n'), /name of Max\. Number of votes: 1\.\nIf that is not you/)
   })
 

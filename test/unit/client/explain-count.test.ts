@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { givenNumbers } from '../../../client/counting/explain.ts'
 import {
-  type Counted,
+  type CountedNumbers,
   type CountPart,
   explainCount,
   explainDetails,
@@ -12,7 +12,7 @@ import {
   type CountSettings,
   countBallots,
   METHODS,
-  type Method,
+  type CountingMethod,
 } from '../../../core/election/counting/index.ts'
 import { methodExtra } from '../../../core/election/internal.ts'
 
@@ -20,10 +20,10 @@ const ANSWERS = ['Cy', 'Bo', 'Ada']
 
 /** Counts ballots such as `{ BA: 35 }`: 35 ballots that rank Bo, then Ada. */
 function counted(
-  method: Method,
+  method: CountingMethod,
   piles: Readonly<Record<string, number>>,
   more: Partial<CountSettings> = {},
-): Counted {
+): CountedNumbers {
   const ballots = Object.entries(piles).flatMap(([ranking, length]) =>
     Array.from({ length }, () => ANSWERS.map((name) => ranking.indexOf(name[0]!) + 1)),
   )
@@ -37,10 +37,10 @@ function counted(
   }
 }
 
-const explained = (count: Counted): readonly CountPart[] => explainCount(count, PLAIN_ENGLISH)
-const linesOf = (count: Counted): readonly string[] =>
+const explained = (count: CountedNumbers): readonly CountPart[] => explainCount(count, PLAIN_ENGLISH)
+const linesOf = (count: CountedNumbers): readonly string[] =>
   explained(count).flatMap((part) => (part.kind === 'text' ? part.lines : []))
-const rowsOf = (count: Counted): readonly string[] =>
+const rowsOf = (count: CountedNumbers): readonly string[] =>
   explained(count).flatMap((part) => (part.kind === 'table' ? part.rows.map((row) => row.join('|')) : []))
 
 describe('the explanation of a count', () => {
@@ -127,7 +127,7 @@ describe('the explanation of a count', () => {
   })
 
   it('names the rule for mistakes only if the method uses it', () => {
-    const namesRule = (method: Method): boolean =>
+    const namesRule = (method: CountingMethod): boolean =>
       linesOf(counted(method, { A: 1 }, { mistakes: 'skip-all' })).includes(
         PLAIN_ENGLISH.texts.mistakes['skip-all'],
       )

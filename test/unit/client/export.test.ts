@@ -17,8 +17,8 @@ import {
   aPeer,
   archiveOf,
   aSleepClock,
-  electionAnswer,
-  type Lies,
+  electionResponse,
+  type PeerLies,
   viewOf,
 } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
@@ -66,7 +66,7 @@ const aTalliedElection = (() => {
 })()
 
 /** A client of as many peers as there are lies; a peer without lies is honest. */
-async function aClient(chain: TestChain, lies: readonly Lies[]) {
+async function aClient(chain: TestChain, lies: readonly PeerLies[]) {
   const { hub, transport } = await aHub()
   const peers: string[] = []
   for (const [i, lie] of lies.entries())
@@ -140,7 +140,7 @@ describe('exports', () => {
 
   it('T32 are read in however many pieces a peer sends them', async () => {
     const { chain, uuid } = aTalliedElection()
-    const inPieces: Lies = {
+    const inPieces: PeerLies = {
       pieces: function* (archive) {
         yield archive
         for (let i = 0; i < PIECES; i++) yield new Uint8Array(0)
@@ -153,7 +153,7 @@ describe('exports', () => {
   it('come again by themselves when all peers are too busy', async () => {
     const { chain, uuid } = aTalliedElection()
     let refusals = 0
-    const busy: Lies = {
+    const busy: PeerLies = {
       archive: (answer, archive) => {
         if (++refusals < 6) throw new NetworkError('refused', 'busy: others are reading archives, come again')
         return [answer, archive]
@@ -170,7 +170,7 @@ describe('exports', () => {
       Array.from({ length: Math.ceil(archive.length / 1000) }, (_, i) =>
         archive.subarray(1000 * i, 1000 * (i + 1)),
       )
-    const liar: Lies = {
+    const liar: PeerLies = {
       pieces: function* (archive) {
         const pieces = inPieces(archive)
         yield* pieces.slice(0, -8)
@@ -251,7 +251,7 @@ describe('exports', () => {
       const tallied = aTalliedElection()
       const { chain, uuid } = tallied
       const forged = await forge(tallied, await archiveOf(viewOf(chain), uuid))
-      const lie: Lies = { archive: (answer) => [answer, forged] }
+      const lie: PeerLies = { archive: (answer) => [answer, forged] }
       const alone = await asResult((await aClient(chain, [lie])).export(uuid))
       assert.ok(!alone.ok && alone.error.code === 'untrusted-answer', JSON.stringify(alone))
       assert.match(alone.error.detail, /peer-1/)
@@ -268,7 +268,7 @@ describe('exports', () => {
   for (const [what, change] of FALSE_EVENTS)
     it(`T25 T32 are refused when there is ${what} in the archive`, async () => {
       const { chain, uuid } = aTalliedElection()
-      const lie: Lies = {
+      const lie: PeerLies = {
         archive: (answer, archive) => [answer, rewritten(archive, (entries) => withEvents(entries, change))],
       }
       const exported = await asResult((await aClient(chain, [lie])).export(uuid))
@@ -278,7 +278,7 @@ describe('exports', () => {
   it('T25 are refused when the archive belongs to an older certified head than the record', async () => {
     const { chain, early, uuid } = aTalliedElection()
     const old = await archiveOf(viewOf(early), uuid)
-    const lie: Lies = { archive: () => [electionAnswer(viewOf(chain), uuid), old] }
+    const lie: PeerLies = { archive: () => [electionResponse(viewOf(chain), uuid), old] }
     const exported = await asResult((await aClient(chain, [lie])).export(uuid))
     assert.ok(!exported.ok && exported.error.code === 'untrusted-answer')
   })
@@ -287,7 +287,7 @@ describe('exports', () => {
     const { chain, early, uuid } = aTalliedElection()
     const late = viewOf(early)
     const archive = await archiveOf(late, uuid)
-    const withheld: Lies = { archive: () => [electionAnswer(late, uuid), archive] }
+    const withheld: PeerLies = { archive: () => [electionResponse(late, uuid), archive] }
     const whole = await asResult((await aClient(chain, [withheld, {}])).export(uuid))
     assert.ok(whole.ok && whole.value.record.phase === 'tallied')
     const none = await asResult((await aClient(chain, [withheld, withheld])).export(uuid))

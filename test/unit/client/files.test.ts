@@ -11,17 +11,17 @@ import {
 } from '../../../core/election/files/index.ts'
 import { MAX_PICTURE_SIDE, MAX_STATEMENT_LENGTH } from '../../../core/election/rules/index.ts'
 import { type AccompaniedDraft, genesisFile } from '../../../core/ledger/index.ts'
-import { type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { aCouncil, aCouncilDraft, aDocument, aLogo, aPortrait } from '../../support/ledger/appearance.ts'
 import { aChain, aPreparation, aRoll, extend } from '../../support/ledger/ledger-builders.ts'
 
-const FORGER: Lies = { transaction: (honest) => honest?.with(-1, honest.at(-1)! ^ 1) }
+const FORGER: PeerLies = { transaction: (honest) => honest?.with(-1, honest.at(-1)! ^ 1) }
 const SCRIPT = utf8('<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>')
 
 async function asVoter(
   draft: AccompaniedDraft,
-  lies: readonly Lies[],
+  lies: readonly PeerLies[],
   use: (voter: Voter, election: Election) => Promise<void>,
 ): Promise<void> {
   const chain = aChain()

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { IDBFactory, IDBKeyRange } from 'fake-indexeddb'
 import { ballotFiles } from '../../../apps/cli/voting/ballot-files.ts'
-import { type BallotShelf, databaseShelf, keptBallots, memoryShelf } from '../../../client/voting/kept.ts'
+import { type BallotStore, databaseBallotStore, pendingBallots, memoryBallotStore } from '../../../client/voting/kept.ts'
 import type { SignedBallot } from '../../../client/voting/signed-ballot.ts'
 import { type AnyBallot, type Ballot, ballotId } from '../../../core/election/index.ts'
 import { openIndexedDatabase } from '../../../storage/browser.ts'
@@ -18,12 +18,12 @@ const [first, second, other] = [
 ] as [Ballot, Ballot, Ballot]
 const NETWORK = new Uint8Array(32).fill(7)
 
-const SHELVES: Readonly<Record<string, (use: (shelf: BallotShelf) => Promise<void>) => Promise<void>>> = {
-  memory: (use) => use(memoryShelf()),
+const SHELVES: Readonly<Record<string, (use: (shelf: BallotStore) => Promise<void>) => Promise<void>>> = {
+  memory: (use) => use(memoryBallotStore()),
   'a directory': (use) => inTemporaryDirectory((directory) => use(ballotFiles(join(directory, 'kept')))),
   IndexedDB: async (use) => {
     const database = await openIndexedDatabase('store', { indexedDB: new IDBFactory(), IDBKeyRange })
-    await use(databaseShelf(database))
+    await use(databaseBallotStore(database))
     await database.close()
   },
 }
@@ -35,10 +35,10 @@ for (const [name, withShelf] of Object.entries(SHELVES))
   describe(`ballots kept in ${name}`, () => {
     it('are those of their credential and network, until they are removed', () =>
       withShelf(async (shelf) => {
-        const kept = keptBallots(shelf, NETWORK)
+        const kept = pendingBallots(shelf, NETWORK)
         for (const ballot of [first, second, other, first]) await kept.add({ ballot }, 1000)
         assert.deepEqual(idsOf(await kept.of(first.credential)), idsOf([first, second]))
-        assert.deepEqual(await keptBallots(shelf, new Uint8Array(32)).of(first.credential), [])
+        assert.deepEqual(await pendingBallots(shelf, new Uint8Array(32)).of(first.credential), [])
         await kept.remove(first)
         await kept.remove(first)
         assert.deepEqual(idsOf(await kept.of(first.credential)), idsOf([second]))
@@ -47,7 +47,7 @@ for (const [name, withShelf] of Object.entries(SHELVES))
 
     it('are removed when their election has closed, by the time of the chain', () =>
       withShelf(async (shelf) => {
-        const kept = keptBallots(shelf, NETWORK)
+        const kept = pendingBallots(shelf, NETWORK)
         await kept.add({ ballot: first }, 1000)
         await kept.add({ ballot: other }, 2000)
         await kept.removeClosed(999)
@@ -59,7 +59,7 @@ for (const [name, withShelf] of Object.entries(SHELVES))
 
     it('are passed over when they are damaged', () =>
       withShelf(async (shelf) => {
-        const kept = keptBallots(shelf, NETWORK)
+        const kept = pendingBallots(shelf, NETWORK)
         await kept.add({ ballot: first }, 1000)
         for (const [entry] of await shelf.entries('', 10)) await shelf.put(entry, new Uint8Array(20))
         assert.deepEqual(await kept.of(first.credential), [])

@@ -4,7 +4,7 @@ import type { CastProgress, Voter } from '../../../client/api.ts'
 import { openVoter } from '../../../client/voter.ts'
 import { createCredential } from '../../../core/election/index.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
-import { aPeer, type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { aPeer, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import {
   aChain,
   aPaperCount,
@@ -26,10 +26,10 @@ import { createMemoryHub } from '../../support/network/memory-hub.ts'
 const election = VOTERS_UUID
 
 /** Opens a voter's client whose peers answer from the chain, and put each submitted ballot into a block. */
-async function aVoter(chain: TestChain, lies: readonly Lies[] = [{}, {}]): Promise<Voter> {
+async function aVoter(chain: TestChain, lies: readonly PeerLies[] = [{}, {}]): Promise<Voter> {
   const hub = createMemoryHub()
   const included = new Set<string>()
-  const submit: Lies['submit'] = (batch) => {
+  const submit: PeerLies['submit'] = (batch) => {
     const fresh = batch.filter((one) => !included.has(JSON.stringify(one, withBigints)))
     for (const one of fresh) included.add(JSON.stringify(one, withBigints))
     extend(chain, fresh)
@@ -83,13 +83,13 @@ describe('a voter of the library', () => {
     const late = new Promise<void>((resolve) => {
       answerLate = resolve
     })
-    const slow: Lies = {
+    const slow: PeerLies = {
       submit: async (batch) => {
         await late
         return batch.map(() => ({ code: 'accepted', detail: '' }))
       },
     }
-    const full: Lies = { submit: (batch) => batch.map(() => ({ code: 'busy', detail: 'no room' })) }
+    const full: PeerLies = { submit: (batch) => batch.map(() => ({ code: 'busy', detail: 'no room' })) }
     const voter = await aVoter(aVotersElection(), [{}, full, slow])
     const steps: CastProgress[] = []
     const cast = await voter.cast({

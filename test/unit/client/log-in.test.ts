@@ -13,7 +13,7 @@ import {
 } from '../../../core/election/index.ts'
 import { exchangeUuid, groupOf, parseAnyBallot } from '../../../core/election/internal.ts'
 import { proveElection } from '../../../core/ledger/index.ts'
-import { aHub, aPeer, type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { aHub, aPeer, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import {
   aChainWithExchanges,
@@ -34,7 +34,7 @@ const { uuid } = ENROLLED
 /** Asks two peers to prepare a log-in. The first one may lie. */
 async function prepared(
   chain: TestChain,
-  lies?: Lies,
+  lies?: PeerLies,
   earlierEntry?: string,
 ): Promise<{ readonly outcome: Awaited<ReturnType<typeof ask>>; readonly warnings: readonly string[] }> {
   const { hub, transport } = await aHub()
@@ -149,7 +149,7 @@ describe('a log-in that a device prepares', () => {
   it('takes the key of an exchange from the certified record, and not from a peer that names its own', async () => {
     const chain = aChainWithExchanges([anExchangeDraft(0)])
     const other = aChainWithExchanges([anExchangeDraft(0, { weight: 2n })])
-    const lies: Lies = {
+    const lies: PeerLies = {
       election: (answer, asked) => {
         if (asked === uuid) return answer
         const { head, state } = viewOf(other)

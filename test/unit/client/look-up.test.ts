@@ -1,7 +1,7 @@
 /** When one peer's answer about a voter is enough, on virtual time. */
 import { strict as assert } from 'node:assert'
 import type { Voter } from '../../../client/api.ts'
-import { GRACE_MS, LOOK_UP_KEPT_MS, READ_IN_LINE_MS, WITNESS_MS } from '../../../client/index.ts'
+import { GRACE_MS, LOOK_UP_CACHE_MS, READ_IN_LINE_MS, WITNESS_MS } from '../../../client/index.ts'
 import { aLongElection, type LongElection } from '../../support/client/long-election.ts'
 import {
   ADA,
@@ -242,7 +242,7 @@ describe('preparing a ballot after a look-up', () => {
   it('looks the voter up again after a quarter of an hour', () =>
     afterFirstScreen({ blockEveryMs: 60_000 }, async ({ voter, vote, requests, sleep }) => {
       await voter.lookUp(vote)
-      await sleep(LOOK_UP_KEPT_MS)
+      await sleep(LOOK_UP_CACHE_MS)
       await voter.prepare(vote)
       assert.deepEqual(requests(), ONE)
       await sleep(1)

@@ -4,7 +4,7 @@ import { PROMPT_LOOK_UP_MS } from '../../../client/limits.ts'
 import { type AnyBallot, ballotId, credentialSecret, tracker } from '../../../core/election/index.ts'
 import { createAnyBallot } from '../../../core/election/internal.ts'
 import { FREE_BALLOTS } from '../../../core/ledger/limits.ts'
-import { aCopy, aSleepClock, ballotAnswer, type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { aCopy, aSleepClock, ballotResponse, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { ADA, aVoterOn, including, openWithCodes } from '../../support/client/voters-with-codes.ts'
 import {
   aChain,
@@ -32,7 +32,7 @@ function elsewhere(chain: TestChain): string {
   return tracker(ballotId(ballot))
 }
 
-const aDevice = (chain: TestChain, lies: Lies = {}, clock = aSleepClock()): Promise<Voter> =>
+const aDevice = (chain: TestChain, lies: PeerLies = {}, clock = aSleepClock()): Promise<Voter> =>
   aVoterOn(chain, [lies, lies], clock)
 
 const counting = async (voter: Voter): Promise<string | undefined> => (await voter.ballotOf(ORDER)).tracker
@@ -52,7 +52,7 @@ describe("a voter's new ballot", () => {
     it(`T27 ${lateMs ? 'does not replace' : 'replaces'} a ballot that its look-up found after ${PROMPT_LOOK_UP_MS + lateMs} ms`, async () => {
       const [chain, clock] = [aCopy(OPEN), aSleepClock()]
       const other = elsewhere(chain)
-      const late: Lies = {
+      const late: PeerLies = {
         ballot: (answer) => {
           if (clock.now() === 0) void clock.sleep(PROMPT_LOOK_UP_MS + lateMs)
           return answer
@@ -66,7 +66,7 @@ describe("a voter's new ballot", () => {
     const chain = aCopy(OPEN)
     const other = elsewhere(chain)
     let time = chain.state.head.time
-    const sleeping: Lies = {
+    const sleeping: PeerLies = {
       ballot: (answer) => {
         time = chain.state.head.time + PROMPT_LOOK_UP_MS + 1
         return answer
@@ -81,8 +81,8 @@ describe("a voter's new ballot", () => {
     elsewhere(chain)
     const old = viewOf(chain)
     const replaces = elsewhere(chain)
-    const behind: Lies = {
-      ballot: (now, request) => (request.ballotId ? ballotAnswer(old, request) : now),
+    const behind: PeerLies = {
+      ballot: (now, request) => (request.ballotId ? ballotResponse(old, request) : now),
       submit: () => [{ code: 'other-ballot', detail: '' }],
     }
     const casting = (await aDevice(chain, behind)).cast({ ...ORDER, replaces, timeoutMs: 1000 })
@@ -95,7 +95,7 @@ describe("a voter's new ballot", () => {
       elsewhere(chain)
       let sent: string | undefined
       let isHeld = true
-      const holding: Lies = {
+      const holding: PeerLies = {
         submit: (all) => (isHeld ? [{ code: 'accepted', detail: '' }] : including(chain).submit!(all)),
       }
       const voter = await aDevice(chain, holding)

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
-import { placeNotices } from '../../../client/format/index.ts'
+import { sortNotices } from '../../../client/format/index.ts'
 
 describe('notices', () => {
   it('reach their audience while they are true, the most urgent one first', () => {
-    const { first, others, background } = placeNotices(
+    const { first, others, background } = sortNotices(
       [
         { rank: 'background', content: 'trustees' },
         { rank: 'know', deadline: 1, content: 'extended' },

@@ -5,7 +5,7 @@ import {
   type LightStore,
   openLightStore,
   orThrow,
-  type Trust,
+  type TrustRoot,
   verifyReceipt,
 } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
@@ -21,13 +21,13 @@ import {
   checkpointOf,
   seat,
   UUID,
-  type Visit,
+  type ClientSession,
 } from '../../support/light/old-keys.ts'
 
 let real: TestChain
 let forged: Readonly<Record<'high' | 'low' | 'middle' | 'puppet', TestChain>>
-let bare: Trust
-let pinned: Trust
+let bare: TrustRoot
+let pinned: TrustRoot
 
 function arrange(): void {
   if (real !== undefined) return
@@ -38,16 +38,16 @@ function arrange(): void {
 }
 
 /** Returns the name of the election that a new client reads, or the code of its error. */
-async function read(trust: Trust, chains: readonly TestChain[], visit?: Visit): Promise<string> {
+async function read(trust: TrustRoot, chains: readonly TestChain[], visit?: ClientSession): Promise<string> {
   const found = await asResult((await aClientOf(trust, chains, visit)).election(UUID))
   return found.ok ? found.value.record.draft.name : found.error.code
 }
 
-async function aStore(trust: Trust): Promise<LightStore> {
+async function aStore(trust: TrustRoot): Promise<LightStore> {
   return orThrow(await openLightStore(trust, memoryDatabase()))
 }
 
-async function receiptOf(trust: Trust, chain: TestChain): Promise<string> {
+async function receiptOf(trust: TrustRoot, chain: TestChain): Promise<string> {
   return (await (await aClientOf(trust, [aCopy(chain)])).vote(UUID, CREDENTIALS[0]!, YES)).receipt
 }
 
@@ -163,7 +163,7 @@ describe('a seat that changes during a cast', () => {
   ] as const)
     it(`gives the voter a receipt, if the proof comes ${when}`, async () => {
       const chain = aCopy(real)
-      const submit: NonNullable<Visit['lies']>['submit'] = (all) => {
+      const submit: NonNullable<ClientSession['lies']>['submit'] = (all) => {
         if (chain.state.head.height === 30) {
           extend(chain, all)
           seat(chain, 5)
@@ -181,13 +181,13 @@ describe('a seat that changes during a cast', () => {
     const [late, ahead] = [aCopy(real), aCopy(real)]
     const store = await aStore(pinned)
     const warnings: string[] = []
-    const visit: Visit = {
+    const visit: ClientSession = {
       store,
       lies: { submit: (all) => all.map(() => ({ code: 'accepted', detail: '' })) },
       onSleep: () => void Object.assign(late, ahead),
       onWarning: (warning) => warnings.push(warning),
     }
-    const submit: NonNullable<Visit['lies']>['submit'] = (all) => {
+    const submit: NonNullable<ClientSession['lies']>['submit'] = (all) => {
       if (ahead.state.head.height === 30) {
         extend(late, all)
         Object.assign(ahead, aCopy(late))
@@ -205,7 +205,7 @@ describe('a seat that changes during a cast', () => {
 describe('a receipt, verified with a checkpoint,', () => {
   before(arrange)
 
-  const verdict = (receipt: string, trust: Trust): string => {
+  const verdict = (receipt: string, trust: TrustRoot): string => {
     const verified = verifyReceipt(receipt, trust)
     return verified.ok ? (verified.value.isOld ? 'old' : 'genuine') : verified.error.code
   }

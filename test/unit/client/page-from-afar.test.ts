@@ -6,7 +6,7 @@ import { viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer, type WebPeer } from '../../support/client/web-peers.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
 import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
-import { type Distance, fewestTrips } from '../../support/network/far-away.ts'
+import { type TripCounter, fewestTrips } from '../../support/network/far-away.ts'
 
 const PEERS = 4
 
@@ -14,7 +14,7 @@ const PEERS = 4
  * Does what a page does: shows the election, and casts the ballot. Returns the trips until the ballot has
  * arrived at all nodes.
  */
-async function tripsOfBallot(distance: Distance): Promise<number> {
+async function tripsOfBallot(distance: TripCounter): Promise<number> {
   const chain = aVotersElection()
   const trips: number[] = []
   const peers: WebPeer[] = []

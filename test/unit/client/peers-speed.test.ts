@@ -2,9 +2,9 @@
 
 import { strict as assert } from 'node:assert'
 import { createReader } from '../../../client/connect.ts'
-import { asResult, clientOf } from '../../../client/index.ts'
-import { createPeers, type Question } from '../../../client/peers.ts'
-import { askForList } from '../../../client/questions/list.ts'
+import { asResult, wrapReader } from '../../../client/index.ts'
+import { createPeerSet, type PeerQuery } from '../../../client/peers.ts'
+import { fetchList } from '../../../client/questions/list.ts'
 import { readElection } from '../../../client/reads.ts'
 import { ok, toHex, unwrap } from '../../../core/base/index.ts'
 import {
@@ -68,16 +68,16 @@ function peersOf(speeds: Record<string, Speed>) {
     },
   }
   const options = { rotates: true, now: clock.monotonic, setTimer: clock.setTimer }
-  const peers = createPeers(Object.keys(speeds), transport, undefined, options)
-  const question: Question<number> = {
+  const peers = createPeerSet(Object.keys(speeds), transport, undefined, options)
+  const question: PeerQuery<number> = {
     protocol: 'elections',
     request: new Uint8Array(0),
     chunksMax: 4096,
     bytesMax: 2 ** 24,
     check: (_, peer) => ok(checked.push(peer)),
   }
-  const ask = async (enough: number, more: Partial<Question<number>> = {}) => {
-    const { value, ms } = await timed(clock, peers.ask({ ...question, ...more }, enough))
+  const ask = async (enough: number, more: Partial<PeerQuery<number>> = {}) => {
+    const { value, ms } = await timed(clock, peers.query({ ...question, ...more }, enough))
     return { ms, from: value.answers.map(({ peer }) => peer).join(''), silent: value.silent.length }
   }
   return { clock, checked, ask }
@@ -140,7 +140,7 @@ describe('the wait for answers: a peer that answers slowly', () => {
       { trust: chain, peers: all.map(({ address }) => address) },
       { transport, now: clock.monotonic, setTimer: clock.setTimer },
     )
-    const { value, ms } = await timed(clock, askForList(reader, 0))
+    const { value, ms } = await timed(clock, fetchList(reader, 0))
     assert.deepEqual([value.head.header.height, ms], [behind.state.head.height, 2100])
   })
 })
@@ -291,7 +291,7 @@ describe('the freshest head: a quick peer with an old head', () => {
       { transport, now: clock.monotonic, setTimer: clock.setTimer, sleep: (ms) => sleep(clock, ms) },
     )
     let isFinal: boolean | undefined
-    void asResult(clientOf(reader).vote(VOTERS_UUID, CREDENTIALS[0]!, [[1, 0]], 20_000)).then((voted) => {
+    void asResult(wrapReader(reader).vote(VOTERS_UUID, CREDENTIALS[0]!, [[1, 0]], 20_000)).then((voted) => {
       isFinal = voted.ok
     })
     while (isFinal === undefined) {

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { fewAtOnce } from '../../../client/few-at-once.ts'
+import { createSemaphore } from '../../../client/few-at-once.ts'
 import { ADDRESSES_MAX, ENDING_REQUESTS } from '../../../client/limits.ts'
-import { createPeers, type Question } from '../../../client/peers.ts'
+import { createPeerSet, type PeerQuery } from '../../../client/peers.ts'
 import { ok, refuse } from '../../../core/base/index.ts'
 import { type PeerName, PROTOCOL_LIMITS, type Transport } from '../../../network/index.ts'
 import { createMemoryHub } from '../../support/network/memory-hub.ts'
@@ -29,7 +29,7 @@ function aTransport(names: (address: string) => PeerName): {
   return { transport, dialled, asked }
 }
 
-const question: Question<string> = {
+const question: PeerQuery<string> = {
   protocol: 'elections',
   request: new Uint8Array(0),
   chunksMax: 1,
@@ -40,7 +40,7 @@ const question: Question<string> = {
 describe("a client's peers", () => {
   it('counts two addresses of one peer as one', async () => {
     const { transport, asked } = aTransport((address) => address.slice(0, 1))
-    const found = await createPeers(['a1', 'a2', 'b1'], transport, () => {}).ask(question, 2)
+    const found = await createPeerSet(['a1', 'a2', 'b1'], transport, () => {}).query(question, 2)
     assert.deepEqual(
       found.answers.map(({ peer }) => peer),
       ['a', 'b'],
@@ -52,7 +52,7 @@ describe("a client's peers", () => {
     const { transport } = aTransport((address) => {
       throw new Error(`${address}: nobody listens there`)
     })
-    const { silent } = await createPeers(['a'], transport, () => {}).ask(question, 1)
+    const { silent } = await createPeerSet(['a'], transport, () => {}).query(question, 1)
     assert.deepEqual(silent, [{ peer: 'a', detail: 'nobody listens there' }])
   })
 
@@ -62,12 +62,12 @@ describe("a client's peers", () => {
       if (address === 'c' && !isThere) throw new Error('nobody listens there')
       return address
     })
-    const peers = createPeers(['a', 'b', 'c', 'd'], transport, () => {}, { rotates: true })
+    const peers = createPeerSet(['a', 'b', 'c', 'd'], transport, () => {}, { rotates: true })
     const round = async (): Promise<string> => {
       const pairs: string[] = []
       for (let i = 0; i < 4; i++) {
         asked.length = 0
-        await peers.ask(question, 2)
+        await peers.query(question, 2)
         pairs.push(asked.join(''))
       }
       return pairs.join(' ')
@@ -75,39 +75,39 @@ describe("a client's peers", () => {
     assert.equal(await round(), 'ab bd da da')
     isThere = true
     assert.equal(await round(), 'ab bc cd da')
-    const fixed = createPeers(['a', 'b', 'd'], transport, () => {})
+    const fixed = createPeerSet(['a', 'b', 'd'], transport, () => {})
     asked.length = 0
-    for (let i = 0; i < 2; i++) await fixed.ask(question, 2)
+    for (let i = 0; i < 2; i++) await fixed.query(question, 2)
     assert.deepEqual(asked, ['a', 'b', 'a', 'b'])
   })
 
   it('asks for others once, where all that it knows are fewer than it needs', async () => {
     const { transport, asked } = aTransport((address) => address)
     let finds = 0
-    const peers = createPeers(['a', 'b'], transport, () => {}, {
+    const peers = createPeerSet(['a', 'b'], transport, () => {}, {
       more: async () => {
         finds++
         // Whoever looks for others asks those that there are.
-        const { answers } = await peers.ask(question, 4)
+        const { answers } = await peers.query(question, 4)
         return ['b', 'c', 'c', ...answers.map(({ value }) => `next to ${value}`)]
       },
     })
-    await peers.ask(question, 2)
+    await peers.query(question, 2)
     assert.equal(finds, 0)
     asked.length = 0
-    const { answers } = await peers.ask(question, 4)
+    const { answers } = await peers.query(question, 4)
     assert.deepEqual(
       answers.map(({ peer }) => peer),
       ['a', 'b', 'c', 'next to a'],
     )
-    assert.equal((await peers.ask(question, 9)).answers.length, 5)
+    assert.equal((await peers.query(question, 9)).answers.length, 5)
     assert.equal(finds, 1)
   })
 
   it('forgets learned addresses that a validator has replaced, unless the search fails', async () => {
     const { transport } = aTransport((address) => address)
     const finds = [['b', 'c'], [], ['a', 'c', 'd']]
-    const peers = createPeers(['a'], transport, () => {}, { rotates: true, more: async () => finds.shift()! })
+    const peers = createPeerSet(['a'], transport, () => {}, { rotates: true, more: async () => finds.shift()! })
     for (const expected of ['abc', 'abc', 'acd']) {
       // A whole rotation allows the next search.
       for (const _ of 'abc') peers.addresses()
@@ -118,7 +118,7 @@ describe("a client's peers", () => {
 
   it('asks no more peers than are enough', async () => {
     const { transport, asked } = aTransport((address) => address)
-    await createPeers(['a', 'b', 'c'], transport, () => {}).ask(question, 2)
+    await createPeerSet(['a', 'b', 'c'], transport, () => {}).query(question, 2)
     assert.deepEqual(asked, ['a', 'b'])
   })
 
@@ -128,13 +128,13 @@ describe("a client's peers", () => {
       if (address === 'a' && isDown) throw new Error('nobody listens there')
       return address
     })
-    const peers = createPeers(['a', 'b', 'c'], transport, () => {})
-    const found = await peers.ask(question, 2)
+    const peers = createPeerSet(['a', 'b', 'c'], transport, () => {})
+    const found = await peers.query(question, 2)
     assert.deepEqual(found.silent, [{ peer: 'a', detail: 'nobody listens there' }])
     assert.equal(found.answers.length, 2)
     isDown = false
     const next = async (enough: number) => {
-      return (await peers.ask(question, enough)).answers.map(({ peer }) => peer)
+      return (await peers.query(question, enough)).answers.map(({ peer }) => peer)
     }
     assert.deepEqual(await next(2), ['b', 'c'])
     assert.deepEqual(await next(3), ['b', 'c', 'a'])
@@ -144,14 +144,14 @@ describe("a client's peers", () => {
   it('never asks again a peer whose answer cannot be true', async () => {
     const { transport, asked } = aTransport((address) => address)
     const warnings: string[] = []
-    const peers = createPeers(['a', 'b'], transport, (warning) => warnings.push(warning))
-    const liar: Question<string> = {
+    const peers = createPeerSet(['a', 'b'], transport, (warning) => warnings.push(warning))
+    const liar: PeerQuery<string> = {
       ...question,
       check: ([chunk]) =>
         new TextDecoder().decode(chunk) === 'a' ? refuse('bad-proof', 'a false proof') : ok('fine'),
     }
-    await peers.ask(liar, 2)
-    const found = await peers.ask(liar, 2)
+    await peers.query(liar, 2)
+    const found = await peers.query(liar, 2)
     assert.deepEqual(found.lies, [{ peer: 'a', detail: 'a false proof' }])
     assert.deepEqual(asked, ['a', 'b', 'b'])
     assert.deepEqual(warnings, ['peer a is left out: a false proof'])
@@ -160,25 +160,25 @@ describe("a client's peers", () => {
   it('takes answers up to their limits and not beyond', async () => {
     const { transport } = aTransport((address) => address)
     const exactly = { ...question, bytesMax: 1 }
-    assert.equal((await createPeers(['a'], transport, () => {}).ask(exactly, 1)).answers.length, 1)
+    assert.equal((await createPeerSet(['a'], transport, () => {}).query(exactly, 1)).answers.length, 1)
     const less = { ...question, bytesMax: 0 }
-    assert.equal((await createPeers(['a'], transport, () => {}).ask(less, 1)).silent.length, 1)
+    assert.equal((await createPeerSet(['a'], transport, () => {}).query(less, 1)).silent.length, 1)
     const fewer = { ...question, chunksMax: 0 }
-    assert.equal((await createPeers(['a'], transport, () => {}).ask(fewer, 1)).silent.length, 1)
+    assert.equal((await createPeerSet(['a'], transport, () => {}).query(fewer, 1)).silent.length, 1)
   })
 
   it('keeps a bounded number of addresses', async () => {
     const { transport, dialled } = aTransport((address) => address)
     const many = Array.from({ length: ADDRESSES_MAX + 1 }, (_, i) => `peer-${i}`)
-    await createPeers(many, transport, () => {}).ask(question, many.length)
+    await createPeerSet(many, transport, () => {}).query(question, many.length)
     assert.equal(dialled.length, ADDRESSES_MAX)
   })
 
   it('takes back the answer of a peer that was found out by the answer of another, and asks somebody else', async () => {
     const { transport, asked } = aTransport((address) => address)
     const warnings: string[] = []
-    const peers = createPeers(['a', 'b', 'c', 'd'], transport, (warning) => warnings.push(warning))
-    const finding = (find: () => void): Question<string> => ({
+    const peers = createPeerSet(['a', 'b', 'c', 'd'], transport, (warning) => warnings.push(warning))
+    const finding = (find: () => void): PeerQuery<string> => ({
       ...question,
       check: ([chunk]) => {
         const name = new TextDecoder().decode(chunk)
@@ -186,8 +186,8 @@ describe("a client's peers", () => {
         return ok(name)
       },
     })
-    const doubted = await peers.ask(
-      finding(() => peers.doubt('a', 'does not say what it has')),
+    const doubted = await peers.query(
+      finding(() => peers.discardResponse('a', 'does not say what it has')),
       2,
     )
     assert.deepEqual(
@@ -196,11 +196,11 @@ describe("a client's peers", () => {
     )
     assert.deepEqual(doubted.silent, [{ peer: 'a', detail: 'does not say what it has' }])
     asked.length = 0
-    await peers.ask(question, 4)
+    await peers.query(question, 4)
     assert.deepEqual(asked, ['b', 'c', 'd', 'a'], 'the next time it is asked after the others')
-    const others = createPeers(['a', 'b', 'c'], transport, (warning) => warnings.push(warning))
-    const left = await others.ask(
-      finding(() => others.leaveOut('a', 'was found out')),
+    const others = createPeerSet(['a', 'b', 'c'], transport, (warning) => warnings.push(warning))
+    const left = await others.query(
+      finding(() => others.ban('a', 'was found out')),
       2,
     )
     assert.deepEqual(
@@ -226,7 +226,7 @@ describe("a client's peers", () => {
       },
     }
     const signal = AbortSignal.abort('given up')
-    await createPeers(['a'], listening, () => {}).ask({ ...question, signal }, 1)
+    await createPeerSet(['a'], listening, () => {}).query({ ...question, signal }, 1)
     assert.deepEqual(
       signals.map((one) => one?.reason),
       ['given up', 'given up'],
@@ -245,9 +245,9 @@ describe("a client's peers", () => {
       yield new TextEncoder().encode('an election')
     })
     await Promise.all([client.start(), peer.start()])
-    const peers = createPeers(peer.addresses(), client, () => {})
+    const peers = createPeerSet(peer.addresses(), client, () => {})
     const outcomes = await Promise.all(
-      Array.from({ length: 100 }, () => peers.ask({ ...question, protocol: 'election' }, 1)),
+      Array.from({ length: 100 }, () => peers.query({ ...question, protocol: 'election' }, 1)),
     )
     assert.deepEqual(
       outcomes.flatMap(({ silent }) => silent),
@@ -257,7 +257,7 @@ describe("a client's peers", () => {
   })
 
   it('gives up a question that still waits for its turn, and goes on with the next one', async () => {
-    const inTurn = fewAtOnce()
+    const inTurn = createSemaphore()
     const stop = new AbortController()
     let end = (): void => {}
     const first = inTurn('a peer', 1, () => new Promise<void>((resolve) => (end = resolve)))

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { asResult, type BoardMark, type Client, ELECTIONS_PIECE_MIN } from '../../../client/index.ts'
+import { asResult, type BoardMark, type Client, ELECTIONS_PAGE_MIN } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { ballotId, tracker } from '../../../core/election/index.ts'
 import { newCeremony } from '../../../core/ledger/ceremony/ceremony.ts'
@@ -12,7 +12,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { newElection, sealed } from '../../../core/ledger/state/election-state.ts'
 import { withElection } from '../../../core/ledger/state/state.ts'
-import { certify, type Lies, type View, viewOf } from '../../support/client/certified-peers.ts'
+import { certify, type PeerLies, type PeerView, viewOf } from '../../support/client/certified-peers.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'
 import {
@@ -30,12 +30,12 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { aClientOf, aHistory, aScene, uuid, type Votes } from '../../support/liars/scene.ts'
+import { aClientOf, aHistory, aScene, uuid, type SceneVotes } from '../../support/liars/scene.ts'
 
 const SCENE = aScene()
 
 /** A client of two honest peers of a chain, which may be another one than the scene's. */
-async function aClient(chain: TestChain, view: View = viewOf(chain), lies: Lies = {}): Promise<Client> {
+async function aClient(chain: TestChain, view: PeerView = viewOf(chain), lies: PeerLies = {}): Promise<Client> {
   const scene = { chain, view, earlier: SCENE.earlier }
   const { client } = await aClientOf(scene, [
     { view, lies },
@@ -170,7 +170,7 @@ describe('a question of a client', () => {
   it('T25 says that a board was rewritten where a quorum certified it', async () => {
     const mark: BoardMark = { ...earlier, ...recordOf(chain, uuid), height: 1 }
     const yes = [[1, 0]]
-    for (const votes of [[], [[2, yes]], [0, 1, 2, 0].map((voter) => [voter, yes] as const)] as Votes[]) {
+    for (const votes of [[], [[2, yes]], [0, 1, 2, 0].map((voter) => [voter, yes] as const)] as SceneVotes[]) {
       const other = aHistory({ votes })
       const said = await asResult((await aClient(other)).extends(mark))
       assert.ok(!said.ok && said.error.code === 'rewritten', `${votes.length} votes`)
@@ -223,7 +223,7 @@ describe('a result that a quorum certified', () => {
 
 describe('the list of all elections', () => {
   /** A chain whose state has so many elections, certified; made without blocks. */
-  function aLongList(count: number): { readonly chain: TestChain; readonly view: View } {
+  function aLongList(count: number): { readonly chain: TestChain; readonly view: PeerView } {
     const chain = aHistory({ votes: [] })
     let state: State = chain.state
     for (let index = 1; index < count; index++) {
@@ -247,20 +247,20 @@ describe('the list of all elections', () => {
   })
 
   const cut =
-    (most: number): NonNullable<Lies['elections']> =>
+    (most: number): NonNullable<PeerLies['elections']> =>
     (answer) => ({ ...answer, proofs: answer.proofs.slice(0, most) })
 
   it('is read in pieces, none of which may be needlessly small', async () => {
-    const count = ELECTIONS_PIECE_MIN + 2
+    const count = ELECTIONS_PAGE_MIN + 2
     const { chain, view } = aLongList(count)
     const listed = async (most: number) => {
       const lies = { elections: cut(most) }
       const { client } = await aClientOf({ ...SCENE, chain }, [{ view, lies }])
       return asResult(client.elections())
     }
-    const { elections } = unwrap(await listed(ELECTIONS_PIECE_MIN))
+    const { elections } = unwrap(await listed(ELECTIONS_PAGE_MIN))
     assert.equal(new Set(elections.map(({ uuid: id }) => id)).size, count)
-    const few = await listed(ELECTIONS_PIECE_MIN - 1)
+    const few = await listed(ELECTIONS_PAGE_MIN - 1)
     assert.ok(!few.ok && few.error.code === 'untrusted-answer')
     assert.match(few.error.detail, /leaves out the rest/)
   })
@@ -272,7 +272,7 @@ describe('the list of all elections', () => {
       (answer) => ({ ...answer, proofs: answer.proofs.toSpliced(2, 1) }),
       (answer) => ({ ...answer, proofs: answer.proofs.toReversed() }),
       (answer) => ({ ...answer, proofs: [...answer.proofs, answer.proofs[0]!] }),
-    ] satisfies Lies['elections'][]) {
+    ] satisfies PeerLies['elections'][]) {
       const said = await asResult((await aClient(chain, view, { elections: wrong })).elections())
       assert.ok(!said.ok && said.error.code === 'untrusted-answer')
     }

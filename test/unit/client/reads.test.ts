@@ -18,12 +18,12 @@ import {
   aPeer,
   aSleepClock,
   certify,
-  type ElectionAnswer,
-  electionAnswer,
+  type ElectionResponse,
+  electionResponse,
   flipped,
-  type Lies,
+  type PeerLies,
   type TestPeer,
-  type View,
+  type PeerView,
   viewOf,
 } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
@@ -48,7 +48,7 @@ import {
  */
 async function aClient(
   chain: TestChain,
-  peers: readonly { readonly view: View; readonly lies?: Lies }[],
+  peers: readonly { readonly view: PeerView; readonly lies?: PeerLies }[],
 ): Promise<{ readonly client: Client; readonly warnings: string[]; readonly peers: readonly TestPeer[] }> {
   const { hub, transport } = await aHub()
   const started: TestPeer[] = []
@@ -94,7 +94,7 @@ function withRecord(
   chain: TestChain,
   uuid: string,
   change: (record: ElectionRecord) => ElectionRecord,
-): Lies {
+): PeerLies {
   return {
     election: (answer) => ({
       ...answer,
@@ -103,7 +103,7 @@ function withRecord(
   }
 }
 
-async function expectLeftOut(chain: TestChain, uuid: string, lies: Lies): Promise<void> {
+async function expectLeftOut(chain: TestChain, uuid: string, lies: PeerLies): Promise<void> {
   const view = viewOf(chain)
   const { client, warnings } = await aClient(chain, [{ view, lies }, { view }, { view }])
   const read = await client.election(uuid)
@@ -179,7 +179,7 @@ describe('certified reads', () => {
     const absence = proveNoElection(chain.state, 'NoSuchVote1234')!
     await expectLeftOut(chain, uuid, { election: ({ head }) => ({ head }) })
     await expectLeftOut(chain, uuid, { election: ({ head }) => ({ head, absence }) })
-    await expectLeftOut(chain, uuid, { election: () => electionAnswer(view, 'NoSuchVote1234') })
+    await expectLeftOut(chain, uuid, { election: () => electionResponse(view, 'NoSuchVote1234') })
   })
 
   it('does not call a peer a liar that stands below the height of the proof', async () => {
@@ -202,11 +202,11 @@ describe('certified reads', () => {
       },
     })
     const view = viewOf(chain)
-    const lies: Lies = { election: () => electionAnswer(view, other) }
+    const lies: PeerLies = { election: () => electionResponse(view, other) }
     await expectLeftOut(chain, uuid, lies)
   })
 
-  for (const [lie, change] of Object.entries<(chain: TestChain, answer: ElectionAnswer) => ElectionAnswer>({
+  for (const [lie, change] of Object.entries<(chain: TestChain, answer: ElectionResponse) => ElectionResponse>({
     'a certificate of too few validators': (chain, answer) => ({
       ...answer,
       head: certify(chain, chain.blocks.at(-1)!.header, [0, 1]),
@@ -296,12 +296,12 @@ describe('certified reads', () => {
     extend(chain, [cast(aBallot(election, 0))])
     for (const voter of [1, 2]) extend(twin, [cast(aBallot(election, voter))])
     const honest = { view: viewOf(chain) }
-    const refuses: Lies = {
+    const refuses: PeerLies = {
       light: () => {
         throw new NetworkError('refused', 'not for you')
       },
     }
-    const forges: Lies = {
+    const forges: PeerLies = {
       light: (blocks) => blocks.map((block) => ({ ...block, certificate: new Uint8Array(3) })),
     }
     for (const lies of [refuses, forges])

@@ -2,14 +2,14 @@ import { strict as assert } from 'node:assert'
 import { randomInt } from 'node:crypto'
 import { RECEIPT_CHARACTERS_MAX, STORED_ENDS_MAX, verifyReceipt } from '../../../client/index.ts'
 import { sentHeader, sentLightBlock, signedHead } from '../../../client/light/block.ts'
-import type { Way } from '../../../client/light/way.ts'
-import type { Trust } from '../../../client/types.ts'
+import type { HeaderProof } from '../../../client/light/way.ts'
+import type { TrustRoot } from '../../../client/types.ts'
 import { createReceipt } from '../../../client/voting/receipt.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { type Ballot, ballotId, createBallot, tracker } from '../../../core/election/index.ts'
 import { encodeBallotProof, validatorsRoot } from '../../../core/ledger/index.ts'
 import type { CertifiedHead } from '../../../network/index.ts'
-import { aCopy, ballotAnswer, certify, viewOf } from '../../support/client/certified-peers.ts'
+import { aCopy, ballotResponse, certify, viewOf } from '../../support/client/certified-peers.ts'
 import {
   aBallot,
   aChain,
@@ -32,9 +32,9 @@ interface Cast {
 }
 
 /** The validators are still those of the genesis. */
-const NO_WAY: Way = { path: [], validators: [] }
+const NO_WAY: HeaderProof = { path: [], validators: [] }
 
-const trustOf = ({ genesis, networkId }: TestChain): Trust => ({ genesis, networkId })
+const trustOf = ({ genesis, networkId }: TestChain): TrustRoot => ({ genesis, networkId })
 
 function aCastBallotOf(validators: number): Cast {
   const chain = aChain(aGenesis({ validators }))
@@ -53,7 +53,7 @@ const aCastBallot = (() => {
 })()
 
 function receiptOf({ chain, uuid, ballot }: Cast, certified?: CertifiedHead, way = NO_WAY): string {
-  const answer = ballotAnswer(viewOf(chain), {
+  const answer = ballotResponse(viewOf(chain), {
     uuid,
     ballotId: ballotId(ballot),
     credential: ballot.credential,
@@ -77,7 +77,7 @@ function withFields(receipt: string, fields: Readonly<Record<string, unknown>>):
 
 const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64').replaceAll('=', '')
 
-function refusal(receipt: string, trust: Trust): string {
+function refusal(receipt: string, trust: TrustRoot): string {
   const verified = verifyReceipt(receipt, trust)
   return verified.ok ? '' : verified.error.code
 }
@@ -195,7 +195,7 @@ describe('receipts', () => {
       { uuid: made.uuid, credential },
       { uuid: made.uuid, ballotId: ballotId(made.ballot) },
     ]) {
-      const { head, ...proof } = ballotAnswer(view, question)
+      const { head, ...proof } = ballotResponse(view, question)
       assert.equal(
         createReceipt(made.uuid, { head: unwrap(signedHead(head)), proof }, NO_WAY, trust),
         undefined,
@@ -204,8 +204,8 @@ describe('receipts', () => {
       assert.equal(refusal(other, trust), 'bad-proof')
     }
     const missing = { uuid: made.uuid, ballotId: new Uint8Array(32), credential }
-    const { notOnBoard } = ballotAnswer(view, missing)
-    const { head, ...proof } = ballotAnswer(view, { ...missing, ballotId: ballotId(made.ballot) })
+    const { notOnBoard } = ballotResponse(view, missing)
+    const { head, ...proof } = ballotResponse(view, { ...missing, ballotId: ballotId(made.ballot) })
     assert.ok(notOnBoard)
     const padded = { ...proof, notOnBoard }
     const made2 = createReceipt(made.uuid, { head: unwrap(signedHead(head)), proof: padded }, NO_WAY, trust)
@@ -238,7 +238,7 @@ describe('receipts', () => {
     const made = aCastBallot()
     const trust = trustOf(made.chain)
     const { end, head, height } = anotherSet(made)
-    const way: Way = { path: [sentLightBlock(end)], validators: [] }
+    const way: HeaderProof = { path: [sentLightBlock(end)], validators: [] }
     const receipt = receiptOf(made, head, way)
     assert.equal(unwrap(verifyReceipt(receipt, trust)).height, height)
     assert.equal(refusal(withFields(receipt, { path: [] }), trust), 'no-quorum')

@@ -6,7 +6,7 @@ import { strict as assert } from 'node:assert'
 import { asResult, type Client, type ElectionRecords } from '../../../client/index.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { blockId, decodeTransaction, transactionId } from '../../../core/ledger/index.ts'
-import { aHub, aPeer, aSleepClock, type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { aHub, aPeer, aSleepClock, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import {
   aStage,
@@ -28,7 +28,7 @@ import { aChain, extend, keyOf, seededRandom } from '../../support/ledger/ledger
 
 async function aClient(
   { chain }: CeremonyStage,
-  ...lies: readonly Lies[]
+  ...lies: readonly PeerLies[]
 ): Promise<{ readonly client: Client; readonly warnings: string[] }> {
   const { hub, transport } = await aHub()
   const view = viewOf(chain)
@@ -143,7 +143,7 @@ describe('the records of an election', () => {
     )
     assert.deepEqual([...new Set(heights)], [1, 2, 3, 4, 5, 31, 32, 33, 34, 38])
     for (const hidden of [1, 2, 5, 34, 38]) {
-      const hide: Lies = { acts: (all) => all.filter((height) => height !== hidden) }
+      const hide: PeerLies = { acts: (all) => all.filter((height) => height !== hidden) }
       const { client } = await aClient(tallied, hide, hide)
       const read = await asResult(client.records(tallied.draft.uuid))
       assert.equal(read.ok ? undefined : read.error.code, 'records-incomplete', `without height ${hidden}`)
@@ -156,7 +156,7 @@ describe('the records of an election', () => {
   })
 
   it('are complete as soon as one of several peers leaves nothing out', async () => {
-    const hide: Lies = { acts: () => [] }
+    const hide: PeerLies = { acts: () => [] }
     for (const lies of [
       [hide, {}],
       [hide, hide, {}],
@@ -189,11 +189,11 @@ describe('the records of an election', () => {
 
   it('T10 do not take a peer twice that names blocks without any act, nor look at all that it has named', async () => {
     const asked: number[] = []
-    const blocks: Lies['blocks'] = (honest, from) => {
+    const blocks: PeerLies['blocks'] = (honest, from) => {
       asked.push(from)
       return honest
     }
-    const acts: Lies['acts'] = (heights) => [...heights, 6, 36, 37].sort((a, b) => a - b)
+    const acts: PeerLies['acts'] = (heights) => [...heights, 6, 36, 37].sort((a, b) => a - b)
     const { client, warnings } = await aClient(tallied, { acts, blocks }, { blocks })
     assert.deepEqual(told(await client.records(tallied.draft.uuid)), WHOLE_LIFE)
     assert.deepEqual(warnings.length, 1)

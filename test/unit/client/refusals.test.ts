@@ -1,10 +1,10 @@
 /** When a client believes that a transaction is refused. */
 
 import { strict as assert } from 'node:assert'
-import { DoubtfulRefusal, send } from '../../../apps/office/transact.ts'
+import { UnconfirmedRejectionError, send } from '../../../apps/office/transact.ts'
 import { asResult, type Client, RESUBMIT_AFTER_MS } from '../../../client/index.ts'
 import type { Transaction } from '../../../core/ledger/index.ts'
-import { aHub, aPeer, aSleepClock, holding, type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { aHub, aPeer, aSleepClock, holding, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import {
   aBallot,
@@ -28,7 +28,7 @@ async function aScene(...answers: readonly (readonly string[])[]) {
   const peers: string[] = []
   for (const [i, codes] of answers.entries()) {
     let turn = 0
-    const submit: Lies['submit'] = (batch) => {
+    const submit: PeerLies['submit'] = (batch) => {
       const code = codes[Math.min(turn++, codes.length - 1)]!
       if (code === 'silent') throw new Error('no answer')
       if (code === 'garbage') return []
@@ -98,7 +98,7 @@ describe("refusals: a peer that lies about an office's transaction", () => {
     })
 
   it('is not believed that voters are struck off already, if the other peer stays silent', async () => {
-    await assert.rejects((await aScene(['already-struck'], ['silent'])).send(), DoubtfulRefusal)
+    await assert.rejects((await aScene(['already-struck'], ['silent'])).send(), UnconfirmedRejectionError)
   })
 
   it('does not choose the reason of a refusal, which comes at once although one peer is dead', async () => {

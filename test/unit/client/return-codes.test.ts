@@ -5,7 +5,7 @@ import { toHex, unwrap } from '../../../core/base/index.ts'
 import { GENERATOR } from '../../../core/crypto/index.ts'
 import type { Election, Question } from '../../../core/election/index.ts'
 import {
-  type Asked,
+  type EnvelopeSubject,
   digitsOf,
   openReturnShare,
   proveShare,
@@ -13,7 +13,7 @@ import {
 } from '../../../core/election/return-codes/index.ts'
 import { returnKeyBody } from '../../../core/ledger/index.ts'
 import { NetworkError } from '../../../network/index.ts'
-import { aHub, aPeer, aSleepClock, type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { aHub, aPeer, aSleepClock, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import { ADA, aVoterOn, openWithCodes, publicIn } from '../../support/client/voters-with-codes.ts'
 import { aQuestion, seeded } from '../../support/election/builders.ts'
@@ -42,7 +42,7 @@ interface Scene {
   readonly letter: readonly string[]
   shareOf(index: number): bigint
   /** What a member knows about the ballot on the chain. */
-  asked(): Omit<Asked, 'key'>
+  asked(): Omit<EnvelopeSubject, 'key'>
 }
 
 /** Opens an election in which two of three members give the digits. */
@@ -70,7 +70,7 @@ function aScene(): Scene {
       return unwrap(openReturnShare(body.key, { networkId, uuid, index }, decryption))
     },
     asked: () => {
-      const ballot = [...chain.ballots.values()][0] as Asked['ballot']
+      const ballot = [...chain.ballots.values()][0] as EnvelopeSubject['ballot']
       return { networkId, election: beleniosOf(chain, uuid) as Election, ballot }
     },
   }
@@ -113,7 +113,7 @@ async function vote(choice: number, trustees: readonly Trustee[]) {
   const scene = aScene()
   const requests = trustees.map((): string[] => [])
   const peers = trustees.map(
-    (answer, i): Lies => ({ envelopes: (request) => answer(scene, requests[i]!.push(toHex(request))) }),
+    (answer, i): PeerLies => ({ envelopes: (request) => answer(scene, requests[i]!.push(toHex(request))) }),
   )
   const voter = await aVoterOn(scene.chain, peers, aSleepClock())
   const opening = (await castWithOpening(voter, scene.uuid, choice))!

@@ -5,7 +5,7 @@ import { asResult } from '../../../client/index.ts'
 import { ok } from '../../../core/base/index.ts'
 import { type ElectionRecord, electionCeremony, encodeRecord, resultOf } from '../../../core/ledger/index.ts'
 import { shuffleCheck } from '../../../node/trustee/mixer.ts'
-import { aHub, aPeer, type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { aHub, aPeer, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { answersOf } from '../../support/ledger/mixing-builders.ts'
@@ -13,7 +13,7 @@ import {
   aClosedCount,
   aFinding,
   aWork,
-  type Count,
+  type TestCount,
   pieceLoader,
   reviewOf,
   workInTurn,
@@ -23,18 +23,18 @@ import { createInlineMixer } from '../../support/trustees/inline-mixer.ts'
 const spoilt = (bytes: Uint8Array): Uint8Array => bytes.with(-1, bytes.at(-1)! ^ 1)
 
 describe('a client that reads a reviewed count', () => {
-  let count: Count
+  let count: TestCount
   before(async () => {
     count = await workInTurn(aClosedCount(), [1, 2, 3, 1])
   })
 
-  async function clientWith(...lies: readonly Lies[]) {
+  async function clientWith(...lies: readonly PeerLies[]) {
     const { hub, transport } = await aHub()
     const view = viewOf(count.chain)
     const peers = await Promise.all(lies.map((lie, i) => aPeer(hub, `peer ${i}`, () => view, lie)))
     return createClient({ trust: count.chain, peers: peers.map(({ address }) => address) }, { transport })
   }
-  const FALSE_PIECE: Lies = { transaction: (honest) => honest && spoilt(honest) }
+  const FALSE_PIECE: PeerLies = { transaction: (honest) => honest && spoilt(honest) }
 
   it('gets the votes from the honest peer, and takes no false piece', async () => {
     const { record } = await (await clientWith(FALSE_PIECE, {})).result(count.uuid)

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { aLongElection } from '../../support/client/long-election.ts'
 import {
-  type Asked,
+  type TimedRequest,
   aSlowNetwork,
   oneAfterTheOther,
   type SlowNetworkOptions,
@@ -24,7 +24,7 @@ async function vote(options: SlowNetworkOptions) {
 
 describe("a voters' page that a node has served", () => {
   const served = { finalAfterMs: 300, ownNode: 'peer-1' }
-  const peersOf = ({ asked }: { readonly asked: readonly Asked[] }, wanted: string): readonly string[] =>
+  const peersOf = ({ asked }: { readonly asked: readonly TimedRequest[] }, wanted: string): readonly string[] =>
     asked.flatMap(({ protocol, peer }) => (protocol === wanted ? [peer] : []))
 
   it('makes three requests, all to that node', async () => {

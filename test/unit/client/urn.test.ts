@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { asResult, type Client } from '../../../client/index.ts'
 import type { TransactionOf } from '../../../core/ledger/index.ts'
-import { type Lies, type View, viewOf } from '../../support/client/certified-peers.ts'
+import { type PeerLies, type PeerView, viewOf } from '../../support/client/certified-peers.ts'
 import {
   aBallot,
   aChain,
@@ -43,7 +43,7 @@ function aClosedElection(change: (strike: Strike) => Strike = (same) => same): {
 const { chain, uuid } = aClosedElection()
 const view = viewOf(chain)
 
-async function aClient(lies: Lies = {}, seen: View = view): Promise<Client> {
+async function aClient(lies: PeerLies = {}, seen: PeerView = view): Promise<Client> {
   const scene = { chain, view, earlier: { uuid, ballotsRoot: new Uint8Array(32), ballots: 0, height: 1 } }
   const peer = { view: seen, lies }
   return (await aClientOf(scene, [peer, peer])).client
@@ -76,7 +76,7 @@ describe('all ballots of an election', () => {
         { ...second!, transaction: first!.transaction },
       ],
       ([first]) => [{ ...first!, transaction: new Uint8Array(3) }],
-    ] satisfies Lies['leftOut'][]) {
+    ] satisfies PeerLies['leftOut'][]) {
       const client = await aClient({ leftOut })
       const said = await asResult(client.urn(await client.export(uuid)))
       assert.ok(!said.ok && said.error.code === 'untrusted-answer', leftOut.toString())

@@ -9,7 +9,7 @@ import {
   SUBMIT_PEERS_MAX,
   verifyChallenge,
 } from '../../../client/index.ts'
-import { type BallotShelf, memoryShelf } from '../../../client/voting/kept.ts'
+import { type BallotStore, memoryBallotStore } from '../../../client/voting/kept.ts'
 import { toBase64, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   ballotCommitment,
@@ -24,7 +24,7 @@ import {
   aPeer,
   aSleepClock,
   holding,
-  type Lies,
+  type PeerLies,
   type SleepClock,
   type TestPeer,
   viewOf,
@@ -62,11 +62,11 @@ interface Scene {
  * Peers that take ballots; whenever the client sleeps, a block is made of what the peers of `honest` took.
  */
 async function aScene(options: {
-  readonly lies: readonly Lies[]
+  readonly lies: readonly PeerLies[]
   /** By index: whose ballots get into blocks. */
   readonly honest?: readonly number[]
   readonly blockAfterMs?: number
-  readonly shelf?: BallotShelf
+  readonly shelf?: BallotStore
   readonly version?: number
 }): Promise<Scene> {
   const chain = aVotersElection(options.version)
@@ -86,7 +86,7 @@ async function aScene(options: {
   for (const [i, lies] of options.lies.entries())
     peers.push(await aPeer(hub, `peer-${i + 1}`, () => viewOf(chain), { ...holding(clock), ...lies }))
   const warnings: string[] = []
-  const shelf = options.shelf ?? memoryShelf()
+  const shelf = options.shelf ?? memoryBallotStore()
   let runs = 0
   const again: Scene['again'] = (...indices) =>
     createClient(
@@ -130,7 +130,7 @@ describe('casting a ballot', () => {
   })
 
   it('T26 gets its proof from an honest peer while another says that there is no such ballot', async () => {
-    const lies: Lies = {
+    const lies: PeerLies = {
       ballot: ({ head, outline }) => ({ head, ...(outline === undefined ? {} : { outline }) }),
     }
     const { client, warnings } = await aScene({ lies: [lies, {}, {}] })
@@ -142,7 +142,7 @@ describe('casting a ballot', () => {
   })
 
   it('T26 does not believe a peer that claims finality without proof', async () => {
-    const lies: Lies = {
+    const lies: PeerLies = {
       ballot: (answer, { ballotId: id }) =>
         id === undefined ? answer : { ...answer, onBoard: { ballotId: id, position: 0, branch: [] } },
     }
@@ -159,7 +159,7 @@ describe('casting a ballot', () => {
   })
 
   it('T27 warns when the ballot is not final in time, and names the peers that took it', async () => {
-    const busy: Lies = { submit: (batch) => batch.map(() => ({ code: 'busy', detail: 'no room' })) }
+    const busy: PeerLies = { submit: (batch) => batch.map(() => ({ code: 'busy', detail: 'no room' })) }
     const { client, clock } = await aScene({ lies: [{}, busy, {}], honest: [] })
     const voted = await asResult(client.vote(uuid, CREDENTIALS[0]!, YES, 3000))
     assert.ok(!voted.ok)
@@ -176,7 +176,7 @@ describe('casting a ballot', () => {
   })
 
   it('ends at once with the reason when every peer refuses the ballot', async () => {
-    const no: Lies = { submit: (batch) => batch.map(() => ({ code: 'ballot-invalid', detail: 'bad proof' })) }
+    const no: PeerLies = { submit: (batch) => batch.map(() => ({ code: 'ballot-invalid', detail: 'bad proof' })) }
     const { client, clock } = await aScene({ lies: [no, no] })
     const voted = await asResult(client.vote(uuid, CREDENTIALS[0]!, YES, 60_000))
     assert.ok(!voted.ok && voted.error.code === 'refused')
@@ -403,7 +403,7 @@ describe('submission', () => {
 
   it('is cut into requests of bounded size, and has an outcome for each transaction in order', async () => {
     const sizes: number[] = []
-    const count: Lies = {
+    const count: PeerLies = {
       submit: (batch) => {
         sizes.push(batch.length)
         return batch.map((_, i) => ({ code: i === 0 ? 'known' : 'accepted', detail: '' }))

@@ -12,11 +12,11 @@ import {
   WATCHES_MAX,
 } from '../../../client/limits.ts'
 import { waitFor } from '../../../client/questions/wait.ts'
-import { Watch } from '../../../client/questions/watch.ts'
+import { ElectionWatch } from '../../../client/questions/watch.ts'
 import { followMeeting } from '../../../client/voting/meeting.ts'
 import { memberUuid, takesBallots } from '../../../core/ledger/index.ts'
 import {
-  type Changes,
+  type WatchResponse,
   encodeChanges,
   MAX_WATCH_MS,
   MAX_WATCHED_CHANGES,
@@ -26,7 +26,7 @@ import {
   WATCH_MS,
 } from '../../../network/index.ts'
 import { ADA, aMeetingWithCodes, COPY, change, withCodes } from '../../support/client/voters-with-codes.ts'
-import { type Manner, watchingPeers } from '../../support/client/watching-peers.ts'
+import { type WatchBehaviour, watchingPeers } from '../../support/client/watching-peers.ts'
 import { atSecond } from '../../support/ledger/changes.ts'
 import { aChain, extend } from '../../support/ledger/ledger-builders.ts'
 
@@ -41,13 +41,13 @@ const silent: RequestHandler = async function* (_from, _request, signal) {
 const busy: RequestHandler = () => {
   throw new NetworkError('refused', 'busy')
 }
-const saying = (changes: () => Partial<Changes>): RequestHandler =>
+const saying = (changes: () => Partial<WatchResponse>): RequestHandler =>
   async function* () {
     yield encodeChanges({ height: FAR, changed: [], isComplete: true, ...changes() })
   }
 
 /** A meeting whose first motion is ready to open, and a client of these peers. */
-async function aMeeting(manners: (id: string) => readonly Manner[] = () => [{}, {}]) {
+async function aMeeting(manners: (id: string) => readonly WatchBehaviour[] = () => [{}, {}]) {
   const chain = aChain()
   const meeting = aMeetingWithCodes(chain)
   const uuid = meeting.word(1)
@@ -138,7 +138,7 @@ describe('a telephone in a meeting', () => {
     await hall.following
   })
 
-  const faults: Readonly<Record<string, (id: string) => Manner>> = {
+  const faults: Readonly<Record<string, (id: string) => WatchBehaviour>> = {
     'is silent': () => ({ watch: silent }),
     'denies every change': () => ({ watch: saying(() => ({})) }),
     'calls every answer incomplete': () => ({ watch: saying(() => ({ isComplete: false })) }),
@@ -287,7 +287,7 @@ describe('a program that waits for an election', () => {
 
   it('sees a change between its read and its watch', async () => {
     const { reader, uuid, run, open } = await aMeeting()
-    const watch = new Watch(reader, 'record', (await waitFor(reader, uuid, () => true, 0)).height)
+    const watch = new ElectionWatch(reader, 'record', (await waitFor(reader, uuid, () => true, 0)).height)
     open()
     await run(0)
     const next = watch.next({ subjects: [uuid], pauseMs: 100, isDue: () => watch.namedAt(uuid) > 0 })
@@ -322,7 +322,7 @@ describe('a program that waits for an election', () => {
     const invented = () => ({ uuid: `invented ${count++}`, height: FAR })
     const watch = saying(() => ({ changed: Array.from({ length: MAX_WATCHED_CHANGES }, invented) }))
     const { reader, run } = await aMeeting(() => [{ watch }, {}])
-    const watching = new Watch(reader, 'record', 1)
+    const watching = new ElectionWatch(reader, 'record', 1)
     void watching.next({ subjects: ['invented'], pauseMs: 1000, isDue: () => false })
     await run(1000 * (WATCHED_NAMES_MAX / MAX_WATCHED_CHANGES - 1))
     assert.deepEqual([count, watching.namedAt('invented 0')], [WATCHED_NAMES_MAX, FAR])

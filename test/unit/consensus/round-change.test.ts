@@ -8,12 +8,12 @@ import {
   messageOf,
   only,
   run,
-  type Step,
+  type AppliedInputs,
   TIMING,
 } from '../../support/consensus/builders.ts'
 
 /** Gives our own signed round changes back, as the runner does. */
-function withOwn(step: Step, self: number): Step {
+function withOwn(step: AppliedInputs, self: number): AppliedInputs {
   const own = drafts(step.effects, 'roundChange').map(
     (draft) => ({ type: 'message', message: messageOf(draft, self) }) as const,
   )
@@ -50,7 +50,7 @@ describe('a timeout', () => {
 
   it('[R22] comes later each round, by one step, up to the cap', () => {
     const h = aHeight({ n: 1, self: 0 })
-    let step: Step = run(h.start, { type: 'work' })
+    let step: AppliedInputs = run(h.start, { type: 'work' })
     const times: number[] = []
     for (let round = 0; round < 7; round++) {
       times.push(only(step.effects, 'setTimer').at(-1)?.afterMs ?? 0)

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { toBigEndian } from '../../../core/base/index.ts'
 import {
-  combination,
+  linearCombination,
   decodePoint,
   encodePoint,
   GENERATOR,
@@ -14,7 +14,7 @@ import {
   octupled,
   type Point,
   pointFromHex,
-  pointRefusals,
+  pointRejections,
   pointsToHex,
   pointToHex,
   precompute,
@@ -94,8 +94,8 @@ describe('points of the group', () => {
       const read = decodePoint(point)
       return read.ok ? undefined : read.error
     })
-    assert.deepEqual(pointRefusals(points), alone)
-    assert.deepEqual(pointRefusals([]), [])
+    assert.deepEqual(pointRejections(points), alone)
+    assert.deepEqual(pointRejections([]), [])
     assert.deepEqual(
       alone.map((refusal) => refusal === undefined),
       points.map((_, i) => [0, 9, 11].includes(i)),
@@ -126,7 +126,7 @@ describe('sums of multiples', () => {
   it('of one point agree with double and add, whether it is the generator or not', () => {
     for (const scalar of scalars)
       for (const point of [points[0]!, GENERATOR])
-        assert.ok(combination([[point, scalar]]).equals(naive(point, scalar)), `[${scalar}]`)
+        assert.ok(linearCombination([[point, scalar]]).equals(naive(point, scalar)), `[${scalar}]`)
   })
 
   it('of several points agree with the sum of single multiples', () => {
@@ -136,16 +136,16 @@ describe('sums of multiples', () => {
         return [point, scalar] as const
       })
       const expected = terms.map(([point, scalar]) => naive(point, scalar)).reduce((a, b) => a.add(b))
-      assert.ok(combination(terms).equals(expected))
+      assert.ok(linearCombination(terms).equals(expected))
     }
   })
 
   it('of the neutral element and of opposite points need no case of their own', () => {
     const opposite = points[0]!.negate()
-    assert.ok(combination([]).is0())
-    assert.ok(combination([[IDENTITY, 5n]]).is0())
+    assert.ok(linearCombination([]).is0())
+    assert.ok(linearCombination([[IDENTITY, 5n]]).is0())
     assert.ok(
-      combination([
+      linearCombination([
         [points[0]!, 5n],
         [opposite, 5n],
       ]).is0(),
@@ -153,8 +153,8 @@ describe('sums of multiples', () => {
   })
 
   it('refuse a scalar that is not reduced', () => {
-    assert.throws(() => combination([[GENERATOR, ORDER]]), /reduced/)
-    assert.throws(() => combination([[GENERATOR, -1n]]), /reduced/)
+    assert.throws(() => linearCombination([[GENERATOR, ORDER]]), /reduced/)
+    assert.throws(() => linearCombination([[GENERATOR, -1n]]), /reduced/)
     assert.throws(() => multiplySecret(GENERATOR, ORDER), /reduced/)
   })
 

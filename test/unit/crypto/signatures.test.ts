@@ -16,7 +16,7 @@ import {
   sign,
   verifySignature,
 } from '../../../core/crypto/index.ts'
-import { REMEMBERED_KEYS } from '../../../core/crypto/limits.ts'
+import { MAX_CACHED_KEYS } from '../../../core/crypto/limits.ts'
 import { OPENSSL } from '../../../core/crypto/openssl.ts'
 import { verifyEquation } from '../../../core/crypto/signatures.ts'
 import { seeded, TORSION_POINTS } from '../../support/election/builders.ts'
@@ -256,7 +256,7 @@ describe('signatures', () => {
   it('have the same answer however many keys were seen before', () => {
     const [{ message: text, signature, publicKey }] = GOOD as readonly [Case]
     assert.ok(verifySignature(text, signature, publicKey))
-    for (let i = 0; i <= REMEMBERED_KEYS; i++)
+    for (let i = 0; i <= MAX_CACHED_KEYS; i++)
       isStrictPublicKey(sha512(Uint8Array.of(i, i >> 8)).subarray(0, 32))
     assert.ok(verifySignature(text, signature, publicKey))
     assert.ok(!verifySignature(utf8('x'), signature, publicKey))

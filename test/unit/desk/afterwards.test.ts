@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { unzipSync } from 'fflate'
 import { numberIn, stepOf, takeFields, totalsOf } from '../../../apps/desk/model/paper/typed.ts'
 import { noticeText, resultHtml } from '../../../apps/desk/pages/results/tables.ts'
-import type { Typed } from '../../../apps/desk/store/totals.ts'
+import type { TypedTotals } from '../../../apps/desk/store/totals.ts'
 import { TEXTS as DEUTSCH } from '../../../apps/locales/compiled/desk/de.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { rowsOf } from '../../../apps/office/reading/ballots/paper-figures.ts'
@@ -19,7 +19,7 @@ import { unwrap } from '../../../core/base/index.ts'
 import { auditArchive } from '../../../core/election/audit/index.ts'
 import { compareCredentials, publicCredentialsJson, sourceOf } from '../../../core/election/index.ts'
 import { agreedTotals, type ElectionDraft, wholeRequest } from '../../../core/ledger/index.ts'
-import { atADesk, type Browser, type DeskScene } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, type DeskScene } from '../../support/desk/desk.ts'
 import { soon } from '../../support/desk/ending.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
 import {
@@ -47,7 +47,7 @@ const QUESTIONS = [
 
 describe('the typed totals of paper ballots', () => {
   const sheet = { questions: QUESTIONS, hasDetails: false, isWeighted: false }
-  const empty: Typed = { version: 1, settled: {}, isAgain: false }
+  const empty: TypedTotals = { version: 1, settled: {}, isAgain: false }
   const keys = rowsOf(sheet).map(({ key }) => key)
   const numbers = (...all: readonly number[]): Record<string, string> =>
     Object.fromEntries(keys.map((key, i) => [key, `${all[i]}`]))
@@ -117,11 +117,11 @@ function close({ chain }: DeskScene, election: string): void {
 
 /** Types the totals of one person: ballots, blank votes, and the votes for each answer. */
 function type(
-  browser: Browser,
+  browser: DeskBrowser,
   page: string,
   election: string,
   all: readonly string[],
-): ReturnType<Browser['send']> {
+): ReturnType<DeskBrowser['send']> {
   const names = [...page.matchAll(/<input type="text" id="([\w-]+)"/g)].map(([, name]) => name!)
   const seen = /name="seen" value="(\w+)"/.exec(page)?.[1] ?? ''
   const fields = Object.fromEntries(names.map((name, i) => [name, all[i] ?? '']))
@@ -358,7 +358,7 @@ describe('an election at the desk', () => {
 })
 
 /** The zip has all files that the town keeps, and nothing about people. */
-async function checkZip(reply: Awaited<ReturnType<Browser['open']>>, own: string): Promise<void> {
+async function checkZip(reply: Awaited<ReturnType<DeskBrowser['open']>>, own: string): Promise<void> {
   assert.match(reply.headers['content-disposition'] ?? '', /^attachment; filename="election-[\d-]+\.zip"$/)
   const files = unzipSync(new Uint8Array(reply.bytes))
   assert.deepEqual(Object.keys(files).sort(), [

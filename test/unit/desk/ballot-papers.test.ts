@@ -16,7 +16,7 @@ import {
   WARD_LIST,
   withPapers,
 } from '../../support/desk/ballot-papers.ts'
-import { atADesk, type Browser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { beginDraft, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
@@ -31,7 +31,7 @@ async function bring({ browser, id: election }: PapersScene, list: string): Prom
   return words(page)
 }
 
-async function choose(browser: Browser, page: string, election: string, name: string): Promise<string> {
+async function choose(browser: DeskBrowser, page: string, election: string, name: string): Promise<string> {
   const found = await browser.send(page, { election, does: 'find', name })
   return words(
     await browser.send(page, { election, voter: /name="voter" value="(\w+)"/.exec(found.text)![1]! }),

@@ -1,13 +1,13 @@
 /** What the page of the declaration says about the e-mail that a ballot counts in a voter's name. */
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
-import { keepRegister } from '../../../apps/desk/model/voters/kept-register.ts'
-import { ElectionFolder, keptPath } from '../../../apps/desk/store/election.ts'
+import { storeRegister } from '../../../apps/desk/model/voters/kept-register.ts'
+import { ElectionFolder, storedRegisterPath } from '../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
-import { bookOf, serverFile } from '../../../apps/desk/store/mail.ts'
+import { mailLogOf, serverFile } from '../../../apps/desk/store/mail.ts'
 import { makePrivateDirectory } from '../../../apps/office/files.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { soon, voted } from '../../support/desk/ending.ts'
 import { SECOND } from '../../support/desk/registrar.ts'
 import { credentialOf } from '../../support/ledger/changes.ts'
@@ -26,7 +26,7 @@ interface Ward {
 interface Poll {
   readonly desk: DeskFolder
   readonly wards: readonly Ward[]
-  readonly browser: Browser
+  readonly browser: DeskBrowser
   /** Returns the code and the text of the doubt on the page that signs the declaration. */
   doubt(): Promise<string>
 }
@@ -45,8 +45,8 @@ function withCountedPoll(use: (poll: Poll) => Promise<void>): Promise<void> {
       const { roll, draft } = recordOf(chain, uuid)
       const folder = new ElectionFolder(desk, uuid)
       await makePrivateDirectory(folder.path)
-      await keepRegister(folder, roll!.hash, [ADA])
-      wards.push({ folder, name: draft.name, register: keptPath(folder, roll!.hash) })
+      await storeRegister(folder, roll!.hash, [ADA])
+      wards.push({ folder, name: draft.name, register: storedRegisterPath(folder, roll!.hash) })
     }
     const browser = await restart()
     const doubt = async (): Promise<string> => {
@@ -59,8 +59,8 @@ function withCountedPoll(use: (poll: Poll) => Promise<void>): Promise<void> {
 }
 
 async function noteSent({ folder }: Ward, what: 'handed' | 'refused'): Promise<void> {
-  await bookOf(folder).note({ what: 'begun', mailing, voters: 1 })
-  await bookOf(folder).note({ what, mailing, voter })
+  await mailLogOf(folder).note({ what: 'begun', mailing, voters: 1 })
+  await mailLogOf(folder).note({ what, mailing, voter })
 }
 
 describe('the doubt about the e-mail that a ballot counts', () => {

@@ -13,7 +13,7 @@ import {
   voteOn,
   withPapers,
 } from '../../support/desk/ballot-papers.ts'
-import { type Browser, PASSPHRASE as passphrase, type Reply } from '../../support/desk/desk.ts'
+import { type DeskBrowser, PASSPHRASE as passphrase, type DeskReply } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { paperTotals, replaceRegistrar } from '../../support/desk/ending.ts'
 import { ELECTION, settingsOf, withMail } from '../../support/desk/mail-desk.ts'
@@ -46,7 +46,7 @@ Fay,16,1,fay@athens.example
 const MAKERS_LIST = OWN_LIST.replace('ben@athens', 'ben@thief').replace('14,2,', '14,2,dora@thief.example')
 
 const mailing = 'cast'
-const words = ({ text }: Reply): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
+const words = ({ text }: DeskReply): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
 const pageOf = (election: string): string => `mailing?election=${election}&mailing=${mailing}`
 
 /** Lets registrar 1 make and publish the codes, and the desk compare and sign them. Returns their directory. */
@@ -78,7 +78,7 @@ async function prepare(
 }
 
 /** Accepts the warning and the ready text, and sends the mailing. */
-async function sendAll(browser: Browser, election: string, server: TestMailServer): Promise<Reply> {
+async function sendAll(browser: DeskBrowser, election: string, server: TestMailServer): Promise<DeskReply> {
   await browser.send('mail-server', { ...settingsOf(server), election, replyTo: 'second@athens.example' })
   assert.match(words(await browser.open(pageOf(election))), /learns that the person has voted/)
   const { text: form } = await browser.send('mailing', { election, mailing, does: 'agree' })

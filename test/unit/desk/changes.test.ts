@@ -20,32 +20,32 @@ import {
 import { WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
 import {
   atADesk,
-  type Browser,
+  type DeskBrowser,
   type DeskScene,
   PASSPHRASE,
-  type Reply,
-  type SceneOptions,
+  type DeskReply,
+  type DeskSceneOptions,
 } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { aCopyOf, wrongFields } from '../../support/desk/draft-editor.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { aRequest, aSignature } from '../../support/ledger/changes.ts'
-import { askedBy, CANCEL } from '../../support/ledger/endings.ts'
+import { requestedBy, CANCEL } from '../../support/ledger/endings.ts'
 import { aRequestSignature, extend, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 
 type Fields = Readonly<Record<string, string>>
 const LATER = { 'has-latest': 'yes', reopenWithin: '2h', zone: 'UTC' }
 const MOVE = { act: 'move', 'end-date': dayIn(31), 'end-time': '18:00' }
 
-const publish = (browser: Browser, election: string): Promise<Reply> =>
+const publish = (browser: DeskBrowser, election: string): Promise<DeskReply> =>
   browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
 
 /** Calls `use` with the uuid of a published election, or those of a poll's groups. */
 function withPublished(
   fields: Fields,
   use: (scene: DeskScene, ...uuids: string[]) => Promise<void>,
-  options: SceneOptions = {},
+  options: DeskSceneOptions = {},
 ): Promise<void> {
   return atADesk(async (scene) => {
     extend(scene.chain, [], Date.now())
@@ -55,7 +55,7 @@ function withPublished(
   }, options)
 }
 
-function confirm(browser: Browser, { page, text }: Reply, more: Fields = {}): Promise<Reply> {
+function confirm(browser: DeskBrowser, { page, text }: DeskReply, more: Fields = {}): Promise<DeskReply> {
   return browser.send(page.split('?')[0]!, {
     ...formFields(text),
     passphrase: PASSPHRASE,
@@ -64,7 +64,7 @@ function confirm(browser: Browser, { page, text }: Reply, more: Fields = {}): Pr
   })
 }
 
-async function ask(browser: Browser, fields: Fields): Promise<Reply> {
+async function ask(browser: DeskBrowser, fields: Fields): Promise<DeskReply> {
   return confirm(browser, await browser.send('change', { reason: 'A <storm>', ...fields }))
 }
 
@@ -79,7 +79,7 @@ function cosign(chain: TestChain, uuid: string): void {
 describe('changes of plans at the desk', () => {
   it('name each ballot paper in the turnout and in a waiting request', () =>
     withPapers(async ({ browser, id: election }) => {
-      const words = ({ text }: Reply): string => text.replace(/<[^>]+>|\n/g, '')
+      const words = ({ text }: DeskReply): string => text.replace(/<[^>]+>|\n/g, '')
       const preview = await browser.send('change', { election, act: 'cancel', reason: 'A storm' })
       assert.match(words(preview), /Voted online so far\s*Mayor: 0.*South: 0/)
       assert.match(words(await confirm(browser, preview)), /Applies to: Mayor.*South/)
@@ -245,7 +245,7 @@ describe('changes of plans at the desk', () => {
 
   it('sign the request of another registrar for all groups in one step', () =>
     withPublished({ lists: 'several', groups: 'A\nB' }, async ({ chain, restart }, ...uuids) => {
-      extend(chain, [askedBy(chain, 'registrar 2', uuids, CANCEL)])
+      extend(chain, [requestedBy(chain, 'registrar 2', uuids, CANCEL)])
       const browser = await restart()
       const id = requestId(waiting(chain, uuids[0]!)[0]!)
       await browser.sign(await browser.open(`request?election=${uuids[1]}&request=${id}&does=sign`))

@@ -13,14 +13,14 @@ import { until } from '../../e2e/processes.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
-import { aBrowser, type Browser } from '../../support/desk/desk.ts'
+import { aBrowser, type DeskBrowser } from '../../support/desk/desk.ts'
 import type { TestChain } from '../../support/ledger/ledger-builders.ts'
 import { aPuppetChain, aTrueChain, checkpointOf } from '../../support/light/old-keys.ts'
 
 const idOf = (chain: TestChain): string => idText(presentId({ ...chain, checkpoint: checkpointOf(chain) }))
 
 interface Scene {
-  readonly browser: Browser
+  readonly browser: DeskBrowser
   readonly peers: readonly string[]
   /** Returns the present id of the desk's folder. */
   readonly storedId: () => Promise<string>

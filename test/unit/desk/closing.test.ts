@@ -5,13 +5,13 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { lockFileOf, startDesk } from '../../../apps/desk/index.ts'
-import { Work } from '../../../apps/desk/model/work.ts'
+import { BackgroundWork } from '../../../apps/desk/model/work.ts'
 import { closePage } from '../../../apps/desk/pages/closing/page.ts'
 import { formOf } from '../../../apps/desk/pages/forms.ts'
-import type { PageRequest, PageResponse } from '../../../apps/desk/pages/page.ts'
+import type { DeskPageRequest, PageResponse } from '../../../apps/desk/pages/page.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { aBrowser, ask } from '../../support/desk/desk.ts'
+import { aBrowser, requestPage } from '../../support/desk/desk.ts'
 
 describe('a desk', () => {
   it('is open once for a folder, however many are started at the same moment', () =>
@@ -21,7 +21,7 @@ describe('a desk', () => {
       const [own, ...more] = desks.filter(({ isOther }) => !isOther)
       assert.deepEqual([new Set(desks.map(({ url }) => url)).size, more.length], [1, 0])
       for (const other of desks.filter(({ isOther }) => isOther)) await other.stop()
-      assert.equal((await ask(own!.url)).status, 200, 'the others did not close it')
+      assert.equal((await requestPage(own!.url)).status, 200, 'the others did not close it')
       const door = readFileSync(lockFileOf(folder), 'utf8')
       assert.ok(door.includes(`url=${own!.url}"`))
       if (process.platform !== 'win32') assert.equal(statSync(lockFileOf(folder)).mode & 0o077, 0)
@@ -56,18 +56,18 @@ describe('a desk', () => {
       assert.doesNotMatch(last.text, /<link rel="stylesheet"|<script/, 'nobody would answer')
       await desk.closed
       await desk.stop()
-      await assert.rejects(ask(desk.url), { code: /^ECONN/ })
+      await assert.rejects(requestPage(desk.url), { code: /^ECONN/ })
     }))
 
   it('asks before it stops work that goes on', async () => {
-    const work = new Work()
+    const work = new BackgroundWork()
     await work.begin('codes', () => new Promise(() => {}))
     const closings: string[] = []
     const press = (does: string): Promise<PageResponse> => {
       const data = new FormData()
       data.set('does', does)
       const visit = { texts: TEXTS, work, close: () => closings.push(does) }
-      return closePage.submit!(visit as unknown as PageRequest, formOf(data))
+      return closePage.submit!(visit as unknown as DeskPageRequest, formOf(data))
     }
     const question = await press('')
     assert.deepEqual(['title' in question && question.title, closings], ['The desk is still working', []])

@@ -7,8 +7,8 @@ import * as components from '../../../apps/desk/pages/frame/components.ts'
 import { documentOf } from '../../../apps/desk/pages/frame/document.ts'
 import * as fields from '../../../apps/desk/pages/frame/fields.ts'
 import { type Html, html } from '../../../apps/office/html.ts'
-import { htmlFaults } from '../../support/desk/html.ts'
-import { keepPage } from '../../support/desk/kept-pages.ts'
+import { htmlErrors } from '../../support/desk/html.ts'
+import { savePage } from '../../support/desk/kept-pages.ts'
 
 const { attributesOf, facts, list, paragraph, stack } = components
 
@@ -82,8 +82,8 @@ async function examplesPage(language: string, text: string): Promise<string> {
 describe('the components of the desk', () => {
   it('make a valid and accessible page', async () => {
     const page = await examplesPage('en', 'An example')
-    assert.deepEqual(await htmlFaults(page), [])
-    await keepPage('components', page, (language) => examplesPage(language, 'An example'))
+    assert.deepEqual(await htmlErrors(page), [])
+    await savePage('components', page, (language) => examplesPage(language, 'An example'))
   })
 
   it('escape every text', async () => {

@@ -4,7 +4,7 @@ import { cp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { withReachableOpening } from '../../../apps/desk/model/changes/correction.ts'
 import { correctionReason } from '../../../apps/desk/model/changes/reason.ts'
-import { faultOfReason } from '../../../apps/office/plans/changes/requests.ts'
+import { reasonError } from '../../../apps/office/plans/changes/requests.ts'
 import {
   type ElectionRecord,
   elections,
@@ -16,10 +16,10 @@ import {
 import { type PapersScene, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
 import {
   atADesk,
-  type Browser,
+  type DeskBrowser,
   type DeskScene,
   PASSPHRASE as passphrase,
-  type Reply,
+  type DeskReply,
 } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, DRAFT, dayIn, formFields } from '../../support/desk/desk-drafts.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
@@ -36,17 +36,17 @@ const TERMS = {
   leastBallots: 2,
 }
 
-const words = ({ text }: Reply): string =>
+const words = ({ text }: DeskReply): string =>
   visibleHtml(text)
     .replace(/<\/?bdi>/g, '')
     .replace(/(<[^>]+>|\s)+/g, ' ')
-const nextIn = ({ text }: Reply): string => /href="([^"]+)">Next:/.exec(text)![1]!.replaceAll('&amp;', '&')
+const nextIn = ({ text }: DeskReply): string => /href="([^"]+)">Next:/.exec(text)![1]!.replaceAll('&amp;', '&')
 const copiesOn = ({ chain }: DeskScene): readonly ElectionRecord[] => elections(chain.state).filter(isCopy)
 
 /** A clerk who comes back to the desk, and looks at the vote's tasks. */
-interface Sitting extends Browser {
-  readonly tasks: Reply
-  next(): Promise<Reply>
+interface Sitting extends DeskBrowser {
+  readonly tasks: DeskReply
+  next(): Promise<DeskReply>
 }
 
 async function sit(desk: DeskScene, id: string): Promise<Sitting> {
@@ -57,11 +57,11 @@ async function sit(desk: DeskScene, id: string): Promise<Sitting> {
 }
 
 /** Presses the first button that opens the editor. */
-function edit({ tasks, send }: Sitting): Promise<Reply> {
+function edit({ tasks, send }: Sitting): Promise<DeskReply> {
   return send('copy', formFields(/<form[^>]*action="copy".*?<\/form>/s.exec(tasks.text)![0]))
 }
 
-async function mend(clerk: Sitting, more = {}): Promise<Reply> {
+async function mend(clerk: Sitting, more = {}): Promise<DeskReply> {
   const { text } = await edit(clerk)
   const ticks = [...text.matchAll(/name="([^"]+)" value="([^"]*)" checked/g)].map((found) => found.slice(1))
   return clerk.send('draft', {
@@ -73,7 +73,7 @@ async function mend(clerk: Sitting, more = {}): Promise<Reply> {
   })
 }
 
-async function passRoll(from: Browser, to: Browser, election: string): Promise<Reply> {
+async function passRoll(from: DeskBrowser, to: DeskBrowser, election: string): Promise<DeskReply> {
   const { bytes: file } = await from.send('codes', { election, does: 'handover', passphrase })
   return to.post('compare', { election, file, passphrase })
 }
@@ -96,7 +96,7 @@ function withTwoDesks(
   return withPapers((first) => atADesk((second) => prepare(first, second), SECOND), terms)
 }
 
-async function signNext(desk: DeskScene, id: string): Promise<Reply> {
+async function signNext(desk: DeskScene, id: string): Promise<DeskReply> {
   const clerk = await sit(desk, id)
   return clerk.sign(await clerk.next())
 }
@@ -223,11 +223,11 @@ describe('a correction', () => {
     withTwoDesks(
       async (first, second) => {
         const { id: election } = first
-        const find = async (clerk: Browser): Promise<string> =>
+        const find = async (clerk: DeskBrowser): Promise<string> =>
           (await clerk.send('paper', { election, does: 'find', name: 'Dora' })).text
         const saved = async (desk: DeskScene, page: string): Promise<Uint8Array> =>
           (await (await desk.restart()).post(page, { election, does: 'handover', passphrase })).bytes
-        const restore = async (desk: DeskScene, file: Uint8Array): Promise<Browser> => {
+        const restore = async (desk: DeskScene, file: Uint8Array): Promise<DeskBrowser> => {
           await rm(join(desk.folder, 'elections'), { recursive: true })
           const clerk = await desk.restart()
           assert.match((await clerk.post('restore', { election, file, passphrase })).page, /^election/)
@@ -326,7 +326,7 @@ describe('a correction', () => {
   it('has a reason that the ledger takes, however long the texts are', () => {
     const long = '𠮷'.repeat(200)
     const reason = correctionReason('Исправление', Array(9).fill([`${long}a\n${long}`, `${long}b${long}`]))
-    assert.equal(faultOfReason(reason), undefined)
+    assert.equal(reasonError(reason), undefined)
     assert.match(reason, /a .* → .*b/)
   })
 })

@@ -2,19 +2,19 @@
 
 import { strict as assert } from 'node:assert'
 import { custodySection } from '../../../apps/desk/pages/elections/custody.ts'
-import type { PageRequest } from '../../../apps/desk/pages/page.ts'
+import type { DeskPageRequest } from '../../../apps/desk/pages/page.ts'
 import { loadTexts as custodyTexts } from '../../../apps/locales/compiled/custody.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { foundersOf } from '../../../apps/office/names.ts'
 import { custodyHtml } from '../../../apps/office/output/report/custody.ts'
-import { custodyWords } from '../../../apps/pages/index.ts'
+import { custodyLocale } from '../../../apps/pages/index.ts'
 import { certifiedGenesis, custodyOf } from '../../../client/index.ts'
 import { aChain, aDraft, aGenesis, aTrustee } from '../../support/ledger/ledger-builders.ts'
 
 async function inArabic(name: string): Promise<string> {
   const offices = certifiedGenesis(aGenesis({}), { amendments: [], height: 1, time: 0 })
   const draft = aDraft({ mandatoryTrustees: [aTrustee(name)], trustees: [], trusteeThreshold: 0 })
-  const words = custodyWords('ar', await custodyTexts('ar'))
+  const words = custodyLocale('ar', await custodyTexts('ar'))
   return custodyHtml(custodyOf({ record: { draft } }, offices), words).text
 }
 
@@ -25,7 +25,7 @@ describe('what a registrar reads before signing', () => {
       { type: 'NonHomomorphic', question: 'Who?', answers: ['A', 'B\u2069'], extra } as const,
     ]
     const network = { knownOffices: async () => foundersOf(aChain()) }
-    const visit = { texts: TEXTS, network } as unknown as PageRequest
+    const visit = { texts: TEXTS, network } as unknown as DeskPageRequest
     const { text } = await custodySection(visit, { record: { draft: aDraft({ questions }) } })
     assert.match(text, /first in this order wins: <bdi>B.<\/bdi>, <bdi>A<\/bdi>\./)
   })

@@ -2,13 +2,13 @@ import { strict as assert } from 'node:assert'
 import { numbersIn } from '../../../apps/desk/model/paper/typed.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { companionOf } from '../../../core/ledger/index.ts'
-import { atADesk, type Browser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { withSpares } from '../../support/desk/spares.ts'
 import { QUESTIONS, recordOf } from '../../support/ledger/ledger-builders.ts'
 
-async function bring(browser: Browser, election: string): Promise<string> {
+async function bring(browser: DeskBrowser, election: string): Promise<string> {
   const list = utf8('Name;Weight\nAda;1,5\nBen;2\nCy;2\n')
   const page = await previewList(browser, { election, list })
   await browser.send('voters', { election, does: 'take', seen: formFields(page.text).seen ?? '' })

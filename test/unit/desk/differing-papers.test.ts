@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { dirname } from 'node:path'
 import { openPapers, voteOn, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
-import { PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
+import { PASSPHRASE, type DeskReply } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
@@ -25,7 +25,7 @@ const FILE = {
 }
 const TOTALS = { ballots: 2, counts: [[2n, 0n]], details: { weight: 2n, invalid: [0n], numbers: [[]] } }
 
-const shown = ({ text }: Reply): string =>
+const shown = ({ text }: DeskReply): string =>
   visibleHtml(text)
     .replace(/<\/?bdi>/g, '')
     .replace(/(<[^>]+>|\s)+/g, ' ')

@@ -16,7 +16,7 @@ import {
 import { digitsOf, isKeyOf } from '../../../core/election/return-codes/index.ts'
 import { provisionsOf } from '../../../core/ledger/index.ts'
 import { succeeded, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, beginDraft, DRAFT, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { wrongFields } from '../../support/desk/draft-editor.ts'
 import { previewList } from '../../support/desk/lists.ts'
@@ -45,12 +45,12 @@ const digitsIn = ({ text }: Shown): readonly string[] => text.match(/(?<=<b>)\d{
 // The test of the trustees fetches this page. `fetch` refuses port 1 without connecting.
 const SETTINGS = { language: 'en', page: 'http://127.0.0.1:1/', contact: 'Town hall, 21 0555 0100' }
 
-async function bring(browser: Browser, election: string, list = LIST): Promise<void> {
+async function bring(browser: DeskBrowser, election: string, list = LIST): Promise<void> {
   const page = await previewList(browser, { election, list: utf8(list) })
   await browser.send('voters', { election, does: 'take', seen: formFields(page.text).seen ?? '' })
 }
 
-async function setLetters(browser: Browser, election: string, more = {}): Promise<Shown> {
+async function setLetters(browser: DeskBrowser, election: string, more = {}): Promise<Shown> {
   const fields = formFields((await browser.open(`letters?election=${election}`)).text)
   return browser.send('letters', { ...fields, ...SETTINGS, ...more })
 }

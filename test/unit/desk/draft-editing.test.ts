@@ -4,7 +4,7 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { draftProblems } from '../../../apps/desk/model/draft.ts'
-import { keepGroups } from '../../../apps/desk/model/groups.ts'
+import { createGroupFolders } from '../../../apps/desk/model/groups.ts'
 import { draftFrom } from '../../../apps/desk/pages/draft/form.ts'
 import { withPasted } from '../../../apps/desk/pages/draft/paste.ts'
 import { fieldErrors } from '../../../apps/desk/pages/draft/problems.ts'
@@ -241,7 +241,7 @@ describe('drafts at the desk', () => {
       const folder = new ElectionFolder(desk, refused.election)
       const draft = await folder.draft.read()
       const plan = unwrap(await planPublication({ ...draft, uuid: undefined }, aPlanContext(scene.chain)))
-      await keepGroups(desk, folder, draft, plan, toHex(keyOf('administrator 1')))
+      await createGroupFolders(desk, folder, draft, plan, toHex(keyOf('administrator 1')))
       await scene.browser.send('delete-draft', { election: refused.election })
       assert.deepEqual(readdirSync(elections), published)
       // After an interrupted publication and its opening, the clerk can make the draft a single election.

@@ -11,7 +11,7 @@ import {
 } from '../../../apps/desk/store/draft.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { companionOf } from '../../../core/ledger/index.ts'
-import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { beginDraft, DRAFT, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
 import { allFields, formFor, wrongFields } from '../../support/desk/draft-editor.ts'
 import { previewList } from '../../support/desk/lists.ts'
@@ -35,7 +35,7 @@ function edited(draft: DraftContent, changes: Typed = {}): DraftContent {
 }
 
 /** Publishes a yes/no question with the form's defaults and these changes. Returns the draft's page. */
-async function published(browser: Browser, changes: Typed = {}): Promise<string> {
+async function published(browser: DeskBrowser, changes: Typed = {}): Promise<string> {
   const { election = '' } = await beginDraft(browser)
   const address = `draft?election=${election}`
   await browser.send('draft', {

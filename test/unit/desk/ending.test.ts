@@ -16,10 +16,10 @@ import {
 } from '../../../core/ledger/index.ts'
 import {
   atADesk,
-  type Browser,
+  type DeskBrowser,
   type DeskScene,
   PASSPHRASE as passphrase,
-  type Reply,
+  type DeskReply,
 } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields } from '../../support/desk/desk-drafts.ts'
 import {
@@ -41,14 +41,14 @@ import { aVote, credentialOf, frozenWith } from '../../support/ledger/changes.ts
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import {
   agreeOn,
-  askedBy,
+  requestedBy,
   CANCEL,
   declaring,
   decryptBy,
   electorateDrafts,
   meetingDraft,
   RELEASE,
-  standingOf,
+  statusTextOf,
   strikeOff,
   succeeding,
 } from '../../support/ledger/endings.ts'
@@ -77,7 +77,7 @@ function cosign(chain: TestChain, ...uuids: readonly string[]): void {
 }
 
 /** Answers the form of a lot. */
-function draw(browser: Browser, { text }: Reply, answer: Record<string, string>): Promise<Reply> {
+function draw(browser: DeskBrowser, { text }: DeskReply, answer: Record<string, string>): Promise<DeskReply> {
   return browser.post('declare', { ...formFields(text), ...answer })
 }
 
@@ -155,9 +155,9 @@ describe('the release of a count', () => {
       })
       assert.match(fresh.text, /Nothing was signed.*ballots that count">3/s)
       assert.match((await browser.sign(fresh)).text, /You have signed.*Take back my signature/s)
-      assert.equal(standingOf(chain, election), 'closed: release')
+      assert.equal(statusTextOf(chain, election), 'closed: release')
       cosign(chain, election)
-      assert.equal(standingOf(chain, election), 'decrypting')
+      assert.equal(statusTextOf(chain, election), 'decrypting')
     }))
 
   it('can be retracted', () =>
@@ -217,7 +217,7 @@ describe('a strike that lacks signatures', () => {
     return election
   }
   const voter = toHex(credentialOf(0))
-  const signAgain = async (browser: Browser, election: string): Promise<Reply> =>
+  const signAgain = async (browser: DeskBrowser, election: string): Promise<DeskReply> =>
     browser.sign(await browser.open(`strike?election=${election}&again=yes`))
 
   it('can be taken back for one voter', () =>
@@ -357,7 +357,7 @@ describe('a motion that has closed with too few ballots', () => {
       extend(chain, [])
       extend(chain, [aVote(chain, motion, 0)])
       extend(chain, [], terms.closesAt)
-      assert.equal(standingOf(chain, motion), 'closed: ballots')
+      assert.equal(statusTextOf(chain, motion), 'closed: ballots')
       const browser = await restart()
       const { text } = await browser.open(`meeting?election=${roster}`)
       const asking = await browser.open(
@@ -365,7 +365,7 @@ describe('a motion that has closed with too few ballots', () => {
       )
       await browser.sign(await browser.post('change', { ...formFields(asking.text), reason: 'Too few' }))
       cosign(chain, motion)
-      assert.equal(standingOf(chain, motion), 'cancelled')
+      assert.equal(statusTextOf(chain, motion), 'cancelled')
     }))
 })
 
@@ -388,7 +388,7 @@ describe('one electorate of a poll', () => {
           decryptBy(chain, other)
           runUntil(chain, terms.closesAt! + 6000)
         }
-        assert.equal(standingOf(chain, election), status)
+        assert.equal(statusTextOf(chain, election), status)
         const browser = await restart()
         const page = await browser.open(`election?election=${election}`)
         const trustees = /name="trustees"/.test(page.text) ? 'yes' : ''
@@ -466,7 +466,7 @@ describe('the declaration', () => {
       const election = aCountedVote(scene, [1, 1])
       const ask = (order: readonly number[], isRetraction = false): unknown =>
         extend(chain, [
-          askedBy(chain, 'registrar 1', election, declaring({ question: 0, order }), isRetraction),
+          requestedBy(chain, 'registrar 1', election, declaring({ question: 0, order }), isRetraction),
         ])
       ask([1, 0])
       const stale = await browser.open(`declare?election=${election}`)
@@ -544,7 +544,7 @@ describe('a seat whose key the validators have replaced', () => {
       const terms = { ...soon(chain), ...trustees, closesAt: Date.now() + DAY_MS }
       const roster = frozenWith(chain, meetingDraft(chain, 0, {}, terms))
       replaceOfficer(chain, 'trustee', 'trustee 1', 'trustee 2')
-      extend(chain, [askedBy(chain, 'registrar 2', roster, succeeding('trustee', 'trustee 1', 'trustee 2'))])
+      extend(chain, [requestedBy(chain, 'registrar 2', roster, succeeding('trustee', 'trustee 1', 'trustee 2'))])
       assert.equal((await duePages(browser, roster))[0], 'successor')
       const preview = await browser.open(`successor?election=${roster}`)
       assert.match(preview.text, /Removed.*trustee 1.*Successor.*trustee 2.*last signature/s)
@@ -579,7 +579,7 @@ describe('a seat whose key the validators have replaced', () => {
         const { browser, chain } = scene
         const election = vacated(scene)
         agreeOn(chain, election, succeeding('registrar', 'registrar 2', 'registrar 3'), ['registrar 1'])
-        extend(chain, [askedBy(chain, 'registrar 1', election, RELEASE)])
+        extend(chain, [requestedBy(chain, 'registrar 1', election, RELEASE)])
         assert.deepEqual(await duePages(browser, election), ['release'])
         await browser.sign(await browser.open(`release?election=${election}`))
         assert.deepEqual(recordOf(chain, election).ending?.release?.signers.toSorted(), [0, 1])

@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import { heldExchanges } from '../../../apps/desk/model/tasks/enrolment.ts'
-import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../apps/desk/model/tasks/index.ts'
+import { type DeskFiles, type ElectionSnapshot, type ClerkTask, tasksOf } from '../../../apps/desk/model/tasks/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
@@ -12,7 +12,7 @@ import {
   elections,
   preparedElection,
 } from '../../../core/ledger/index.ts'
-import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { problemCodes } from '../../support/desk/signing.ts'
@@ -30,7 +30,7 @@ import {
 
 const LIST = 'Name;Email\nAda;ada@x.example\nBen;ben@x.example\nCy;cy@x.example\n'
 
-async function bringVoters(browser: Browser, election: string): Promise<void> {
+async function bringVoters(browser: DeskBrowser, election: string): Promise<void> {
   const page = await previewList(browser, { election, list: Buffer.from(LIST) })
   const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
   await browser.send('voters', { election, does: 'take', seen })
@@ -232,7 +232,7 @@ function linesOf(
     record: recordOf(chain, uuid),
     ceremony: electionCeremony(chain.state, uuid)!,
   })
-  const situation: Situation = {
+  const situation: ElectionSnapshot = {
     now: chain.state.head.time,
     ...singleMember(read(ENROLLED.uuid)),
     exchanges: exchanges.map(({ uuid }) => read(uuid)),
@@ -241,7 +241,7 @@ function linesOf(
     nameOf: (key) =>
       [1, 2, 3].map((i) => `registrar ${i}`).find((name) => toHex(keyOf(name)) === toHex(key))!,
   }
-  const about = ({ obstacle, awaited }: Task): string =>
+  const about = ({ obstacle, awaited }: ClerkTask): string =>
     obstacle ?? (awaited && [awaited.needed, ...awaited.names].join(' ')) ?? ''
   return tasksOf(situation)
     .filter(({ part }) => part === 'before')
@@ -312,7 +312,7 @@ describe('the tasks of an election with an exchange', () => {
       record: recordOf(chain, uuid),
       ceremony: electionCeremony(chain.state, uuid)!,
     }))
-    const held = heldExchanges({ exchanges, files: { exchangesWithVoters } } as unknown as Situation)
+    const held = heldExchanges({ exchanges, files: { exchangesWithVoters } } as unknown as ElectionSnapshot)
     assert.deepEqual(
       held.map(({ record }) => record.draft.uuid),
       [drafts[0]!.uuid, drafts[2]!.uuid],

@@ -5,7 +5,7 @@ import { PAGES } from '../../../apps/desk/pages/index.ts'
 import { createFormat } from '../../../client/format/index.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
-import { type Browser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
+import { type DeskBrowser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { LIST, withSpares } from '../../support/desk/spares.ts'
@@ -16,7 +16,7 @@ const timeZone = 'Asia/Kathmandu'
 const at = (ms: number): string => createFormat('en').timeInZone(ms, timeZone)
 
 /** Checks each page that shows something else with the election's id than without it. Returns these pages. */
-async function checkAll(browser: Browser, election: string): Promise<ReadonlyMap<string, string>> {
+async function checkAll(browser: DeskBrowser, election: string): Promise<ReadonlyMap<string, string>> {
   const titleOf = (text: string): string => /<h1>(.*?)<\/h1>/.exec(text)?.[1] ?? ''
   const pages = new Map<string, string>()
   for (const { path } of PAGES.filter(({ path }) => !/^vote\b|^(?:letters|declaration)-file$/.test(path))) {

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { agreedTotals, type PaperTotals } from '../../../core/ledger/index.ts'
 import { withPapers } from '../../support/desk/ballot-papers.ts'
-import { atADesk, type Browser, type Reply } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, type DeskReply } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { aPaperElection } from '../../support/desk/paper-ballots.ts'
 import { signingForm } from '../../support/desk/signing-form.ts'
@@ -10,7 +10,7 @@ import * as b from '../../support/ledger/ledger-builders.ts'
 
 const TOTALS: PaperTotals = { ballots: 170, counts: [[97n, 73n]] }
 
-const words = ({ text }: Reply): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
+const words = ({ text }: DeskReply): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
 
 const sheet = (prefix: string, yes: number, no: number): Record<string, string> => ({
   [`${prefix}ballots`]: `${yes + no}`,
@@ -18,7 +18,7 @@ const sheet = (prefix: string, yes: number, no: number): Record<string, string> 
   [`${prefix}votes-1-2`]: `${no}`,
 })
 
-const type = (browser: Browser, { text }: Reply, fields: object): Promise<Reply> =>
+const type = (browser: DeskBrowser, { text }: DeskReply, fields: object): Promise<DeskReply> =>
   browser.send('totals', { ...formFields(text), ...fields, does: 'type' })
 
 describe('paper totals that two registrars sign', () => {

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { keptLetters } from '../../../apps/desk/model/letters.ts'
+import { cachedLetters } from '../../../apps/desk/model/letters.ts'
 import { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
 import {
   entriesOf,
@@ -37,16 +37,16 @@ describe('the letters of a desk', () => {
         )
       const options = { draft, language: 'en', where: 'at the town hall', timeZone: 'UTC' }
       await write('Bridge')
-      const letters = await keptLetters(directory, options)
+      const letters = await cachedLetters(directory, options)
       assert.deepEqual(
         letters.voters.map(({ name }) => name),
         ['Ada', 'Ben'],
       )
-      assert.equal(await keptLetters(directory, { ...options }), letters)
-      assert.notEqual(await keptLetters(directory, { ...options, language: 'de' }), letters)
+      assert.equal(await cachedLetters(directory, { ...options }), letters)
+      assert.notEqual(await cachedLetters(directory, { ...options, language: 'de' }), letters)
       await write('Another bridge')
-      assert.equal((await keptLetters(directory, options)).content.election, 'Another bridge')
+      assert.equal((await cachedLetters(directory, options)).content.election, 'Another bridge')
       await rm(credentials)
-      await assert.rejects(keptLetters(directory, options))
+      await assert.rejects(cachedLetters(directory, options))
     }))
 })

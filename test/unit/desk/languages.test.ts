@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { textsFor, votersTexts } from '../../../apps/desk/languages.ts'
 import { TEXTS as ENGLISH, type Texts } from '../../../apps/locales/compiled/desk.ts'
 import { LANGUAGES } from '../../../apps/locales/index.ts'
-import { ask, atADesk } from '../../support/desk/desk.ts'
+import { requestPage, atADesk } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk } from '../../support/desk/desk-drafts.ts'
 
 describe('the languages of the desk', () => {
@@ -22,9 +22,9 @@ describe('the languages of the desk', () => {
   it('begin with the one of the browser, also for a window that has no access', () =>
     atADesk(async ({ browser: { host, place, cookie } }) => {
       const german = { 'accept-language': 'xx,de-AT;q=0.9,en;q=0.8' }
-      const page = await ask(`http://${host}/${place}/network`, { cookie, ...german })
+      const page = await requestPage(`http://${host}/${place}/network`, { cookie, ...german })
       assert.match(page.text, /<html lang="de" dir="ltr">/)
-      const stranger = await ask(`http://${host}/${place}/network`, german)
+      const stranger = await requestPage(`http://${host}/${place}/network`, german)
       assert.equal(stranger.status, 403)
       assert.match(stranger.text, /<html lang="de" dir="ltr">.*<h1>Dieses Fenster hat keinen Zugang/s)
     }))

@@ -6,9 +6,9 @@ import { aboutOf, addressIndexes } from '../../../apps/desk/model/paper/search.t
 import { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 import { companionOf, elections, provisionsOf } from '../../../core/ledger/index.ts'
-import { atADesk, type DeskScene, type Reply } from '../../support/desk/desk.ts'
+import { atADesk, type DeskScene, type DeskReply } from '../../support/desk/desk.ts'
 import { dayIn, WRITTEN } from '../../support/desk/desk-drafts.ts'
-import { allFields, anEditor, type Editor, saveStep } from '../../support/desk/draft-editor.ts'
+import { allFields, anEditor, type DraftEditor, saveStep } from '../../support/desk/draft-editor.ts'
 import { agreeToColumns, pressButton } from '../../support/desk/lists.ts'
 import { bringList } from '../../support/desk/registrar.ts'
 import { signingForm } from '../../support/desk/signing-form.ts'
@@ -23,17 +23,17 @@ Ed;South;blue;1
 Fay;Nrth;blue;1
 `
 
-const words = ({ text }: Reply): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
+const words = ({ text }: DeskReply): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
 
 const listsIn = ({ folder }: DeskScene): readonly string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.includes('voters-'))
 
-async function take({ browser }: DeskScene, screen: Reply): Promise<Reply> {
+async function take({ browser }: DeskScene, screen: DeskReply): Promise<DeskReply> {
   return pressButton(browser, await agreeToColumns(browser, screen), 'take')
 }
 
 /** Imports the list, and writes a paper for the ward North and a second question without a name. */
-async function withWards(scene: DeskScene): Promise<Editor> {
+async function withWards(scene: DeskScene): Promise<DraftEditor> {
   const editor = await anEditor(scene)
   const upload = await saveStep(scene, editor.election, 'voters', { lists: 'papers', list: utf8(LIST) })
   assert.match(words(await take(scene, upload)), /Ward North 2 voters Nrth 1 voter South 3 voters/)

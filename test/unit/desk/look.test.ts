@@ -7,9 +7,9 @@ import { profileOf } from '../../../apps/desk/store/draft.ts'
 import { toHex, utf8 } from '../../../core/base/index.ts'
 import { companionOf, missingPieces } from '../../../core/ledger/index.ts'
 import { elections } from '../../../core/ledger/state/state.ts'
-import { atADesk, type DeskScene, PASSPHRASE, type SceneOptions } from '../../support/desk/desk.ts'
+import { atADesk, type DeskScene, PASSPHRASE, type DeskSceneOptions } from '../../support/desk/desk.ts'
 import { dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
-import { aCopyOf, anEditor, type Editor } from '../../support/desk/draft-editor.ts'
+import { aCopyOf, anEditor, type DraftEditor } from '../../support/desk/draft-editor.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { aDocument, aLogo, aPortrait } from '../../support/ledger/appearance.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
@@ -17,7 +17,7 @@ import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 const TOWN = { name: 'Town of <Marathon>', colour: '1D4F91', does: 'save' }
 
 /** Writes a draft whose second question has all that a question can have. */
-async function aPresentedDraft(scene: DeskScene, more: object = {}): Promise<Editor> {
+async function aPresentedDraft(scene: DeskScene, more: object = {}): Promise<DraftEditor> {
   await scene.browser.send('look', { ...TOWN, newLogo: aLogo() })
   const editor = await anEditor(scene)
   await editor.press('add-question', { description: '- see https://town.example' })
@@ -45,7 +45,7 @@ async function showsAll({ browser }: DeskScene, page: string): Promise<void> {
 }
 
 /** A network that fails on the pieces of files until it is mended. */
-function aBrokenLine(): SceneOptions & { readonly mend: () => void } {
+function aBrokenLine(): DeskSceneOptions & { readonly mend: () => void } {
   let isBroken = true
   return {
     sent: (batch) => assert.ok(!isBroken || batch.every(({ kind }) => kind !== 'filePiece')),

@@ -4,7 +4,7 @@ import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { join } from 'node:path'
 import { unzipSync } from 'fflate'
 import { type RunningDesk, startDesk } from '../../../apps/desk/index.ts'
-import { PLACES } from '../../../apps/desk/store/places.ts'
+import { FILE_GROUPS } from '../../../apps/desk/store/places.ts'
 import { claimsOf, openHandover } from '../../../apps/office/handover.ts'
 import { saveOfficeKey } from '../../../apps/office/keys.ts'
 import type { SigningKey } from '../../../apps/office/offices.ts'
@@ -28,10 +28,10 @@ import {
 import {
   aBrowser,
   atADesk,
-  type Browser,
+  type DeskBrowser,
   type DeskScene,
   PASSPHRASE as passphrase,
-  type Reply,
+  type DeskReply,
 } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { filesWithSecrets, plainCodes } from '../../support/desk/plain-codes.ts'
@@ -43,19 +43,19 @@ import { publishRollAs } from '../../support/ledger/offices.ts'
 const CODE = /\b\w{5}-\w{6}-\w{5}-\w{6}\b/
 const FIXTURE = join(import.meta.dirname, '../../fixtures/encrypted-desk')
 const signer = (name: string): SigningKey => ({ privateKey: privateKeyOf(name), publicKey: keyOf(name) })
-const due = async (browser: Browser, election: string): Promise<string> =>
+const due = async (browser: DeskBrowser, election: string): Promise<string> =>
   /id="due".*?<\/ul>/s.exec((await browser.open(`election?election=${election}`)).text)?.[0] ?? ''
-const saved = async (browser: Browser, page: string, election: string): Promise<Uint8Array> =>
+const saved = async (browser: DeskBrowser, page: string, election: string): Promise<Uint8Array> =>
   (await browser.post(page, { election, does: 'handover', passphrase })).bytes
-const withoutElections = (scene: DeskScene): Promise<Browser> => {
+const withoutElections = (scene: DeskScene): Promise<DeskBrowser> => {
   rmSync(join(scene.folder, 'elections'), { recursive: true })
   return scene.restart()
 }
 
 interface EmptyDesk {
-  readonly browser: Browser
+  readonly browser: DeskBrowser
   readonly folder: string
-  recover(file: Uint8Array, id?: string): Promise<Reply>
+  recover(file: Uint8Array, id?: string): Promise<DeskReply>
 }
 
 /** Calls `use` with a function that opens an empty desk for a registrar. */
@@ -96,7 +96,7 @@ async function signPapers(scene: PapersScene): Promise<void> {
   )
 }
 
-async function tick(browser: Browser, election: string, name: string): Promise<void> {
+async function tick(browser: DeskBrowser, election: string, name: string): Promise<void> {
   const { text } = await browser.send('paper', { election, does: 'find', name })
   await browser.send('paper', { election, does: 'tick', voter: /name="voter" value="(\w+)"/.exec(text)![1]! })
 }
@@ -201,7 +201,7 @@ describe('a lost desk', () => {
           assert.match(await due(last, election), /Delete the voting codes/)
           await last.post('destroy', { election, what: 'codes' })
           await last.post('restore', { election, passphrase, file: backup })
-          assert.deepEqual(await PLACES.codes.find(join(scene.folder, 'elections', election)), [])
+          assert.deepEqual(await FILE_GROUPS.codes.find(join(scene.folder, 'elections', election)), [])
         }),
       { maker: 'registrar 1' },
     ))
@@ -209,7 +209,7 @@ describe('a lost desk', () => {
   it("needs a new backup after a correction, and takes the copy's register from the file that was sent", () =>
     withSpares(async (scene) => {
       const { uuid, folder, as, path } = scene
-      const sign = async (browser: Browser, election: string): Promise<void> => {
+      const sign = async (browser: DeskBrowser, election: string): Promise<void> => {
         await browser.send('codes', { election, passphrase })
         const files = [
           plainCodes(folder, election, 'roll.json'),
@@ -232,7 +232,7 @@ describe('a lost desk', () => {
         await saved(browser, 'codes', election),
         await saved(browser, 'save-codes', election),
       ]
-      const restore = (file: Uint8Array): Promise<Reply> =>
+      const restore = (file: Uint8Array): Promise<DeskReply> =>
         browser.post('restore', { election, passphrase, file })
 
       browser = await withoutElections(scene)

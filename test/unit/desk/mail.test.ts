@@ -9,10 +9,10 @@ import { join } from 'node:path'
 import { mock } from 'node:test'
 import timers, { setTimeout as wait } from 'node:timers/promises'
 import type { SMTPServerOptions } from 'smtp-server'
-import { ask, type Browser, type Reply } from '../../support/desk/desk.ts'
+import { requestPage, type DeskBrowser, type DeskReply } from '../../support/desk/desk.ts'
 import { ELECTION as election, settingsOf, withMail } from '../../support/desk/mail-desk.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
-import { refusal, type TestMailServer } from '../../support/office/mail-server.ts'
+import { smtpRejection, type TestMailServer } from '../../support/office/mail-server.ts'
 import { withTokenIssuer } from '../../support/office/oauth-mail.ts'
 
 const LIST = `Name;E-mail
@@ -25,17 +25,17 @@ Fay;fay@athens.example
 `
 
 const pageOf = (mailing: string): string => `mailing?election=${election}&mailing=${mailing}`
-const seenIn = ({ text }: Reply): string => /name="seen" value="(\w+)"/.exec(text)?.[1] ?? ''
+const seenIn = ({ text }: DeskReply): string => /name="seen" value="(\w+)"/.exec(text)?.[1] ?? ''
 
 /** Takes the ready text, and returns the page with the example. */
-async function takeText(browser: Browser, mailing: string): Promise<Reply> {
+async function takeText(browser: DeskBrowser, mailing: string): Promise<DeskReply> {
   const { text: form } = await browser.open(pageOf(mailing))
   const subject = /name="subject"[^>]* value="([^"]*)"/.exec(form)?.[1] ?? ''
   const text = /<textarea id="text"[^>]*>([^<]*)</.exec(form)?.[1] ?? ''
   return browser.send('mailing', { election, mailing, does: 'text', subject, text })
 }
 
-async function sendAll(browser: Browser, mailing: string): Promise<Reply> {
+async function sendAll(browser: DeskBrowser, mailing: string): Promise<DeskReply> {
   const seen = seenIn(await takeText(browser, mailing))
   return browser.send('mailing', { election, mailing, does: 'send', seen })
 }
@@ -43,9 +43,9 @@ async function sendAll(browser: Browser, mailing: string): Promise<Reply> {
 const receivers = ({ mails }: TestMailServer): readonly string[] => mails.map(({ to }) => to)
 
 /** Waits until the page of the notice says that the mailing waits for the mail server. */
-async function untilBusy({ host, place, cookie }: Browser): Promise<void> {
+async function untilBusy({ host, place, cookie }: DeskBrowser): Promise<void> {
   const url = `http://${host}/${place}/${pageOf('notice')}`
-  while (!(await ask(url, { cookie })).text.includes('try again by itself')) await wait(50)
+  while (!(await requestPage(url, { cookie })).text.includes('try again by itself')) await wait(50)
 }
 
 describe('e-mails at the desk', () => {
@@ -64,7 +64,7 @@ describe('e-mails at the desk', () => {
     it(`wait at a daily limit, ${title}`, () => {
       let tries = 0
       const reacts = (): void => {
-        if (++tries === 2) throw refusal(550, '5.4.5 Daily user sending limit exceeded')
+        if (++tries === 2) throw smtpRejection(550, '5.4.5 Daily user sending limit exceeded')
       }
       return withMail(LIST, { reacts }, async ({ browser, server }) => {
         await browser.send('mail-server', settingsOf(server))
@@ -82,7 +82,7 @@ describe('e-mails at the desk', () => {
   it('go on by themselves a minute after a limit, and after 15 more if it lasts', () => {
     let tries = 0
     const reacts = (): void => {
-      if ([3, 4].includes(++tries)) throw refusal(550, '5.4.5 Daily user sending limit exceeded')
+      if ([3, 4].includes(++tries)) throw smtpRejection(550, '5.4.5 Daily user sending limit exceeded')
     }
     return withMail(LIST, { reacts }, async ({ browser, server }) => {
       await browser.send('mail-server', settingsOf(server))
@@ -162,7 +162,7 @@ describe('e-mails at the desk', () => {
   it('go out after a test and an example, and the desk knows what became of them', () =>
     withMail(
       LIST,
-      { refuses: (address) => (address.startsWith('fay') ? refusal(550, 'no <such> user') : undefined) },
+      { refuses: (address) => (address.startsWith('fay') ? smtpRejection(550, 'no <such> user') : undefined) },
       async ({ browser, server }) => {
         const overview = await browser.open(`mail?election=${election}`)
         assert.match(
@@ -196,7 +196,7 @@ describe('e-mails at the desk', () => {
     withMail(LIST, {}, async ({ browser, server }) => {
       await browser.send('mail-server', settingsOf(server))
       await sendAll(browser, 'notice')
-      const returned = (text: string): Promise<Reply> =>
+      const returned = (text: string): Promise<DeskReply> =>
         browser.send('mailing', { election, mailing: 'notice', does: 'returned', returned: text })
       const none = await returned('From: vote@athens.example\nTo: nobody@athens.example')
       assert.match(none.text, /does not contain any address that the e-mail was sent to/)
@@ -231,7 +231,7 @@ describe('e-mails at the desk', () => {
     withMail(LIST, {}, async ({ browser, server }) => {
       await browser.send('mail-server', settingsOf(server))
       await sendAll(browser, 'notice')
-      const post = (fields: object): Promise<Reply> =>
+      const post = (fields: object): Promise<DeskReply> =>
         browser.send('mailing', { election, mailing: 'notice', ...fields })
       const returned = Object.entries({ ada: '5.7.233', ben: '5.7.26', fay: '5.7.26' })
         .map(([name, status]) => `Final-Recipient: rfc822;${name}@athens.example\nStatus: ${status}\n\n`)
@@ -253,7 +253,7 @@ describe('e-mails at the desk', () => {
       await browser.send('mail-server', settingsOf(server))
       await sendAll(browser, 'notice')
       const { length } = server.mails
-      const find = (name: string): Promise<Reply> =>
+      const find = (name: string): Promise<DeskReply> =>
         browser.send('mailing', { election, mailing: 'notice', does: 'find', name })
       assert.match((await find('Zoe')).text, /Nobody with this name/)
       assert.match((await find(' ')).text, /Type part of the name/)
@@ -286,7 +286,7 @@ describe('e-mails at the desk', () => {
         const code = new RegExp(`^[^,]*,([\\w-]+),.*${to}`, 'm').exec(codes)?.[1]
         assert.ok(code !== undefined && source.includes(code) && !example.text.includes(code), to)
       }
-      const tasks = (): Promise<Reply> => browser.open(`election?election=${election}`)
+      const tasks = (): Promise<DeskReply> => browser.open(`election?election=${election}`)
       assert.match((await tasks()).text, /Next: Print the letters/)
       for (const name of ['dora', 'eve']) {
         const found = await browser.send('mailing', { election, mailing, does: 'find', name })
@@ -305,7 +305,7 @@ describe('e-mails at the desk', () => {
         authOptional: false,
         allowInsecureAuth: true,
         onAuth: ({ password }, _session, done) =>
-          password === 'green pears' ? done(null, { user: 'desk' }) : done(refusal(535, 'wrong')),
+          password === 'green pears' ? done(null, { user: 'desk' }) : done(smtpRejection(535, 'wrong')),
       },
       async ({ browser, server, folder, restart }) => {
         const fields = { ...settingsOf(server), user: 'desk' }
@@ -354,7 +354,7 @@ describe('e-mails at the desk', () => {
         await browser.send('mail-server', settingsOf(server))
         const page = await sendAll(browser, 'notice')
         assert.match(page.text, /One e-mail may have been sent.*<bdi>Ben<.*handed over.*<dd>3</is)
-        const tasks = (): Promise<Reply> => browser.open(`election?election=${election}`)
+        const tasks = (): Promise<DeskReply> => browser.open(`election?election=${election}`)
         assert.match((await tasks()).text, /Send e-mails to the voters<.{0,60}>Optional</s)
         await browser.send('mailing', { election, mailing: 'notice', does: 'was-sent' })
         assert.match((await tasks()).text, /Send e-mails to the voters<.{0,60}>Done</s)

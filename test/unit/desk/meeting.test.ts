@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import type { PageRequest } from '../../../apps/desk/pages/page.ts'
+import type { DeskPageRequest } from '../../../apps/desk/pages/page.ts'
 import { electionSection } from '../../../apps/desk/pages/practice/overview.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { openHandover, sealHandover } from '../../../apps/office/handover.ts'
@@ -8,16 +8,16 @@ import { isChange, pendingIn, requestId } from '../../../apps/office/reading/cha
 import { elections } from '../../../core/ledger/state/state.ts'
 import { until } from '../../e2e/processes.ts'
 import { privateKeyOf } from '../../support/basics/parties.ts'
-import { atADesk, type Browser, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, PASSPHRASE, type DeskReply } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields } from '../../support/desk/desk-drafts.ts'
 import { aRequest, aSignature } from '../../support/ledger/changes.ts'
 import { extend, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { inAMeeting, type TestMeeting } from '../../support/office/meeting.ts'
 
 interface Scene extends TestMeeting {
-  readonly browser: Browser
+  readonly browser: DeskBrowser
   readonly chain: TestChain
-  press(does: string, more?: Readonly<Record<string, string | Uint8Array>>): Promise<Reply>
+  press(does: string, more?: Readonly<Record<string, string | Uint8Array>>): Promise<DeskReply>
   /** Waits until the meeting's page shows a text, and returns the page. */
   sees(text: RegExp): Promise<string>
 }
@@ -29,7 +29,7 @@ function fieldsFor(page: string, does: string): Record<string, string> {
 
 /** The desk has the keys of the administrator and of the second registrar. */
 function atAMeeting(use: (scene: Scene) => Promise<void>): () => Promise<void> {
-  const sceneOf = (browser: Browser, chain: TestChain, meeting: TestMeeting): Scene => ({
+  const sceneOf = (browser: DeskBrowser, chain: TestChain, meeting: TestMeeting): Scene => ({
     ...meeting,
     browser,
     chain,
@@ -87,7 +87,7 @@ describe('a meeting at the desk', () => {
     'has no number of voters in the overview of the practice, because only its motions take ballots',
     atAMeeting(async ({ chain, roster }) => {
       const visit = { texts: TEXTS, folder: { settings: { read: async () => ({ page: [] }) } } }
-      const drawn = await electionSection(visit as unknown as PageRequest, recordOf(chain, roster))
+      const drawn = await electionSection(visit as unknown as DeskPageRequest, recordOf(chain, roster))
       assert.doesNotMatch(drawn.text, /People who have voted/)
     }),
   )

@@ -8,14 +8,14 @@ import { idText } from '../../../apps/office/text.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { aBrowser, atADesk, type Browser } from '../../support/desk/desk.ts'
+import { aBrowser, atADesk, type DeskBrowser } from '../../support/desk/desk.ts'
 import { aGenesis } from '../../support/ledger/ledger-builders.ts'
 
 const GENESIS = genesisFile(aGenesis())
 const ID = networkIdOf(GENESIS)
 
 /** Calls `use` with an empty desk, and a site that describes the network. */
-function withASite(use: (browser: Browser, address: string) => Promise<void>): Promise<void> {
+function withASite(use: (browser: DeskBrowser, address: string) => Promise<void>): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const site = JSON.stringify({ network: toHex(ID), hosts: ['./'], office: { name: 'Town hall' } })
     const server = createServer(({ url }, response) => {

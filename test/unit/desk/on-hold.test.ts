@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { type ElectionMail, isInTime } from '../../../apps/desk/model/mail.ts'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import { MAIL_BEFORE, MAIL_DURING } from '../../../apps/desk/model/tasks/mail.ts'
-import type { Situation } from '../../../apps/desk/model/tasks/task.ts'
+import type { ElectionSnapshot } from '../../../apps/desk/model/tasks/task.ts'
 import { entriesOf } from '../../../apps/desk/pages/elections/poll.ts'
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -36,7 +36,7 @@ describe('the desk during a hold', () => {
         ...singleMember({ record } as ElectionWithCeremony),
         registrar: record.draft.registrars[0],
         files,
-      } as Situation
+      } as ElectionSnapshot
       return [...MAIL_BEFORE, ...MAIL_DURING].flatMap((rule) => rule(situation)?.id ?? [])
     }
     assert.deepEqual(openThenHeld().map(tasks), [['mail', 'remind', 'unreached'], []])

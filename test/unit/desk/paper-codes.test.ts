@@ -13,7 +13,7 @@ import {
 } from '../../../core/election/index.ts'
 import { undecidedStrikes } from '../../../core/ledger/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { commandsOf, takeOver } from '../../support/desk/registrar.ts'
@@ -62,7 +62,7 @@ describe('the desk of a polling station', () => {
     atADesk(async (scene) => {
       const [ada = '', ben = ''] = await anOpenElection(scene)
       const { chain } = scene
-      const browser: Browser = await scene.restart()
+      const browser: DeskBrowser = await scene.restart()
       const code = (station: string, credential = ada): string =>
         paperCodeText(createPaperCode(election, station, credential, seededRandom('a code')))
       const send = async (text: string, station = 'Room 3'): Promise<string> =>

@@ -4,13 +4,13 @@ import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { lineDifferences, linesIn, pilesIn, storedLines } from '../../../apps/desk/model/paper/typed-lines.ts'
-import { type Cells, differencesTable } from '../../../apps/desk/pages/results/totals-tables.ts'
+import { type LabelledNumbers, differencesTable } from '../../../apps/desk/pages/results/totals-tables.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { PAPER_DIFFERENCES_MAX } from '../../../apps/office/limits.ts'
 import { statedTotals } from '../../../apps/office/reading/chain/paper-standing.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { agreedTotals } from '../../../core/ledger/index.ts'
-import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { soon } from '../../support/desk/ending.ts'
 import {
   aPaperElection,
@@ -29,8 +29,8 @@ const SIGN = { does: 'sign', passphrase: PASSPHRASE }
 
 /** Sends the form of `page`, or of the page as it is now. */
 async function send(
-  browser: Browser,
-  fields: Parameters<Browser['send']>[1],
+  browser: DeskBrowser,
+  fields: Parameters<DeskBrowser['send']>[1],
   page?: string,
 ): Promise<string> {
   const text = page ?? (await browser.open(PAGE)).text
@@ -87,7 +87,7 @@ describe('typed lines of paper ballots', () => {
 
   it('show a limited number of differences, and count the rest', () => {
     const shown = (rows: number): string =>
-      differencesTable(TEXTS, [''], new Array<Cells>(rows).fill([''])).text
+      differencesTable(TEXTS, [''], new Array<LabelledNumbers>(rows).fill([''])).text
     assert.doesNotMatch(shown(PAPER_DIFFERENCES_MAX), /Further/)
     assert.match(shown(PAPER_DIFFERENCES_MAX + 1), /Further differences: 1\./)
   })

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { findPeople, looksLikeCode } from '../../../apps/desk/model/paper/search.ts'
 import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret, publicCredential } from '../../../core/election/index.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
@@ -100,13 +100,13 @@ const personIn = (page: string, about: string): string =>
     `name="voter" value="(\\w+)"[^>]*><bdi>[^<]*</bdi></button> <span class="quiet"><bdi>${about}`,
   ).exec(page)?.[1] ?? 'nobody'
 
-async function choose(browser: Browser, page: string, name: string, about: string): Promise<string> {
+async function choose(browser: DeskBrowser, page: string, name: string, about: string): Promise<string> {
   const found = await browser.send(page, { election, does: 'find', name })
   return (await browser.send(page, { election, voter: personIn(found.text, about) })).text
 }
 
 /** Strikes off everybody who is ticked. */
-async function strike(browser: Browser, trust = ''): Promise<string> {
+async function strike(browser: DeskBrowser, trust = ''): Promise<string> {
   return (await browser.send('strike', { election, trust, passphrase: PASSPHRASE })).text
 }
 
@@ -228,7 +228,7 @@ describe('the desk while people vote', () => {
           /1 paper voter can still be counted twice.*Import the file from registrar 1/s,
         )
         const lineOf = (voter: number): string => `Ada,Hill 3,${toHex(publicCredential(secretOf(voter)))}`
-        const take = (...lines: readonly string[]): ReturnType<Browser['send']> =>
+        const take = (...lines: readonly string[]): ReturnType<DeskBrowser['send']> =>
           browser.send('paper', {
             election,
             does: 'take-over',

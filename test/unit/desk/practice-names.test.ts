@@ -1,13 +1,13 @@
 /** The names of a clerk's own elections in the practice. */
 import { strict as assert } from 'node:assert'
-import type { PageRequest } from '../../../apps/desk/pages/page.ts'
+import type { DeskPageRequest } from '../../../apps/desk/pages/page.ts'
 import { markedDraft, markedName } from '../../../apps/desk/pages/practice/mark.ts'
 import { NO_HEAD } from '../../../apps/desk/store/draft.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { DRAFT } from '../../support/desk/desk-drafts.ts'
 
-const visitTo = (genesis: object): PageRequest =>
-  ({ texts: TEXTS, network: { trust: { genesis } } }) as PageRequest
+const visitTo = (genesis: object): DeskPageRequest =>
+  ({ texts: TEXTS, network: { trust: { genesis } } }) as DeskPageRequest
 const PRACTICE = visitTo({ practice: true })
 
 describe('the mark of the practice', () => {

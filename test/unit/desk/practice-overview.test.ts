@@ -1,6 +1,6 @@
 /** The first page of the practice. */
 import { strict as assert } from 'node:assert'
-import type { PageRequest } from '../../../apps/desk/pages/page.ts'
+import type { DeskPageRequest } from '../../../apps/desk/pages/page.ts'
 import { electionSection } from '../../../apps/desk/pages/practice/overview.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
@@ -10,7 +10,7 @@ describe('the overview of the practice', () => {
   it('counts voters on paper among the people who have voted', async () => {
     const visit = { texts: TEXTS, folder: { settings: { read: async () => ({ page: [] }) } } }
     const record = { phase: 'tallied', draft: DRAFT, voted: 6, paper: { named: 4, struck: 4, totals: [] } }
-    const drawn = await electionSection(visit as unknown as PageRequest, record as unknown as ElectionRecord)
+    const drawn = await electionSection(visit as unknown as DeskPageRequest, record as unknown as ElectionRecord)
     assert.match(drawn.text, /People who have voted: 10</)
   })
 })

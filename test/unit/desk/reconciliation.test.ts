@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { toHex } from '../../../core/base/index.ts'
 import { isVoided, provisionsOf, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
-import { atADesk, type Browser, PASSPHRASE as passphrase, type Reply } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, PASSPHRASE as passphrase, type DeskReply } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { aClosedVote, agreeOnTotals, duePages, publishCopy, soon, voted } from '../../support/desk/ending.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
@@ -15,7 +15,7 @@ import { signingForm } from '../../support/desk/signing-form.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
 import {
   agreeOn,
-  askedBy,
+  requestedBy,
   CANCEL,
   decryptBy,
   electorateDrafts,
@@ -36,7 +36,7 @@ const RECONCILED = { paper: true, release: true, reconcile: true, leastBallots: 
 const FILE = { paper: true, reconcile: true }
 
 /** Follows the link of a page whose address begins with `path`. */
-function follow(browser: Browser, { text }: Reply, path: string): Promise<Reply> {
+function follow(browser: DeskBrowser, { text }: DeskReply, path: string): Promise<DeskReply> {
   return browser.open(new RegExp(`href="(${path}[^"]*)"`).exec(text)![1]!.replaceAll('&amp;', '&'))
 }
 
@@ -156,7 +156,7 @@ describe('a wrong strike that both registrars have signed', () => {
     withAdaStruck(async (scene) => {
       const { uuid: election, record } = scene
       const browser = await scene.restart()
-      const choose = async (page: string, name: string): Promise<Reply> => {
+      const choose = async (page: string, name: string): Promise<DeskReply> => {
         const { text } = await browser.send(page, { election, does: 'find', name })
         return browser.post(page, { election, voter: /name="voter" value="(\w+)"/.exec(text)![1]! })
       }
@@ -212,7 +212,7 @@ describe("the signature under a copy's roll", () => {
   }
 
   /** Lets Ben vote on paper, closes the copy, and returns what command and desk say at its release. */
-  async function releasing(scene: SparesScene, copy: string): Promise<readonly [string, Reply]> {
+  async function releasing(scene: SparesScene, copy: string): Promise<readonly [string, DeskReply]> {
     const { chain } = scene
     for (const by of [1, 2]) succeeded(await byCommand(scene, by, ['strike', copy, 'Ben']))
     extend(chain, [], recordOf(chain, copy).draft.opensAt)
@@ -293,7 +293,7 @@ describe('a result with a paper ballot that has no strike', () => {
     agreeOn(chain, election, RELEASE)
     extend(chain, [])
     decryptBy(chain, election)
-    extend(chain, [askedBy(chain, 'registrar 2', election, CANCEL)])
+    extend(chain, [requestedBy(chain, 'registrar 2', election, CANCEL)])
     return election
   }
 

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { elections, type Transaction } from '../../../core/ledger/index.ts'
 import { until } from '../../e2e/processes.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
-import { atADesk, type DeskScene, PASSPHRASE as passphrase, type Reply } from '../../support/desk/desk.ts'
+import { atADesk, type DeskScene, PASSPHRASE as passphrase, type DeskReply } from '../../support/desk/desk.ts'
 import { dayIn, formFields } from '../../support/desk/desk-drafts.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
 import { bringList, SECOND } from '../../support/desk/registrar.ts'
@@ -19,7 +19,7 @@ const asking = (name: string): object => ({
 })
 
 /** Stores a draft that allows every kind of change, and opens its review. */
-function review({ folder, browser }: DeskScene, uuid: string, more: object = {}): Promise<Reply> {
+function review({ folder, browser }: DeskScene, uuid: string, more: object = {}): Promise<DeskReply> {
   const [opensAt, earliestClosing, closesAt, latestClosing] = [2, 3, 4, 5].map(
     (days) => `${dayIn(days)} 10:00`,
   )

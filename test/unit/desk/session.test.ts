@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { startDesk } from '../../../apps/desk/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { aBrowser, ask, atADesk } from '../../support/desk/desk.ts'
+import { aBrowser, requestPage, atADesk } from '../../support/desk/desk.ts'
 
 describe('the desk', () => {
   it('opens with the printed address, whose secret becomes a cookie for its pages alone', () =>
@@ -22,10 +22,10 @@ describe('the desk', () => {
       const { cookie, host, place } = browser
       const url = `http://${host}/${place}/elections`
       const statusOf = async (headers: Record<string, string>, method?: string): Promise<number> =>
-        (await ask(url, headers, method)).status
+        (await requestPage(url, headers, method)).status
       assert.equal(await statusOf({ cookie }), 200)
       assert.equal(await statusOf({}), 403)
-      assert.equal((await ask(`http://${host}/`, {}, 'POST')).status, 403)
+      assert.equal((await requestPage(`http://${host}/`, {}, 'POST')).status, 403)
       assert.equal(await statusOf({ cookie: 'psephos-desk=wrong' }), 403)
       assert.equal(await statusOf({ cookie, host: 'town.example' }), 403)
       assert.equal(await statusOf({ cookie, host: host.replace('127.0.0.1', 'localhost') }), 403)
@@ -37,7 +37,7 @@ describe('the desk', () => {
   it('takes forms from its own pages only', () =>
     atADesk(async ({ browser: { cookie, host, place } }) => {
       const send = (headers: Record<string, string>): Promise<{ readonly status: number }> =>
-        ask(`http://${host}/${place}/network`, { cookie, ...headers }, 'POST')
+        requestPage(`http://${host}/${place}/network`, { cookie, ...headers }, 'POST')
       const type = { 'content-type': 'application/x-www-form-urlencoded' }
       assert.equal((await send({ ...type, origin: `http://${host}` })).status, 303)
       assert.equal((await send(type)).status, 403)

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { namedIn } from '../../../apps/desk/model/paper/copies.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
-import { type Browser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
+import { type DeskBrowser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
@@ -17,12 +17,12 @@ type Shown = { readonly text: string }
 const words = ({ text }: Shown): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
 const voterIn = ({ text }: Shown): string => /name="voter" value="(\w+)"/.exec(text)![1]!
 
-async function bring(browser: Browser, election: string): Promise<void> {
+async function bring(browser: DeskBrowser, election: string): Promise<void> {
   const page = await previewList(browser, { election, list: utf8(LIST) })
   await browser.send('voters', { election, does: 'take', seen: formFields(page.text).seen ?? '' })
 }
 
-async function sign(browser: Browser, fields: Record<string, string>): Promise<string> {
+async function sign(browser: DeskBrowser, fields: Record<string, string>): Promise<string> {
   const preview = await browser.send('spares', { ...fields, does: 'check' })
   return words(await browser.sign(preview))
 }

@@ -4,7 +4,7 @@ import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../core/election/index.ts'
 import { elections } from '../../../core/ledger/index.ts'
-import { atADesk, type Browser, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, PASSPHRASE, type DeskReply } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
@@ -12,18 +12,18 @@ import { someEvidence } from '../../support/enrolment/desk-evidence.ts'
 import { aPreparation, aRoll, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 
 /** Sends the form of a page that is still open. */
-function sign(browser: Browser, { page, text }: Reply, more: object = {}): Promise<Reply> {
+function sign(browser: DeskBrowser, { page, text }: DeskReply, more: object = {}): Promise<DeskReply> {
   const typed = { name: WRITTEN.name, passphrase: PASSPHRASE, ...more }
   return browser.send(page.split('?')[0]!, { ...formFields(text), ...typed })
 }
 
-async function published(browser: Browser, fields: Record<string, string> = {}): Promise<string> {
+async function published(browser: DeskBrowser, fields: Record<string, string> = {}): Promise<string> {
   const election = await aDraftAtTheDesk(browser, fields)
   await sign(browser, await browser.open(`publish?election=${election}`))
   return election
 }
 
-async function useList(browser: Browser, election: string, names: readonly string[]): Promise<void> {
+async function useList(browser: DeskBrowser, election: string, names: readonly string[]): Promise<void> {
   const list = Buffer.from(['Name;Email', ...names.map((name) => `${name};${name}@x.example`)].join('\n'))
   await sign(browser, await previewList(browser, { election, list }), { does: 'take' })
 }
@@ -92,7 +92,7 @@ describe('a preview that another window has made stale', () => {
       const election = await published(browser, { access: 'log-in' })
       await useList(browser, election, ['ada', 'ben', 'cy'])
       const [place, closesAt] = [{ network: toHex(chain.networkId), election }, Date.now() - 3_600_000]
-      const bring = async (people: readonly string[]): Promise<Reply> => {
+      const bring = async (people: readonly string[]): Promise<DeskReply> => {
         const evidence = await someEvidence(place, people, closesAt)
         return browser.send('enrolment', { election, does: 'bring', evidence })
       }

@@ -8,8 +8,8 @@ import type { PaperStatus } from '../../../apps/desk/model/paper/status.ts'
 import {
   type DeskFiles,
   dueTasks,
-  type Situation,
-  type Task,
+  type ElectionSnapshot,
+  type ClerkTask,
   tasksOf,
 } from '../../../apps/desk/model/tasks/index.ts'
 import { statusText } from '../../../apps/desk/pages/elections/poll.ts'
@@ -42,8 +42,8 @@ const FILES: DeskFiles = { hasDraft: true, isDraftComplete: true, isPrinted: fal
 function aSituation(
   chain: TestChain,
   files: Partial<DeskFiles> = {},
-  more: Partial<Situation> = {},
-): Situation {
+  more: Partial<ElectionSnapshot> = {},
+): ElectionSnapshot {
   const ceremony = electionCeremony(chain.state, DRAFT.uuid)
   return {
     now: chain.state.head.time,
@@ -58,13 +58,13 @@ function aSituation(
 }
 
 /** The tasks in one line each: `codes: blocked (no-voters)`. */
-function linesOf(situation: Situation): readonly string[] {
-  const about = ({ obstacle, awaited }: Task): string =>
+function linesOf(situation: ElectionSnapshot): readonly string[] {
+  const about = ({ obstacle, awaited }: ClerkTask): string =>
     obstacle ?? (awaited && [awaited.needed, ...awaited.names].join(' ')) ?? ''
   return tasksOf(situation).map((task) => `${task.id}: ${task.state} ${about(task)}`.trim())
 }
 
-const lineOf = (situation: Situation, id: Task['id']): string | undefined =>
+const lineOf = (situation: ElectionSnapshot, id: ClerkTask['id']): string | undefined =>
   linesOf(situation).find((line) => line.startsWith(`${id}:`))
 
 describe('the tasks of an election', () => {
@@ -172,7 +172,7 @@ describe('the tasks of an election', () => {
   it('name a mandatory trustee apart from those of which some are enough', () => {
     const situation = aSituation(aChain())
     const awaited = { names: ['Ada', 'Ben', 'Cy'], needed: 2, mandatory: 1, until: 0 }
-    const task: Task = { id: 'result', part: 'after', state: 'awaited', awaited }
+    const task: ClerkTask = { id: 'result', part: 'after', state: 'awaited', awaited }
     const page = awaitedHtml({ texts: TEXTS } as never, { uuid: '', name: '', situation } as never, task)
     assert.match(JSON.stringify(page), /Waiting for \W*Ada\W*\..*Waiting for 1 of the following: \W*Ben.*Cy/s)
   })

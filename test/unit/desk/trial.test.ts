@@ -7,13 +7,13 @@ import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import type { TrialFile } from '../../../apps/pages/index.ts'
 import { createTrialVoter } from '../../../apps/pages/trial/voter.ts'
 import { openOwnBallots } from '../../../apps/pages/vote/receipts.ts'
-import { atADesk, type Browser } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, DRAFT, formFields, wholeForm } from '../../support/desk/desk-drafts.ts'
 
 const NOW = Date.parse('2027-03-01T12:00Z')
 const MARK = 'Trial. Nothing here counts.'
 
-const draftsOf = async (browser: Browser, query = ''): Promise<TrialFile> =>
+const draftsOf = async (browser: DeskBrowser, query = ''): Promise<TrialFile> =>
   JSON.parse((await browser.open(`vote/drafts.json${query}`)).text)
 
 describe('a draft as voters will see it', () => {
@@ -79,7 +79,7 @@ describe('the trial run', () => {
   it('is done when the clerk says so, until the questions change', () =>
     atADesk(async ({ browser, restart }) => {
       const election = await aDraftAtTheDesk(browser)
-      const stateOf = async (from: Browser): Promise<string | undefined> =>
+      const stateOf = async (from: DeskBrowser): Promise<string | undefined> =>
         /Try it out as a voter<\/span> <span[^>]*>([^<]+)</.exec(
           (await from.open(`election?election=${election}`)).text,
         )?.[1]

@@ -1,7 +1,7 @@
 /** Uncertain ballots and the ties of rankings at the desk. */
 import { strict as assert } from 'node:assert'
 import { aLateList, aTiedRanking } from '../../support/client/uncertain-scenes.ts'
-import { atADesk, type Reply } from '../../support/desk/desk.ts'
+import { atADesk, type DeskReply } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { anEditor } from '../../support/desk/draft-editor.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
@@ -10,13 +10,13 @@ import { problemCodes } from '../../support/desk/signing.ts'
 import { ACCEPT, agreeOn } from '../../support/ledger/endings.ts'
 import { recordOf } from '../../support/ledger/ledger-builders.ts'
 
-const shown = ({ text }: Reply): string => visibleHtml(text).replace(/<[^>]*>/g, '')
+const shown = ({ text }: DeskReply): string => visibleHtml(text).replace(/<[^>]*>/g, '')
 
 describe('the page that declares', () => {
   it('asks for a reason to accept a difference, and then for the lot of a ranking', () =>
     atADesk(async ({ browser, chain }) => {
       const election = aTiedRanking(chain, true, [0, 1, 2, 3, 4])
-      const answer = ({ text }: Reply, typed: object) =>
+      const answer = ({ text }: DeskReply, typed: object) =>
         browser.post('declare', { ...formFields(text), ...typed })
       const asking = await browser.open(`declare?election=${election}`)
       assert.match(shown(asking), /without a struck-off voter: 1.*Void the result/s)

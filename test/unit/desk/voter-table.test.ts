@@ -3,9 +3,9 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { MailBook } from '../../../apps/office/output/mail/book.ts'
+import { MailLog } from '../../../apps/office/output/mail/book.ts'
 import { readRecipients } from '../../../apps/office/output/mail/recipients.ts'
-import { atADesk, PASSPHRASE as passphrase, type Reply } from '../../support/desk/desk.ts'
+import { atADesk, PASSPHRASE as passphrase, type DeskReply } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { ELECTION, withMail } from '../../support/desk/mail-desk.ts'
@@ -21,7 +21,7 @@ Zoë,16,zoe@a.example,Hill 6,Athens
 `
 const numbered = (count: number): string =>
   `Name\n${Array.from({ length: count }, (_, i) => `Voter ${i + 1}`).join('\n')}`
-const rowsOf = ({ text }: Reply): readonly string[] =>
+const rowsOf = ({ text }: DeskReply): readonly string[] =>
   (text.match(/<tr><td>.*/g) ?? []).map((row) => row.replace(/(<[^>]+>|[\s,])+/g, ' ').trim())
 
 describe('the table of all voters', () => {
@@ -30,7 +30,7 @@ describe('the table of all voters', () => {
       const election = await aDraftAtTheDesk(browser)
       const preview = await previewList(browser, { election, pasted: LIST })
       assert.match(preview.text, /only=noEmail">No e-mail address \(1\)/)
-      const find = (more = {}): Promise<Reply> =>
+      const find = (more = {}): Promise<DeskReply> =>
         browser.send('all-voters', { election, offered: 'yes', ...more })
       const rows = rowsOf(await find())
       assert.deepEqual(rows, [
@@ -78,7 +78,7 @@ describe('the table of all voters', () => {
       const before = rowsOf(await early.open(table))
       const browser = await open(0)
       const voters = (await readRecipients(plainCodes(folder, election))).map(({ voter }) => voter)
-      const book = MailBook.at(join(folder, 'elections', election, 'mail.jsonl'))
+      const book = MailLog.at(join(folder, 'elections', election, 'mail.jsonl'))
       await book.note({ what: 'handed', mailing: 'absent', voter: voters[1]! })
       await book.note({ what: 'refused', mailing: 'absent', voter: voters[2]! })
       assert.deepEqual(rowsOf(await browser.open(table)), before)

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { differencesOf } from '../../../apps/desk/model/voters/list.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../core/election/index.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import {
@@ -32,13 +32,13 @@ const DRAFT = aDraft({
 const { uuid: election } = DRAFT
 const LIST = 'Name;Street;City\nAda Müller;Main Street 1;Athens\nBen;Harbour 2;Piraeus\nCy;Hill 3;Athens\n'
 
-const bring = (browser: Browser, list: string | Uint8Array): ReturnType<Browser['send']> =>
+const bring = (browser: DeskBrowser, list: string | Uint8Array): ReturnType<DeskBrowser['send']> =>
   previewList(browser, { election, list: Buffer.from(list) })
 
 const seenIn = (page: string): string => /name="seen" value="(\w+)"/.exec(page)?.[1] ?? ''
 
 /** Brings a list and takes it over. */
-async function takeOver(browser: Browser, list: string): Promise<string> {
+async function takeOver(browser: DeskBrowser, list: string): Promise<string> {
   const seen = seenIn((await bring(browser, list)).text)
   return (await browser.send('voters', { election, does: 'take', seen })).text
 }
@@ -131,7 +131,7 @@ describe('the list of voters at the desk', () => {
 })
 
 /** The letters have the codes of their voters, in batches and alone. */
-async function checkLetters(browser: Browser, codes: string): Promise<void> {
+async function checkLetters(browser: DeskBrowser, codes: string): Promise<void> {
   const codeOf = (name: string): string => new RegExp(`^${name},([\\w-]+)`, 'm').exec(codes)?.[1] ?? 'none'
   const page = 'http://127.0.0.1/vote/'
   const settings = { election, does: 'settings', language: 'de', page, contact: 'Rathaus <1>' }

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { verifyDeclaration } from '../../../apps/office/output/report/declaration.ts'
 import { aClosedTown, aCountedTown, declareTown } from '../../support/client/town-night.ts'
-import { atADesk, type Reply } from '../../support/desk/desk.ts'
+import { atADesk, type DeskReply } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { agreeOnTotals, duePages } from '../../support/desk/ending.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
@@ -11,7 +11,7 @@ import { signingForm } from '../../support/desk/signing-form.ts'
 import { agreeOn, CANCEL, declaring } from '../../support/ledger/endings.ts'
 import { recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 
-const shown = ({ text }: Reply): string =>
+const shown = ({ text }: DeskReply): string =>
   visibleHtml(text)
     .replace(/<\/?bdi>/g, '')
     .replace(/(<[^>]+>|\s)+/g, ' ')

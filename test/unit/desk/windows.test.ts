@@ -3,14 +3,14 @@
  * it.
  */
 import { strict as assert } from 'node:assert'
-import type { Browser } from '../../support/desk/desk.ts'
+import type { DeskBrowser } from '../../support/desk/desk.ts'
 import { ELECTION as election, settingsOf, withMail } from '../../support/desk/mail-desk.ts'
 
 const LIST = 'Name;E-mail\nAda;ada@athens.example\n'
 
 /** Saves a form in two windows that were opened at the same time, and the second one once more. */
 async function saveTwice(
-  browser: Browser,
+  browser: DeskBrowser,
   [page, address]: readonly [page: string, address: string],
   fields: Readonly<Record<string, string>>,
   [name, first, second]: readonly [name: string, first: string, second: string],

@@ -9,7 +9,7 @@ import { auditArchive } from '../../../core/election/index.ts'
 import { signMessage } from '../../../core/election/schnorr.ts'
 import { type LooseFile, pack, rehashed, unpack } from '../../support/election/archive-files.ts'
 import { seeded } from '../../support/election/builders.ts'
-import { rememberingVerifier } from '../../support/election/remembering-verifier.ts'
+import { memoizedVerifier } from '../../support/election/remembering-verifier.ts'
 import { memberKeys } from '../../support/ledger/ceremony-builders.ts'
 import { archiveOf, aTalliedStage, presentAttempt } from '../../support/ledger/ceremony-stage.ts'
 
@@ -35,7 +35,7 @@ interface PedersenJson {
 }
 type TrusteesJson = [['Single', KeyJson], ['Pedersen', PedersenJson]]
 
-const verify = rememberingVerifier()
+const verify = memoizedVerifier()
 const failures = (archive: Uint8Array): readonly string[] =>
   auditArchive(archive, undefined, verify)
     .checks.filter(({ ok }) => !ok)

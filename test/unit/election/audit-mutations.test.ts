@@ -12,7 +12,7 @@ import { GENERATOR, pointFromHex, pointToHex } from '../../../core/crypto/index.
 import { auditArchive } from '../../../core/election/index.ts'
 import {
   inside,
-  type Leaf,
+  type JsonLeaf,
   type LooseFile,
   leaves,
   pack,
@@ -21,7 +21,7 @@ import {
   withLeaf,
   withoutNode,
 } from '../../support/election/archive-files.ts'
-import { rememberingVerifier } from '../../support/election/remembering-verifier.ts'
+import { memoizedVerifier } from '../../support/election/remembering-verifier.ts'
 import { archiveOf, aTalliedStage } from '../../support/ledger/ceremony-stage.ts'
 
 const official = (name: string): readonly [string, () => Promise<Uint8Array>] => [
@@ -38,7 +38,7 @@ const FIXTURES = [
 const ALL = process.env.AUDIT_MUTATIONS === 'all'
 
 /** Other values for a leaf: one that differs in a digit, and for points another point of the group. */
-function changesOf({ path, value }: Leaf): readonly unknown[] {
+function changesOf({ path, value }: JsonLeaf): readonly unknown[] {
   if (typeof value === 'boolean') return [!value]
   if (typeof value === 'number') return [value + 1]
   const [first, weight] = value.split(',')
@@ -50,7 +50,7 @@ function changesOf({ path, value }: Leaf): readonly unknown[] {
 }
 
 const HASHES = ['parent', 'payload', 'election', 'trustees', 'credentials', 'encrypted_tally']
-const isHash = (path: Leaf['path']): boolean => HASHES.includes(String(path.at(-1)))
+const isHash = (path: JsonLeaf['path']): boolean => HASHES.includes(String(path.at(-1)))
 
 /**
  * The text with another last character of the same kind (in base64 the last one has spare bits, so the one
@@ -64,7 +64,7 @@ function otherDigit(text: string): string {
 
 interface Mutation {
   readonly file: number
-  readonly path: Leaf['path']
+  readonly path: JsonLeaf['path']
   /** Absent where the field or element is left out. */
   readonly value?: unknown
 }
@@ -85,7 +85,7 @@ function omissions(files: readonly LooseFile[]): readonly (readonly Mutation[])[
   )
 }
 
-const isTimestamp = ({ kind }: LooseFile, [field]: Leaf['path']): boolean =>
+const isTimestamp = ({ kind }: LooseFile, [field]: JsonLeaf['path']): boolean =>
   kind === 'header' && field === 'timestamp'
 
 /** One file of each kind: ballots, decryptions and events of one type say the same each time. */
@@ -134,7 +134,7 @@ describe('the audit of archives', () => {
       archive = await read()
       files = unpack(archive)
     })
-    const verify = rememberingVerifier()
+    const verify = memoizedVerifier()
     const accepted = (mutations: readonly Mutation[]): readonly Mutation[] =>
       mutations.filter((mutation) => auditArchive(pack(mutate(files, mutation)), undefined, verify).ok)
 

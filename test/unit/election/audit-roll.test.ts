@@ -9,7 +9,7 @@ import { findVoters } from '../../../core/election/audit/voters.ts'
 import { ballotWork } from '../../../core/election/audit/work.ts'
 import { publicCredentials } from '../../../core/election/credentials.ts'
 import { compareCredentials, parseRoll, publicCredentialsJson } from '../../../core/election/index.ts'
-import { PIECE_VOTERS } from '../../../core/election/roll-pieces.ts'
+import { STREAM_CHUNK_VOTERS } from '../../../core/election/roll-pieces.ts'
 import { sourceOf, TAR_BLOCK_BYTES } from '../../../core/election/tar.ts'
 import { packFile } from '../../support/election/archive-files.ts'
 import { seeded } from '../../support/election/builders.ts'
@@ -18,7 +18,7 @@ const jsonOf = (credentials: readonly Uint8Array[]): Uint8Array =>
   utf8(`[${credentials.map((credential) => `"${toHex(credential)}"`).join(',')}]`)
 
 describe('a roll of several pieces', () => {
-  const voters = PIECE_VOTERS + 10
+  const voters = STREAM_CHUNK_VOTERS + 10
   const flat = publicCredentials(Array.from({ length: voters }, (_, voter) => BigInt(voter + 1)))
   const credentials = Array.from({ length: voters }, (_, i) => flat.subarray(32 * i, 32 * (i + 1))).sort(
     (a, b) => compareCredentials(a, b),
@@ -43,7 +43,7 @@ describe('a roll of several pieces', () => {
   })
 
   it('has one first bad line, whoever looks for it and between whichever pieces it is', () => {
-    for (const place of [PIECE_VOTERS - 1, voters - 2]) {
+    for (const place of [STREAM_CHUNK_VOTERS - 1, voters - 2]) {
       // A later fault is not the first one.
       const json = jsonOf([...swapped(place), credentials[0]!])
       const expected = parseRoll(new TextDecoder().decode(json))
@@ -64,7 +64,7 @@ describe('the voters of ballots', () => {
     const random = seeded('voters')
     /** The last byte is the highest. Most of these have the same four highest ones. */
     const aCredential = (): Uint8Array => random(32).fill(7, random(1)[0]! < 200 ? 28 : 32)
-    const listed = Array.from({ length: PIECE_VOTERS + 100 }, aCredential).sort((a, b) =>
+    const listed = Array.from({ length: STREAM_CHUNK_VOTERS + 100 }, aCredential).sort((a, b) =>
       compareCredentials(a, b),
     )
     const places = Array.from({ length: 500 }, (_, i) => (i % 9 === 0 ? -1 : (i * 7919) % listed.length))

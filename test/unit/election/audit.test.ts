@@ -21,7 +21,7 @@ import {
   trusteesJson,
   writeArchive,
 } from '../../../core/election/index.ts'
-import { MAX_AUDIT_PLACES } from '../../../core/election/limits.ts'
+import { MAX_AUDIT_FINDINGS } from '../../../core/election/limits.ts'
 import { sourceOf } from '../../../core/election/tar.ts'
 import {
   type LooseFile,
@@ -40,8 +40,8 @@ import {
   TORSION_POINTS,
   withTorsion,
 } from '../../support/election/builders.ts'
-import { rememberingVerifier } from '../../support/election/remembering-verifier.ts'
-import { aBoard, aWholeElection, type Stage } from '../../support/election/whole-election.ts'
+import { memoizedVerifier } from '../../support/election/remembering-verifier.ts'
+import { aBoard, aWholeElection, type ElectionStage } from '../../support/election/whole-election.ts'
 
 /** Voters 0 and 1 vote twice; the first ballots of both do not count. */
 const VOTES = [0, 1, 2, 0, 1].map((voter, index) => ({
@@ -64,7 +64,7 @@ const eventAt = (height: number): number =>
     ({ kind, text }) => kind === 'event' && (JSON.parse(text) as { height: number }).height === height,
   )
 
-const verify = rememberingVerifier()
+const verify = memoizedVerifier()
 const failed = (archive: Uint8Array): readonly string[] =>
   auditArchive(archive, undefined, verify)
     .checks.filter(({ ok }) => !ok)
@@ -145,7 +145,7 @@ describe('the audit', () => {
   })
 
   it('accepts a growing archive as far as it goes, and says what is not there yet', () => {
-    const notes = (until: Stage): string => {
+    const notes = (until: ElectionStage): string => {
       const report = auditArchive(aWholeElection({ until }).archive, undefined, verify)
       assert.equal(report.ok, true, until)
       return report.checks
@@ -284,10 +284,10 @@ describe('the audit', () => {
         ...loose,
         ...Array.from({ length: extras }, (_, index): LooseFile => ({ kind: 'data', text: `${index}` })),
       ])
-    assert.equal(places(MAX_AUDIT_PLACES).length, MAX_AUDIT_PLACES)
-    assert.match(places(MAX_AUDIT_PLACES).at(-1) ?? '', /no event refers to it/)
-    assert.equal(places(MAX_AUDIT_PLACES + 3).length, MAX_AUDIT_PLACES + 1)
-    assert.equal(places(MAX_AUDIT_PLACES + 3).at(-1), 'A06 and 3 more')
+    assert.equal(places(MAX_AUDIT_FINDINGS).length, MAX_AUDIT_FINDINGS)
+    assert.match(places(MAX_AUDIT_FINDINGS).at(-1) ?? '', /no event refers to it/)
+    assert.equal(places(MAX_AUDIT_FINDINGS + 3).length, MAX_AUDIT_FINDINGS + 1)
+    assert.equal(places(MAX_AUDIT_FINDINGS + 3).at(-1), 'A06 and 3 more')
   })
 })
 

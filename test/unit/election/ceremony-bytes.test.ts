@@ -28,13 +28,13 @@ import {
 } from '../../../core/election/index.ts'
 import { MAX_SHARE_BYTES, MAX_TRUSTEES } from '../../../core/election/limits.ts'
 import { seeded, TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
-import { ceremonyMembers, honestShare, sharePlace } from '../../support/election/ceremony.ts'
+import { ceremonyMembers, honestShare, shareContext } from '../../support/election/ceremony.ts'
 import { channelText, sealedTo, secretText } from '../../support/election/cheating-dealer.ts'
 
 const random = seeded('ceremony bytes')
 const members = ceremonyMembers(2, 2, random)
 const { context, keys, certificates, secrets, polynomials } = members
-const place = sharePlace(members, 1, 2)
+const place = shareContext(members, 1, 2)
 const share = honestShare(members, 1, 2, random)
 const memberShare = modOrder(secrets.reduce((sum, secret) => sum + polynomialAt(secret, 2), 0n))
 const combined = combinedCoefficients(polynomials.map(({ coefficients }) => coefficients))

@@ -29,7 +29,7 @@ import {
   polynomialAt,
 } from '../../../core/election/index.ts'
 import { seeded } from '../../support/election/builders.ts'
-import { ceremonyMembers, honestShare, sharePlace } from '../../support/election/ceremony.ts'
+import { ceremonyMembers, honestShare, shareContext } from '../../support/election/ceremony.ts'
 import { channelText, sealedTo, secretText, signedText } from '../../support/election/cheating-dealer.ts'
 
 const random: Random = seeded('ceremony shares')
@@ -37,7 +37,7 @@ const members = ceremonyMembers(3, 2, random)
 const { keys, certificates, secrets } = members
 
 /** Dealer 1 deals to member 2. */
-const place = sharePlace(members, 1, 2)
+const place = shareContext(members, 1, 2)
 const [dealer, recipient] = [keys[0]!, keys[1]!]
 const recipientKey = certificates[1]!.encryption
 const secret = polynomialAt(secrets[0]!, 2)
@@ -56,7 +56,7 @@ describe('a share', () => {
     for (const from of [1, 2, 3])
       for (const to of [1, 2, 3]) {
         const result = openShare(
-          sharePlace(members, from, to),
+          shareContext(members, from, to),
           honestShare(members, from, to, random),
           keys[to - 1]!.decryption,
         )
@@ -208,7 +208,7 @@ describe('a complaint', () => {
       { alpha: alpha.add(GENERATOR), beta, data },
     ]
     for (const share of others) assert.equal(verdict({}, share), 'proof-invalid')
-    assert.equal(verdict({}, good, sharePlace(members, 1, 3)), 'proof-invalid')
+    assert.equal(verdict({}, good, shareContext(members, 1, 3)), 'proof-invalid')
   })
 
   it('T18 T01 cannot be proven by whoever knows the key, the exponent and how the challenge is made', () => {
@@ -249,7 +249,7 @@ describe('a complaint', () => {
   it('opens, for everybody, that one share', () => {
     assert.equal(unwrap(shareWithin(place, good, complaint.sharedSecret)), secret)
     const other = honestShare(members, 3, 2, random)
-    assert.equal(shareWithin(sharePlace(members, 3, 2), other, complaint.sharedSecret).ok, false)
+    assert.equal(shareWithin(shareContext(members, 3, 2), other, complaint.sharedSecret).ok, false)
   })
 
   it('T18 provoked by a share made out of another one opens that one too, so an attempt ends with a complaint', () => {
@@ -261,7 +261,7 @@ describe('a complaint', () => {
       data: good.data,
     }
     const provoked = createComplaint(recipient.decryption, bait, random)
-    const at = sharePlace(members, 3, 2)
+    const at = shareContext(members, 3, 2)
     assert.equal(judgeComplaint(at, bait, provoked), 'dealer')
     const stolen: Point = provoked.sharedSecret.subtract(multiplySecret(recipientKey, shift))
     assert.equal(unwrap(shareWithin(place, good, stolen)), secret)

@@ -16,7 +16,7 @@ import {
   type RollEntry,
 } from '../../../core/election/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../../../core/election/limits.ts'
-import { PIECE_VOTERS } from '../../../core/election/roll-pieces.ts'
+import { STREAM_CHUNK_VOTERS } from '../../../core/election/roll-pieces.ts'
 import { seeded, TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
 
 const entry = (exponent: bigint, weight = 1n): RollEntry => ({
@@ -122,7 +122,7 @@ describe('the roll', () => {
   })
 
   it('has the hash of its JSON, whether it fills a piece or begins another', () => {
-    for (const length of [0, 1, PIECE_VOTERS, PIECE_VOTERS + 1]) {
+    for (const length of [0, 1, STREAM_CHUNK_VOTERS, STREAM_CHUNK_VOTERS + 1]) {
       const entries = Array.from({ length }, (_, i) => ({ credential: sha256(`${i}`), weight: 1n }))
       for (const weighted of [true, false])
         assert.deepEqual(

@@ -23,7 +23,7 @@ import {
   type CorruptTrustee,
   guesses,
   HUNCHES,
-  type Seen,
+  type SpyKnowledge,
   traces,
 } from '../../support/ledger/exchange-spy.ts'
 
@@ -33,7 +33,7 @@ const VOTERS = 10
 const EXCHANGES = 20
 
 interface Held {
-  readonly seen: Seen
+  readonly seen: SpyKnowledge
   readonly trustees: readonly CorruptTrustee[]
   /** The credential of each voter. */
   readonly credentials: readonly Uint8Array[]

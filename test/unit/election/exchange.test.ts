@@ -3,10 +3,10 @@ import { toHex, utf8 } from '../../../core/base/index.ts'
 import { decodePoint, GENERATOR, IDENTITY, multiplySecret, type Point } from '../../../core/crypto/index.ts'
 import { isUuid, logInNonce, parsePublicCredentials, publicCredential } from '../../../core/election/index.ts'
 import {
-  anyBallotProblems,
+  anyBallotRejections,
   createAnyElection,
   createExchangeBallot,
-  type Exchange,
+  type ExchangeTerms,
   exchangedCredentials,
   exchangeIn,
   exchangeQuestion,
@@ -17,7 +17,7 @@ import {
 import { anElection, seeded } from '../../support/election/builders.ts'
 
 const ELECTION = 'WnyhTPYF4WmyKH'
-const EXCHANGE: Exchange = { election: ELECTION, weight: 1n, group: 0, groups: 1, isReserve: false }
+const EXCHANGE: ExchangeTerms = { election: ELECTION, weight: 1n, group: 0, groups: 1, isReserve: false }
 
 describe('an exchange', () => {
   const key = 77n
@@ -41,7 +41,7 @@ describe('an exchange', () => {
   it('takes a valid ballot that only its trustees can read, and returns the credential', () => {
     const credential = publicCredential(5n)
     const ballot = createExchangeBallot(exchange, 6n, credential, seeded('ballot'))
-    assert.deepEqual(anyBallotProblems(exchange, [ballot]), [[]])
+    assert.deepEqual(anyBallotRejections(exchange, [ballot]), [[]])
     assert.deepEqual(ballot.credential, publicCredential(6n))
     const [answer] = ballot.answers
     assert(answer !== undefined && isNumbersAnswer(answer))

@@ -27,7 +27,7 @@ import {
   computeAnyResult,
   decodeLongDecryption,
   decodeShuffle,
-  decryptionFault,
+  decryptionError,
   decryptionText,
   flatResult,
   flatRow,
@@ -38,8 +38,8 @@ import {
   numbersRows,
   plaintextsOf,
   resultText,
-  type Stored,
-  shuffleFault,
+  type StoredBytes,
+  shuffleError,
   shuffleJson,
   shuffleText,
   sortedRow,
@@ -47,7 +47,7 @@ import {
   tallyText,
   wholeOf,
 } from '../../../core/election/internal.ts'
-import { piecesOf, scalarWords, wordAt } from '../../../core/election/mixnet/stored.ts'
+import { chunksOf, scalarWords, wordAt } from '../../../core/election/mixnet/stored.ts'
 import { invert } from '../../../core/election/result.ts'
 import { aTalliedBoardOfAnyType } from '../../support/election/any-election.ts'
 import { seeded, TORSION_POINTS } from '../../support/election/builders.ts'
@@ -62,22 +62,22 @@ const [INVALID, UNREDUCED] = ['it has an invalid point', 'a scalar is not reduce
 const textOf = (pieces: Iterable<Uint8Array>): string | undefined => fromUtf8(concatAll([...pieces]))
 const plus = (words: Uint8Array, index: number, added: bigint): Uint8Array =>
   withWord(words, index, scalarWords([bigEndian(wordAt(words, index)) + added]))
-const inParts = (bytes: Uint8Array): Stored =>
-  joined(piecesOf(bytes.length, 100).map((piece) => bytes.slice(...piece)))
+const inParts = (bytes: Uint8Array): StoredBytes =>
+  joined(chunksOf(bytes.length, 100).map((piece) => bytes.slice(...piece)))
 
 describe('a flat shuffle', () => {
   const rows = [aFlatRow(3)]
-  const aShuffle = (of: readonly Stored[] = rows): Uint8Array => makeShuffle(election, of, seeded('flat'))
-  const faultOf = (shuffle: Stored): string | undefined => shuffleFault(election, rows, shuffle, 2)
+  const aShuffle = (of: readonly StoredBytes[] = rows): Uint8Array => makeShuffle(election, of, seeded('flat'))
+  const faultOf = (shuffle: StoredBytes): string | undefined => shuffleError(election, rows, shuffle, 2)
   const WRONG = 'its proof does not verify'
 
   it('is verified in pieces of any length, from parts that are cut anywhere', () => {
     const two = [aFlatRow(5), sortRow(aFlatRow(5))]
     const shuffle = aShuffle(two)
     for (const atOnce of [1, 2, 5])
-      assert.equal(shuffleFault(election, two, inParts(shuffle), atOnce), undefined)
-    assert.equal(shuffleFault(election, [two[0]!, two[0]!], shuffle), WRONG)
-    assert.match(shuffleFault(election, two, shuffle.subarray(1)) ?? '', /^2815 bytes/)
+      assert.equal(shuffleError(election, two, inParts(shuffle), atOnce), undefined)
+    assert.equal(shuffleError(election, [two[0]!, two[0]!], shuffle), WRONG)
+    assert.match(shuffleError(election, two, shuffle.subarray(1)) ?? '', /^2815 bytes/)
     assert.equal(textOf(shuffleText(inParts(shuffle), 2)), shuffleJson(unwrap(decodeShuffle(shuffle, 2, 5))))
   })
 
@@ -112,7 +112,7 @@ describe('a flat shuffle', () => {
   /** Shuffles a row in which a point is changed, and hashes the right row. */
   function aCheat(word: number, added: Point, seed: number): Uint8Array {
     const reads = [withAdded(rows[0]!, word, added)]
-    const subarray: Stored['subarray'] = (from, to) => (reads.pop() ?? rows[0]!).subarray(from, to)
+    const subarray: StoredBytes['subarray'] = (from, to) => (reads.pop() ?? rows[0]!).subarray(from, to)
     return makeShuffle(election, [{ length: rows[0]!.length, subarray }], seeded(`${seed}`))
   }
 
@@ -129,16 +129,16 @@ describe('a flat shuffle', () => {
     const shuffle = aShuffle([same])
     const words = Array.from({ length: shuffle.length / 32 }, (_, i) => bigEndian(wordAt(shuffle, i)))
     assert.equal(new Set(words).size, words.length)
-    assert.equal(shuffleFault(election, [same], shuffle), undefined)
+    assert.equal(shuffleError(election, [same], shuffle), undefined)
   })
 
   it('has pinned bytes when it is long enough for the bulk operations', () => {
     const long = [aFlatRow(1025)]
     const shuffle = aShuffle(long)
     assert.equal(sha256Hex(shuffle), '9f2a2ce077ecf4d601d4c3e745291554661b432320cb21f2236f85fb7005525d')
-    assert.equal(shuffleFault(election, long, shuffle), undefined)
+    assert.equal(shuffleError(election, long, shuffle), undefined)
     assert.equal(
-      shuffleFault(election, long, withAdded(shuffle, 9 + 7 * 1024 + 4, TORSION_POINTS[4]!)),
+      shuffleError(election, long, withAdded(shuffle, 9 + 7 * 1024 + 4, TORSION_POINTS[4]!)),
       INVALID,
     )
     assert.equal(textOf(shuffleText(shuffle, 1)), shuffleJson(unwrap(decodeShuffle(shuffle, 1, 1025))))
@@ -176,7 +176,7 @@ describe('a flat decryption', () => {
       read.ok &&
       verifyPartialDecryption(election, tally, KEY, read.value).ok &&
       verifyFactors(election, tally, KEY, read.value.factors, decryption.subarray(-64))
-    const fault = decryptionFault(election, flat, KEY, inParts(decryption), 2)
+    const fault = decryptionError(election, flat, KEY, inParts(decryption), 2)
     assert.equal(fault === undefined, isValid)
     return fault
   }
@@ -184,10 +184,10 @@ describe('a flat decryption', () => {
   it('is accepted only for its election, key and tally', () => {
     const made = makeDecryption(election, flat, SECRET, seeded('flat'))
     for (const right of [made, aDecryption()]) assert.equal(faultOf(right), undefined)
-    assert.equal(decryptionFault({ fingerprint: 'psi' }, flat, KEY, made), WRONG)
-    assert.equal(decryptionFault(election, flat, GENERATOR, made), WRONG)
-    assert.equal(decryptionFault(election, [withAdded(flat[0]!, 4, GENERATOR)], KEY, made), WRONG)
-    assert.match(decryptionFault(election, flat, KEY, made.subarray(1)) ?? '', /^447 bytes/)
+    assert.equal(decryptionError({ fingerprint: 'psi' }, flat, KEY, made), WRONG)
+    assert.equal(decryptionError(election, flat, GENERATOR, made), WRONG)
+    assert.equal(decryptionError(election, [withAdded(flat[0]!, 4, GENERATOR)], KEY, made), WRONG)
+    assert.match(decryptionError(election, flat, KEY, made.subarray(1)) ?? '', /^447 bytes/)
     assert.equal(faultOf(plus(made, 11, ORDER)), UNREDUCED)
     for (const word of [8, 9, 10])
       assert.equal(faultOf(withWord(made, word, MALFORMED_POINTS[word % 3]!)), INVALID)
@@ -275,7 +275,7 @@ describe('a flat tally', () => {
       }))
       const objects = made.map(({ owner, decryption }) => {
         const key = timesG(keys[owner - 1]!)
-        assert.equal(decryptionFault(election, flat, key, decryption), undefined)
+        assert.equal(decryptionError(election, flat, key, decryption), undefined)
         const compact = compactDecryption(election, key, decryption)
         const read = unwrap(
           decodeLongDecryption(

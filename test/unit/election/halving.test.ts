@@ -1,20 +1,20 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { type Found, findWrong } from '../../../core/election/halving.ts'
+import { type BisectionResult, findInvalid } from '../../../core/election/halving.ts'
 import { MAX_BATCH_BALLOTS, MAX_SEARCH_PASSES } from '../../../core/election/limits.ts'
 
 /** A search among items that say themselves whether they are right, and what it cost. */
 function search(
   items: readonly boolean[],
   passes = MAX_SEARCH_PASSES,
-): { found: readonly Found[]; cost: number } {
+): { found: readonly BisectionResult[]; cost: number } {
   let cost = 0
   const areAllRight = (part: readonly boolean[]): boolean => {
     assert.ok(part.length > 0)
     cost += part.length
     return part.every((isRight) => isRight)
   }
-  return { found: findWrong(items, areAllRight, passes), cost }
+  return { found: findInvalid(items, areAllRight, passes), cost }
 }
 
 const withWrong = (places: readonly number[]): readonly boolean[] =>

@@ -14,7 +14,7 @@ import { inTemporaryDirectory } from '../../support/basics/temporary-directory.t
 import { anElection, aQuestion, seeded, TORSION_POINTS } from '../../support/election/builders.ts'
 import {
   aDealtKey,
-  anAskedBallot,
+  anEnvelopeSubject,
   aPlainAnswer,
   lineText,
   PRINTERS_SECRET,
@@ -39,10 +39,10 @@ interface Attack {
 const YES_NO = aQuestion({ answers: ['Yes', 'No'], min: 1, max: 1 })
 
 /** A ballot for Yes, in an election that needs both of its two members. */
-function aYes(): { readonly asked: product.Asked; readonly share: bigint } {
+function aYes(): { readonly asked: product.EnvelopeSubject; readonly share: bigint } {
   const election = anElection({ questions: [YES_NO] })
   const { key, shares } = aDealtKey(election.uuid, 2, 2)
-  return { asked: anAskedBallot(election, key, [[1, 0]]).asked, share: shares[0]! }
+  return { asked: anEnvelopeSubject(election, key, [[1, 0]]).asked, share: shares[0]! }
 }
 
 /**
@@ -56,7 +56,7 @@ function opensFalseLine(code: Code): boolean {
   const lines = ['choice|0', 'choice|1', 'choice|2', 'count|0', 'count|1', 'count|2']
   const trueLines = { '000': [3], '010': [1, 4], '001': [2, 4], '011': [1, 2, 5], '100': [0, 4] }
   return Object.entries(trueLines).some(([crosses, expected]) => {
-    const { asked, opening } = anAskedBallot(election, key, [[...crosses].map(Number)])
+    const { asked, opening } = anEnvelopeSubject(election, key, [[...crosses].map(Number)])
     const [blank = 0n, red = 0n, blue = 0n] = choiceRandomness(election.questions, opening.randomness)[0]!
     const answer = partsOf(code.sealEnvelopes(asked, 1, shares[0]!, seeded('answer')))
     const opened = [...answer.lines.entries()].filter(([at, { Z, E }]) => {

@@ -8,8 +8,8 @@ import { provideSecrets } from '../../../core/crypto/secrets.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import {
   digitsOf,
-  faultOfLines,
-  faultOfReturnKey,
+  returnLinesError,
+  returnKeyError,
   isKeyOf,
   linesOf,
   MAX_ENVELOPES_BYTES,
@@ -33,7 +33,7 @@ import {
 } from '../../support/election/builders.ts'
 import {
   aDealtKey,
-  anAskedBallot,
+  anEnvelopeSubject,
   NETWORK_ID,
   numberOf,
   PRINTERS_SECRET,
@@ -56,7 +56,7 @@ describe('the lines of a letter with return codes', () => {
   })
 
   it('are at most 64, for plain questions that allow a cross', () => {
-    const fault = (...questions: AnyQuestion[]): string => faultOfLines(questions) ?? 'none'
+    const fault = (...questions: AnyQuestion[]): string => returnLinesError(questions) ?? 'none'
     assert.equal(fault(aQuestion({ answers: many(MAX_RETURN_LINES - 1) })), 'none')
     assert.match(fault(aQuestion({ answers: many(MAX_RETURN_LINES - 3) }), aQuestion()), /need 65/)
     assert.match(fault(aQuestion(), aQuestion({ max: 0 })), /question 2 allows no cross/)
@@ -71,7 +71,7 @@ describe('the key of return codes', () => {
   it('is refused unless it fits the ceremony and has only points of the subgroup', () => {
     const { key } = aDealtKey(place.uuid, 3, 2)
     const fault = (change: Partial<ReturnKey>): string =>
-      faultOfReturnKey({ ...key, ...change }, { size: 3, threshold: 2 }) ?? 'none'
+      returnKeyError({ ...key, ...change }, { size: 3, threshold: 2 }) ?? 'none'
     assert.equal(fault({}), 'none')
     assert.match(fault({ coefficients: key.coefficients.slice(1) }), /1 coefficients, not 2/)
     assert.match(fault({ shares: key.shares.slice(1) }), /2 shares for 3/)
@@ -116,7 +116,7 @@ describe('envelopes', () => {
       [[0, 1], [0, 1, 1, 1], [4, 2, 1], '1;4,5,6,8'],
       [[0, 0], [1, 0, 0, 0], [2, 3, 4, 1], '2;3'],
     ] as const) {
-      const { asked, opening } = anAskedBallot(election, key, [first, second])
+      const { asked, opening } = anEnvelopeSubject(election, key, [first, second])
       const verified = members.map((i) =>
         unwrap(verifyEnvelopes(asked, sealEnvelopes(asked, i, shares[i - 1]!, seeded(`answer ${i}`)))),
       )
@@ -133,7 +133,7 @@ describe('envelopes', () => {
   it('take the same multiplications to open, whatever the number of crosses', () => {
     const { key, shares } = aDealtKey(election.uuid, 2, 2)
     const multiplicationsFor = (second: readonly number[]): number => {
-      const { asked, opening } = anAskedBallot(election, key, [[1, 0], second])
+      const { asked, opening } = anEnvelopeSubject(election, key, [[1, 0], second])
       const verified = shares.map((share, i) =>
         unwrap(verifyEnvelopes(asked, sealEnvelopes(asked, i + 1, share, seeded(`answer ${i}`)))),
       )
@@ -154,7 +154,7 @@ describe('envelopes', () => {
 
   it('are refused for another ballot, network, member or share, and in a second encoding', () => {
     const { key, shares } = aDealtKey(election.uuid, 2, 2)
-    const ballotWith = (first: readonly number[]) => anAskedBallot(election, key, [first, [1, 0, 0, 0]]).asked
+    const ballotWith = (first: readonly number[]) => anEnvelopeSubject(election, key, [first, [1, 0, 0, 0]]).asked
     const asked = ballotWith([1, 0])
     const seal = (index: number, share: bigint): Uint8Array => sealEnvelopes(asked, index, share, seeded('a'))
     const answer = seal(1, shares[0]!)

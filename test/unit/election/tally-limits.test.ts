@@ -27,7 +27,7 @@ import {
 } from '../../../core/election/limits.ts'
 import { parseResult } from '../../../core/election/result.ts'
 import { parseTally } from '../../../core/election/tally.ts'
-import { thresholdProblems } from '../../../core/election/threshold.ts'
+import { thresholdErrors } from '../../../core/election/threshold.ts'
 import { seeded } from '../../support/election/builders.ts'
 import { aCeremony } from '../../support/election/ceremony.ts'
 
@@ -94,7 +94,7 @@ describe('the limits of tallies', () => {
     const { parameters } = aCeremony(1, 1, seeded('limit'))
     const empty = { message: '{}', signature: proof }
     const many = (threshold: number): string =>
-      thresholdProblems({
+      thresholdErrors({
         threshold,
         certificates: Array.from({ length: MAX_TRUSTEES }, () => empty),
         coefficients: Array.from({ length: MAX_TRUSTEES }, () => empty),

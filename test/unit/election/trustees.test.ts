@@ -23,7 +23,7 @@ import {
   verifyTrusteeKey,
   verifyTrustees,
 } from '../../../core/election/index.ts'
-import { trusteesProblems } from '../../../core/election/trustees.ts'
+import { trusteesErrors } from '../../../core/election/trustees.ts'
 import { unpack } from '../../support/election/archive-files.ts'
 import { replaced, seeded, TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
 import { aCeremony, type CeremonyOptions } from '../../support/election/ceremony.ts'
@@ -110,22 +110,22 @@ describe('trustees', () => {
   })
 
   it('are refused when none are there, with a false key, and with a key twice', () => {
-    assert.match(trusteesProblems([]).join(), /no trustee/)
+    assert.match(trusteesErrors([]).join(), /no trustee/)
     const { proof } = key
     assert.match(
-      trusteesProblems([
+      trusteesErrors([
         single(1n),
         { kind: 'single', key: { ...createTrusteeKey(2n, seeded('')), proof } },
       ]).join(),
       /item 2: the key's proof/,
     )
     assert.match(
-      trusteesProblems([single(1n), single(2n), single(1n)]).join(),
+      trusteesErrors([single(1n), single(2n), single(1n)]).join(),
       /trustee 3 has the key of trustee 1/,
     )
     const parameters = ceremony()
     assert.match(
-      trusteesProblems([pedersen(parameters), pedersen(parameters)]).join(),
+      trusteesErrors([pedersen(parameters), pedersen(parameters)]).join(),
       /trustee 4 has the key/,
     )
   })
@@ -147,8 +147,8 @@ describe('trustees', () => {
 
 describe('threshold parameters', () => {
   it('verify, but not without the signatures over certificates, although they can be read', () => {
-    assert.deepEqual(trusteesProblems([pedersen(ceremony())]), [])
-    const problems = trusteesProblems([pedersen(ceremony({ withoutSignatures: true }))])
+    assert.deepEqual(trusteesErrors([pedersen(ceremony())]), [])
+    const problems = trusteesErrors([pedersen(ceremony({ withoutSignatures: true }))])
     assert.match(problems.join(), /^item 1, no signatures over the certificates/)
     const written = trusteesJson([pedersen(ceremony({ withoutSignatures: true }))])
     assert.equal(trusteesJson(unwrap(parseTrustees(written))), written)
@@ -162,12 +162,12 @@ describe('threshold parameters', () => {
       [4, 3],
       [4, 4],
     ] as const)
-      assert.deepEqual(trusteesProblems([pedersen(aCeremony(size, threshold, seeded('t')).parameters)]), [])
+      assert.deepEqual(trusteesErrors([pedersen(aCeremony(size, threshold, seeded('t')).parameters)]), [])
   })
 
   it("name the member whose certificate has another context, whoever's signature holds", () => {
     const problems = (context: Readonly<Record<string, unknown>>): string =>
-      trusteesProblems([pedersen(ceremony({ context }))]).join('\n')
+      trusteesErrors([pedersen(ceremony({ context }))]).join('\n')
     assert.match(problems({ group: 'BELENIOS-2048' }), /member 1: certificate: context.group/)
     assert.match(problems({ size: 4 }), /member 1: certificate for 4 members/)
     assert.match(problems({ threshold: 3 }), /member 2: certificate for threshold 3/)
@@ -178,19 +178,19 @@ describe('threshold parameters', () => {
   it('T21 name a threshold that is not the number of coefficients', () => {
     const parameters = ceremony()
     assert.match(
-      trusteesProblems([pedersen({ ...parameters, threshold: 1 })]).join('\n'),
+      trusteesErrors([pedersen({ ...parameters, threshold: 1 })]).join('\n'),
       /2 coefficients for threshold 1/,
     )
     assert.match(
-      trusteesProblems([pedersen({ ...parameters, threshold: 3 })]).join('\n'),
+      trusteesErrors([pedersen({ ...parameters, threshold: 3 })]).join('\n'),
       /2 coefficients for threshold 3/,
     )
-    assert.match(trusteesProblems([pedersen({ ...parameters, threshold: 4 })]).join('\n'), /threshold 4 of 3/)
-    assert.match(trusteesProblems([pedersen({ ...parameters, threshold: 0 })]).join('\n'), /threshold 0 of 3/)
+    assert.match(trusteesErrors([pedersen({ ...parameters, threshold: 4 })]).join('\n'), /threshold 4 of 3/)
+    assert.match(trusteesErrors([pedersen({ ...parameters, threshold: 0 })]).join('\n'), /threshold 0 of 3/)
   })
 
   it('name a member whose key does not follow from the coefficients', () => {
-    const problems = trusteesProblems([pedersen(ceremony({ wrongShare: 1n }))])
+    const problems = trusteesErrors([pedersen(ceremony({ wrongShare: 1n }))])
     assert.deepEqual(problems, [
       'item 1, member 1: the verification key does not follow from the coefficients',
     ])
@@ -201,7 +201,7 @@ describe('threshold parameters', () => {
     const false_ = { challenge: 1n, response: 2n }
     const { certificates, coefficients, signatures, verificationKeys: keys } = parameters
     const problems = (change: Partial<ThresholdParameters>): readonly string[] =>
-      trusteesProblems([pedersen({ ...parameters, ...change })])
+      trusteesErrors([pedersen({ ...parameters, ...change })])
     const changes: readonly (readonly [Partial<ThresholdParameters>, RegExp])[] = [
       [
         { certificates: replaced(certificates, 1, { ...certificates[1]!, signature: false_ }) },
@@ -235,7 +235,7 @@ describe('threshold parameters', () => {
     const parameters = ceremony()
     for (const list of ['certificates', 'coefficients', 'signatures', 'verificationKeys'] as const) {
       const shorter = { ...parameters, [list]: parameters[list]!.slice(1) }
-      assert.match(trusteesProblems([pedersen(shorter)]).join(), /certificates, .* verification keys/, list)
+      assert.match(trusteesErrors([pedersen(shorter)]).join(), /certificates, .* verification keys/, list)
     }
   })
 
@@ -244,7 +244,7 @@ describe('threshold parameters', () => {
     const swap = <T>([a, b, c]: readonly T[]): readonly T[] => [b!, a!, c!]
     for (const list of ['certificates', 'coefficients', 'signatures', 'verificationKeys'] as const)
       assert.notDeepEqual(
-        trusteesProblems([pedersen({ ...parameters, [list]: swap(parameters[list] as never[]) })]),
+        trusteesErrors([pedersen({ ...parameters, [list]: swap(parameters[list] as never[]) })]),
         [],
       )
   })

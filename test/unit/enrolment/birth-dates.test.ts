@@ -1,6 +1,6 @@
 /** Which birth dates of a list fit a log-in. */
 import { strict as assert } from 'node:assert'
-import { linesWithOtherDates, People } from '../../../apps/enrolment/entries/people.ts'
+import { linesWithOtherDates, VoterIndex } from '../../../apps/enrolment/entries/people.ts'
 import { readVoterList, type VoterList } from '../../../apps/office/index.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 
@@ -10,7 +10,7 @@ const MONTH_FIRST = 'name;birthday\nAda;05.02.1990\nBo;05.13.1990\n'
 const listOf = (text: string): VoterList => unwrap(readVoterList(utf8(text)))
 const fitting = (list: VoterList): readonly string[] =>
   ['1990-02-05', '1990-05-02', '05.02.1990'].filter((birthdate) =>
-    new People(list, RULE).find({ name: 'Ada', birthdate }),
+    new VoterIndex(list, RULE).find({ name: 'Ada', birthdate }),
   )
 
 describe('birth dates with dots', () => {

@@ -9,11 +9,11 @@ import {
   type Entry,
   type EntryReceipt,
   readDesk,
-  receiptProblem,
+  receiptError,
 } from '../../../client/index.ts'
 import { createCredential } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/random.ts'
-import { anEnrolmentDesk, DESK_ELECTION, type TestDesk } from '../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentServer, SERVER_ELECTION, type TestEnrolmentServer } from '../../support/enrolment/enrolment-desk.ts'
 import {
   anIdentityProvider,
   type IdentityProvider,
@@ -31,7 +31,7 @@ const BACK = 'http://127.0.0.1:4711/done?election=1'
 
 describe('an enrolment server', () => {
   let provider: IdentityProvider
-  let desk: TestDesk
+  let desk: TestEnrolmentServer
   /** The second at which the test's server had started. Enrolment began at least a minute before. */
   let now: number
   before(async () => {
@@ -42,7 +42,7 @@ describe('an enrolment server', () => {
   })
   after(() => provider.stop())
   beforeEach(async () => {
-    desk = await anEnrolmentDesk({ provider, voters: VOTERS, pages: ['https://vote.athens.example/'] })
+    desk = await anEnrolmentServer({ provider, voters: VOTERS, pages: ['https://vote.athens.example/'] })
     now = Math.floor(Date.now() / 1000)
   })
   afterEach(() => desk.stop())
@@ -84,11 +84,11 @@ describe('an enrolment server', () => {
     assert.ok((await readDesk(desk.address, notice.network)).time! >= (json as EntryReceipt).time)
     const facts = {
       network: notice.network,
-      election: DESK_ELECTION,
+      election: SERVER_ELECTION,
       tickets: entry.tickets,
       registrars: [notice.key.registrar],
     }
-    assert.equal(receiptProblem(json as EntryReceipt, facts), undefined)
+    assert.equal(receiptError(json as EntryReceipt, facts), undefined)
     assert.equal(headers.get('access-control-allow-origin'), '*')
     assert.equal(headers.get('set-cookie'), null)
     assert.equal(desk.book.enrolled, 1)
@@ -145,7 +145,7 @@ describe('an enrolment server', () => {
       [{ auth_time: now + 600, iat: now + 600 }, /logged in before .* or after/],
     ]
     const settings = { opensAt: (now - 172_800) * 1000, closesAt: (now + 300) * 1000 }
-    const old = await anEnrolmentDesk({ provider, voters: VOTERS, settings })
+    const old = await anEnrolmentServer({ provider, voters: VOTERS, settings })
     const refusalAt = async (address: string, claims: Readonly<Record<string, unknown>>): Promise<string> => {
       const body = JSON.stringify(await entryOf('ada@athens.example', claims))
       const answer = await fetch(`${address}entries`, { method: 'POST', body })
@@ -182,7 +182,7 @@ describe('an enrolment server', () => {
   })
 
   it('takes a log-in at another server of the election', async () => {
-    const other = await anEnrolmentDesk({ provider, voters: VOTERS, others: [1] })
+    const other = await anEnrolmentServer({ provider, voters: VOTERS, others: [1] })
     const open = anOpenEntry(other.terms)
     const token = await provider.token({ email: 'bo@athens.example', aud: 'desk-2', nonce: open.nonce })
     const body = JSON.stringify(open.with(token))
@@ -243,7 +243,7 @@ describe('an enrolment server', () => {
     const at = async (time: number): Promise<string> => {
       await desk.stop()
       const { settings } = { settings: { opensAt: time - 1000, closesAt: time } }
-      desk = await anEnrolmentDesk({ provider, voters: VOTERS, settings })
+      desk = await anEnrolmentServer({ provider, voters: VOTERS, settings })
       return enter(await entryOf('ada@athens.example', { auth_time: Math.floor(time / 1000) - 1, iat: now }))
     }
     const time = Math.floor(Date.now() / 1000) * 1000
@@ -260,7 +260,7 @@ describe('an enrolment server', () => {
       return isCancelled || Promise.reject(new Error('no peer answers'))
     }
     await desk.stop()
-    desk = await anEnrolmentDesk({
+    desk = await anEnrolmentServer({
       provider,
       voters: VOTERS,
       dependencies: { cancellation: { ask, pauseMs: 1 } },
@@ -300,7 +300,7 @@ describe('an enrolment server', () => {
   it('says that the provider is down, and works again when it answers', async () => {
     const start = `${desk.address}log-in?${new URLSearchParams({ nonce: 'a'.repeat(64), return: BACK })}`
     await provider.stop()
-    const late = await anEnrolmentDesk({ provider, voters: VOTERS })
+    const late = await anEnrolmentServer({ provider, voters: VOTERS })
     const place = async (from: string): Promise<string | null> =>
       (await fetch(from, { redirect: 'manual' })).headers.get('location')
     assert.equal(

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
-import type { Merged } from '../../../apps/enrolment/evidence/merge.ts'
+import type { MergedEvidence } from '../../../apps/enrolment/evidence/merge.ts'
 import { type CastState, readCastStates } from '../../../apps/enrolment/serving/ballot-submitter.ts'
 import { readFacts } from '../../../apps/enrolment/serving/facts.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
@@ -21,7 +21,7 @@ import { openLevelDatabase } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aHub, aPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
-import { aDeskKey, anEnrolmentDesk, type TestDesk } from '../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentSigner, anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-desk.ts'
 import { anIdentityProvider, type IdentityProvider } from '../../support/enrolment/identity-provider.ts'
 import { mergeEvidence } from '../../support/enrolment/merge.ts'
 import {
@@ -45,9 +45,9 @@ interface Scene {
   readonly provider: IdentityProvider
   readonly directory: string
   /** Starts a server with the entries that it had. */
-  readonly open: () => Promise<TestDesk>
+  readonly open: () => Promise<TestEnrolmentServer>
   /** Logs a voter in, and returns the private credential that only the device has. */
-  readonly enrol: (desk: TestDesk, name: string) => Promise<PreparedLogIn>
+  readonly enrol: (desk: TestEnrolmentServer, name: string) => Promise<PreparedLogIn>
 }
 
 function withExchanges(
@@ -78,8 +78,8 @@ function withExchanges(
       pauseMs: 250,
       withNetwork: (ask: (one: Client) => Promise<void>) => ask(client),
     }
-    const open = async (): Promise<TestDesk> =>
-      anEnrolmentDesk({
+    const open = async (): Promise<TestEnrolmentServer> =>
+      anEnrolmentServer({
         provider,
         voters: VOTERS,
         exchanges,
@@ -109,14 +109,14 @@ function withExchanges(
 }
 
 /** Merges the evidence of one server. */
-async function merged(desk: TestDesk, path: string): Promise<Merged> {
-  const key = aDeskKey(desk.terms.network, ENROLLED.uuid, privateKeyOf('registrar 1'), 4e12)
+async function merged(desk: TestEnrolmentServer, path: string): Promise<MergedEvidence> {
+  const key = anEnrolmentSigner(desk.terms.network, ENROLLED.uuid, privateKeyOf('registrar 1'), 4e12)
   await writeEvidence(path, { terms: desk.terms, electionName: 'E', registrar: 'R' }, desk.book, key)
   return mergeEvidence([path], unwrap(readVoterList(utf8(VOTERS))))
 }
 
 /** Publishes and signs the roll of an exchange, and opens it. */
-function openExchange(chain: TestChain, draft: ElectionDraft, { rolls }: Merged): void {
+function openExchange(chain: TestChain, draft: ElectionDraft, { rolls }: MergedEvidence): void {
   const roll: RollEntry[] = (rolls.get(draft.uuid) ?? []).map(({ credential }) => ({
     credential,
     weight: 1n,

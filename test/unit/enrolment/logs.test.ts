@@ -1,11 +1,11 @@
 /** What an enrolment server logs, and what it tells people by e-mail. */
 import { strict as assert } from 'node:assert'
 import { setTimeout as wait } from 'node:timers/promises'
-import type { MailSettings } from '../../../apps/enrolment/serving/mail-settings.ts'
+import type { ConfirmationSettings } from '../../../apps/enrolment/serving/mail-settings.ts'
 import type { Entry } from '../../../client/index.ts'
 import { StorageError } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
-import { anEnrolmentDesk, type TestDesk } from '../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-desk.ts'
 import { forbiddenIn, type LoggedVoter } from '../../support/enrolment/forbidden-in-logs.ts'
 import {
   anIdentityProvider,
@@ -13,7 +13,7 @@ import {
   logInByForm,
 } from '../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
-import { aMailServer, refusal, type TestMailServer } from '../../support/office/mail-server.ts'
+import { aMailServer, smtpRejection, type TestMailServer } from '../../support/office/mail-server.ts'
 
 const VOTERS = 'name,email\nAda Nguyen,ada@athens.example\nBo Lund,bo@athens.example\nCy Ortiz,\n'
 const NAMES = ['Ada', 'Nguyen', 'Bo Lund', 'Ortiz', 'athens.example', 'sub-of-ada', 'Mozilla', '127.0.0.1']
@@ -27,21 +27,21 @@ describe('an enrolment server', () => {
   after(() => provider.stop())
   beforeEach(async () => {
     mails = await aMailServer({
-      refuses: (address) => (address.startsWith('bo') ? refusal(550, 'no such user') : undefined),
+      refuses: (address) => (address.startsWith('bo') ? smtpRejection(550, 'no such user') : undefined),
     })
   })
   afterEach(() => mails.stop())
 
-  const confirmation = (): MailSettings => {
+  const confirmation = (): ConfirmationSettings => {
     const { host, port, encryption, user, from, name } = mails.settings
     return { host, port, encryption, user, from, name }
   }
-  const entryOf = async (desk: TestDesk, email: string): Promise<LoggedVoter & { readonly entry: Entry }> => {
+  const entryOf = async (desk: TestEnrolmentServer, email: string): Promise<LoggedVoter & { readonly entry: Entry }> => {
     const open = anOpenEntry(desk.terms)
     const claims = { sub: 'sub-of-ada', email, aud: 'desk-1', nonce: open.nonce }
     return { called: [email], nonce: open.nonce, entry: open.with(await provider.token(claims)) }
   }
-  const post = async (desk: TestDesk, body: unknown): Promise<number> => {
+  const post = async (desk: TestEnrolmentServer, body: unknown): Promise<number> => {
     const answer = await fetch(`${desk.address}entries`, {
       method: 'POST',
       body: JSON.stringify(body),
@@ -59,8 +59,8 @@ describe('an enrolment server', () => {
     const keeping = { ...database, close: async () => {} }
     for (const name of ['get', 'write', 'entries'] as const)
       Object.assign(keeping, { [name]: database[name].bind(database) })
-    const open = (): Promise<TestDesk> =>
-      anEnrolmentDesk({
+    const open = (): Promise<TestEnrolmentServer> =>
+      anEnrolmentServer({
         provider,
         voters: VOTERS,
         settings: { confirmation: confirmation() },
@@ -73,7 +73,7 @@ describe('an enrolment server', () => {
     await until(() => first.log.some((line) => line.includes('e-mails cannot be sent')))
     await first.stop()
     mails = await aMailServer({
-      refuses: (address) => (address.startsWith('bo') ? refusal(550, 'no such user') : undefined),
+      refuses: (address) => (address.startsWith('bo') ? smtpRejection(550, 'no such user') : undefined),
     })
     const second = await open()
     await until(async () => [...(await second.book.notices()).values()].every((one) => one !== 'waiting'))
@@ -96,7 +96,7 @@ describe('an enrolment server', () => {
       return write(batch)
     }
     let now = Date.now()
-    const desk = await anEnrolmentDesk({
+    const desk = await anEnrolmentServer({
       provider,
       voters: VOTERS,
       settings: { confirmation: confirmation() },

@@ -4,10 +4,10 @@ import { generateKeyPairSync } from 'node:crypto'
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type JWK, SignJWT } from 'jose'
-import { Book } from '../../../apps/enrolment/entries/book.ts'
-import type { Terms } from '../../../apps/enrolment/entries/terms.ts'
+import { EntryStore } from '../../../apps/enrolment/entries/book.ts'
+import type { EnrolmentTerms } from '../../../apps/enrolment/entries/terms.ts'
 import { writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
-import type { Merged } from '../../../apps/enrolment/evidence/merge.ts'
+import type { MergedEvidence } from '../../../apps/enrolment/evidence/merge.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import type { Entry } from '../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
@@ -15,7 +15,7 @@ import { createCredential } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { aDeskKey, DESK_ELECTION } from '../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentSigner, SERVER_ELECTION } from '../../support/enrolment/enrolment-desk.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
 import { mergeEvidence } from '../../support/enrolment/merge.ts'
 import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
@@ -25,9 +25,9 @@ const VOTERS = unwrap(
   readVoterList(utf8(`name,email\n${NAMES.map((name) => `${name},${name}@x.example`).join('\n')}`)),
 )
 const NETWORK = toHex(systemRandom(32))
-const TERMS: Terms = {
+const TERMS: EnrolmentTerms = {
   network: NETWORK,
-  election: DESK_ELECTION,
+  election: SERVER_ELECTION,
   opensAt: 1_000_000,
   closesAt: 9_000_000,
   issuer: 'https://login.example/',
@@ -63,7 +63,7 @@ function aProvider(): {
 const PROVIDER = aProvider()
 
 async function anEntry(name: string, at = 2000, provider = PROVIDER, credential?: string): Promise<Entry> {
-  const open = anOpenEntry({ network: NETWORK, election: DESK_ELECTION }, credential)
+  const open = anOpenEntry({ network: NETWORK, election: SERVER_ELECTION }, credential)
   return open.with(await provider.sign(name, open.nonce, at))
 }
 
@@ -73,20 +73,20 @@ describe('the merged evidence of several servers', () => {
     directory: string,
     registrar: string,
     entries: readonly Entry[],
-    { keys = [PROVIDER.jwk], terms = TERMS }: { readonly keys?: readonly JWK[]; readonly terms?: Terms } = {},
+    { keys = [PROVIDER.jwk], terms = TERMS }: { readonly keys?: readonly JWK[]; readonly terms?: EnrolmentTerms } = {},
   ): Promise<string> => {
-    const { book } = await Book.open(memoryDatabase(), () => undefined)
+    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
     await book.keepKeys(keys)
     for (const [place, entry] of entries.entries())
       await book.enter({ entry, at: 1, nonce: toHex(systemRandom(32)), place, isTold: false })
     const path = join(directory, registrar)
-    const key = aDeskKey(NETWORK, DESK_ELECTION, privateKeyOf(registrar), 10_000_000)
+    const key = anEnrolmentSigner(NETWORK, SERVER_ELECTION, privateKeyOf(registrar), 10_000_000)
     await writeEvidence(path, { terms, electionName: 'The bridge', registrar }, book, key)
     return path
   }
-  const namesOn = ({ rolls }: Merged): readonly string[] =>
-    (rolls.get(DESK_ELECTION) ?? []).map(({ person }) => person.name)
-  const faultsOf = ({ faults }: Merged): readonly unknown[] =>
+  const namesOn = ({ rolls }: MergedEvidence): readonly string[] =>
+    (rolls.get(SERVER_ELECTION) ?? []).map(({ person }) => person.name)
+  const faultsOf = ({ faults }: MergedEvidence): readonly unknown[] =>
     faults.map(({ code, desk, people }) => [code, ...(desk === undefined ? [] : [desk]), ...people])
 
   it('T42 has everybody whom one server knows, and names who is missing elsewhere', () =>
@@ -153,7 +153,7 @@ describe('the merged evidence of several servers', () => {
         await evidence(directory, 'Sparta', [recent, twice[1]!]),
       ]
       const merged = await mergeEvidence(files, VOTERS)
-      const [enrollee] = merged.rolls.get(DESK_ELECTION) ?? []
+      const [enrollee] = merged.rolls.get(SERVER_ELECTION) ?? []
       assert.equal(toHex(enrollee!.credential), recent.tickets[0]!.credential)
       assert.deepEqual(namesOn(merged), ['Ada'])
       assert.deepEqual(faultsOf(merged)[0], ['log-in-used', 'Bo'])

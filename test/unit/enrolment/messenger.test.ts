@@ -1,15 +1,15 @@
 /** An enrolment server's e-mails, through a mail server with a daily limit or OAuth. */
 import { strict as assert } from 'node:assert'
 import { setTimeout as wait } from 'node:timers/promises'
-import { Book } from '../../../apps/enrolment/entries/book.ts'
+import { EntryStore } from '../../../apps/enrolment/entries/book.ts'
 import { MAIL_TRIES_MAX } from '../../../apps/enrolment/limits.ts'
 import { MAIL } from '../../../apps/enrolment/serving/mail-settings.ts'
-import { Messenger } from '../../../apps/enrolment/serving/messenger.ts'
+import { ConfirmationMailer } from '../../../apps/enrolment/serving/messenger.ts'
 import { messagesOf } from '../../../apps/enrolment/serving/notice-text.ts'
 import { REFUSED_IN_A_ROW_MAX } from '../../../apps/office/output/mail/limits.ts'
 import { createLogger } from '../../../node/log.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
-import { aMailServer, refusal } from '../../support/office/mail-server.ts'
+import { aMailServer, smtpRejection } from '../../support/office/mail-server.ts'
 import { MAILBOX, withTokenIssuer } from '../../support/office/oauth-mail.ts'
 
 describe('the e-mails of an enrolment server', () => {
@@ -27,12 +27,12 @@ describe('the e-mails of an enrolment server', () => {
         name: 'Athens',
       })
       const log: string[] = []
-      const messenger = new Messenger(
+      const messenger = new ConfirmationMailer(
         {
           ...messagesOf(settings, { electionName: 'The bridge', registrar: 'Athens', password })!,
           pauseMs: 1,
         },
-        (await Book.open(memoryDatabase(), () => undefined)).book,
+        (await EntryStore.open(memoryDatabase(), () => undefined)).book,
         async (name) => ({ name, email: 'ada@athens.example' }),
         createLogger('info', { write: (line) => void log.push(line) }),
       )
@@ -58,12 +58,12 @@ describe('the e-mails of an enrolment server', () => {
     let isLimited = true
     const server = await aMailServer({
       reacts: () => {
-        if (tries++ > 0 && isLimited) throw refusal(550, '5.4.5 Daily user sending limit exceeded')
+        if (tries++ > 0 && isLimited) throw smtpRejection(550, '5.4.5 Daily user sending limit exceeded')
       },
     })
-    const { book } = await Book.open(memoryDatabase(), () => undefined)
+    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
     const log: string[] = []
-    const messenger = new Messenger(
+    const messenger = new ConfirmationMailer(
       {
         server: server.settings,
         password: '',
@@ -94,11 +94,11 @@ describe('the e-mails of an enrolment server', () => {
     const ids = Array.from({ length: REFUSED_IN_A_ROW_MAX + 2 }, (_, i) => `${10 + i}`)
     let relays = false
     const server = await aMailServer({
-      refuses: (address) => (relays ? undefined : refusal(554, `5.7.1 <${address}>: Relay access denied`)),
+      refuses: (address) => (relays ? undefined : smtpRejection(554, `5.7.1 <${address}>: Relay access denied`)),
     })
-    const { book } = await Book.open(memoryDatabase(), () => undefined)
+    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
     const log: string[] = []
-    const messenger = new Messenger(
+    const messenger = new ConfirmationMailer(
       {
         server: server.settings,
         password: '',
@@ -126,9 +126,9 @@ describe('the e-mails of an enrolment server', () => {
 
   it('do not count as sent if the server breaks off instead of answering', async () => {
     const server = await aMailServer({ reacts: (_mail, drop) => drop() })
-    const { book } = await Book.open(memoryDatabase(), () => undefined)
+    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
     const log: string[] = []
-    const messenger = new Messenger(
+    const messenger = new ConfirmationMailer(
       {
         server: server.settings,
         password: '',

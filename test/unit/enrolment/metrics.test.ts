@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { freePorts } from '../../../apps/cli/ports.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
-import { anEnrolmentDesk } from '../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentServer } from '../../support/enrolment/enrolment-desk.ts'
 import { anIdentityProvider } from '../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
 import { ROOT } from '../../support/source/source-files.ts'
@@ -16,7 +16,7 @@ describe('the metrics of an enrolment server', () => {
     const provider = await anIdentityProvider({})
     let now = Date.parse('2027-04-01T10:00:00Z')
     const [port = 0] = await freePorts(1)
-    const desk = await anEnrolmentDesk({
+    const desk = await anEnrolmentServer({
       provider,
       voters: 'name,email\nAda,ada@x.example\nBen,ben@x.example\n',
       settings: { metrics: `127.0.0.1:${port}`, opensAt: now - 1, closesAt: now + 2 * DAY_MS },

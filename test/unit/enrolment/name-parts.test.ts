@@ -1,13 +1,13 @@
 import { strict as assert } from 'node:assert'
-import { type Claims, People, type PersonRule } from '../../../apps/enrolment/entries/people.ts'
+import { type IdentityClaims, VoterIndex, type PersonRule } from '../../../apps/enrolment/entries/people.ts'
 import { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 
 const LIST = unwrap(readVoterList(utf8('Name;Vorname;Nummer\nRot;Ada Lu;1\n\nLu Rot;Ada;2\nBlau;;3\n')))
 const PARTS = { given_name: 'Vorname', family_name: 'Name' }
 
-function numberOf(rule: PersonRule, claims: Claims): string | undefined {
-  const people = new People(LIST, rule)
+function numberOf(rule: PersonRule, claims: IdentityClaims): string | undefined {
+  const people = new VoterIndex(LIST, rule)
   const found = people.find(claims)
   return typeof found === 'object' ? found.id : found
 }
@@ -20,7 +20,7 @@ describe('a list with first and last names in two columns', () => {
   })
 
   it('reports a voter who lacks a part', () => {
-    assert.deepEqual(new People(LIST, PARTS).unfindable(), [{ lines: [5], names: ['Blau'], reason: 'empty' }])
+    assert.deepEqual(new VoterIndex(LIST, PARTS).unfindable(), [{ lines: [5], names: ['Blau'], reason: 'empty' }])
   })
 
   it('gives the whole name to all other claims', () => {

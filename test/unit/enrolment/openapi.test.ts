@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { PERSON_BURST } from '../../../apps/enrolment/limits.ts'
 import { TRIAL_STATE } from '../../../apps/enrolment/log-in/log-in-state.ts'
 import type { Entry } from '../../../client/index.ts'
-import { anEnrolmentDesk, type TestDesk } from '../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-desk.ts'
 import {
   anIdentityProvider,
   type IdentityProvider,
@@ -17,10 +17,10 @@ const BACK = 'https://vote.x.example/'
 
 describe('the OpenAPI document of an enrolment server', () => {
   let provider: IdentityProvider
-  let desk: TestDesk
+  let desk: TestEnrolmentServer
   beforeEach(async () => {
     provider = await anIdentityProvider({ ada: { email: ADA } })
-    desk = await anEnrolmentDesk({ provider, voters: `name,email\nAda,${ADA}\n`, pages: [BACK] })
+    desk = await anEnrolmentServer({ provider, voters: `name,email\nAda,${ADA}\n`, pages: [BACK] })
   })
   afterEach(() => Promise.all([desk.stop(), provider.stop()]))
 

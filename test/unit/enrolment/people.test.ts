@@ -1,6 +1,6 @@
 /** Finding the person of a log-in on the list of voters. */
 import { strict as assert } from 'node:assert'
-import { type Listed, People } from '../../../apps/enrolment/entries/people.ts'
+import { type IndexedVoter, VoterIndex } from '../../../apps/enrolment/entries/people.ts'
 import { CLAIM_LENGTH_MAX } from '../../../apps/enrolment/limits.ts'
 import { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
@@ -8,8 +8,8 @@ import { unwrap, utf8 } from '../../../core/base/index.ts'
 const LIST = unwrap(readVoterList(utf8('name,email\nKim Berg,kim@uni.example\nMal Roth,mal@uni.example\n')))
 
 function nameOf(claim: string, value: string): string | undefined {
-  const found = new People(LIST, { [claim]: claim }).find({ [claim]: value, email_verified: true })
-  return (found as Listed | undefined)?.name
+  const found = new VoterIndex(LIST, { [claim]: claim }).find({ [claim]: value, email_verified: true })
+  return (found as IndexedVoter | undefined)?.name
 }
 
 describe('a claim of a log-in', () => {

@@ -3,26 +3,26 @@ import { strict as assert } from 'node:assert'
 import { generateKeyPairSync } from 'node:crypto'
 import { join } from 'node:path'
 import { UnsecuredJWT } from 'jose'
-import { Book } from '../../../apps/enrolment/entries/book.ts'
+import { EntryStore } from '../../../apps/enrolment/entries/book.ts'
 import { termsText } from '../../../apps/enrolment/entries/terms.ts'
 import { writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
-import type { Merged } from '../../../apps/enrolment/evidence/merge.ts'
+import type { MergedEvidence } from '../../../apps/enrolment/evidence/merge.ts'
 import { RETURN_LENGTH_MAX } from '../../../apps/enrolment/limits.ts'
 import { LogInStates } from '../../../apps/enrolment/log-in/log-in-state.ts'
-import { Provider } from '../../../apps/enrolment/log-in/provider.ts'
+import { OidcProvider } from '../../../apps/enrolment/log-in/provider.ts'
 import { ProviderKeys, verifyToken } from '../../../apps/enrolment/log-in/token.ts'
 import { MAIL } from '../../../apps/enrolment/serving/mail-settings.ts'
 import { messagesOf } from '../../../apps/enrolment/serving/notice-text.ts'
-import { placeOf } from '../../../apps/enrolment/start.ts'
+import { voterIndexOf } from '../../../apps/enrolment/start.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { aDeskKey, anEnrolmentDesk } from '../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentSigner, anEnrolmentServer } from '../../support/enrolment/enrolment-desk.ts'
 import { anIdentityProvider, logInByForm } from '../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
 import { mergeEvidence } from '../../support/enrolment/merge.ts'
-import { aStandIn, type Habits, SECRET } from '../../support/enrolment/provider-stand-in.ts'
+import { aStandIn, type ProviderQuirks, SECRET } from '../../support/enrolment/provider-stand-in.ts'
 
 const VOTERS = 'name;account;birthday\nAda;a;02.05.1990\nBo;b;05.02.1990\n'
 const PAGE = 'https://www.city.athens.example/shisei/senkyo/denshi-tohyo/2027/index.html'
@@ -31,17 +31,17 @@ const COMMON = 'client_id response_type nonce state redirect_uri scope acr_value
 const hasOnly = (query: URLSearchParams, names: string): boolean =>
   [...query.keys()].every((name) => names.split(' ').includes(name))
 const hasSecret = (body: URLSearchParams): boolean => body.get('client_secret') === SECRET
-const notesOf = ({ faults }: Merged): readonly string[] => faults.map(({ code }) => code)
+const notesOf = ({ faults }: MergedEvidence): readonly string[] => faults.map(({ code }) => code)
 
 /** Enrols Ada, and returns what another registrar makes of the server's evidence. */
 async function rollAfter(
-  habits: Habits,
+  habits: ProviderQuirks,
   written: object,
   person: Record<string, string>,
   clientSecret = SECRET,
-): Promise<Merged> {
+): Promise<MergedEvidence> {
   const { issuer, server } = await aStandIn(habits)
-  const { address, terms, book, stop } = await anEnrolmentDesk({
+  const { address, terms, book, stop } = await anEnrolmentServer({
     provider: { issuer },
     written: { ...written, secretFile: 'secret' },
     clientSecret,
@@ -61,11 +61,11 @@ async function rollAfter(
     assert.ok(answer.ok, await answer.text())
     return await inTemporaryDirectory(async (directory) => {
       const file = join(directory, 'evidence')
-      const key = aDeskKey(terms.network, terms.election, new Uint8Array(32), terms.closesAt)
+      const key = anEnrolmentSigner(terms.network, terms.election, new Uint8Array(32), terms.closesAt)
       await writeEvidence(file, { terms, electionName: 'The bridge', registrar: 'Athens' }, book, key)
       const merged = await mergeEvidence([file], unwrap(readVoterList(utf8(VOTERS))))
       assert.equal(merged.rolls.get(terms.election)?.[0]?.person.name, 'Ada')
-      assert.equal(placeOf(merged.people, { token }), 0, 'a restarted server finds the person')
+      assert.equal(voterIndexOf(merged.people, { token }), 0, 'a restarted server finds the person')
       return merged
     })
   } finally {
@@ -76,16 +76,16 @@ async function rollAfter(
 
 describe('a voter gets on the roll', () => {
   it('through Entra ID, which dates tokens back', async () => {
-    const entra: Habits = { knows: hasSecret, claims: (now) => ({ iat: now - 300 }) }
+    const entra: ProviderQuirks = { knows: hasSecret, claims: (now) => ({ iat: now - 300 }) }
     assert.deepEqual(notesOf(await rollAfter(entra, { kind: 'entra' }, { oid: 'name' })), [])
   })
 
   it('through Google only in the weaker mode, of which every registrar is told', async () => {
     const person = { sub: 'account' }
     for (const time of [undefined, 1_000_000]) {
-      const session: Habits = { claims: () => ({ auth_time: time }) }
+      const session: ProviderQuirks = { claims: () => ({ auth_time: time }) }
       await assert.rejects(rollAfter(session, {}, person), /token-invalid/)
-      const google: Habits = {
+      const google: ProviderQuirks = {
         ...session,
         knows: hasSecret,
         takes: (query) => query.get('prompt') === 'select_account',
@@ -97,7 +97,7 @@ describe('a voter gets on the roll', () => {
   })
 
   it('through FranceConnect, by the name and birth date of its signed userinfo answer', async () => {
-    const france: Habits = {
+    const france: ProviderQuirks = {
       takes: (query) => hasOnly(query, `${COMMON} prompt`) && query.get('acr_values') === 'eidas1',
       knows: hasSecret,
       claims: () => ({ acr: 'eidas1' }),
@@ -109,7 +109,7 @@ describe('a voter gets on the roll', () => {
   })
 
   it("through Japan's app, by sub", async () => {
-    const japan: Habits = {
+    const japan: ProviderQuirks = {
       takes: (query) =>
         hasOnly(query, `${COMMON} code_challenge code_challenge_method`) &&
         query.get('acr_values') === 'aal3 crl' &&
@@ -143,10 +143,10 @@ describe('a server that accepts sessions', () => {
     }
     const warns = async (written: object): Promise<boolean> => {
       const database = memoryDatabase()
-      const { book } = await Book.open(database, () => 0)
+      const { book } = await EntryStore.open(database, () => 0)
       await book.enter({ entry, nonce: 'a'.repeat(64), place: 0, at: 5000, isTold: false })
       const options = { provider: { issuer }, written, voters: VOTERS, dependencies: { database } }
-      const { log, stop } = await anEnrolmentDesk({ ...options, settings: { person: { sub: 'account' } } })
+      const { log, stop } = await anEnrolmentServer({ ...options, settings: { person: { sub: 'account' } } })
       await stop()
       return log.join().includes('will not get on the roll')
     }
@@ -166,10 +166,10 @@ describe('a server with entries that release 0.5 took without email_verified', (
     const token = new UnsecuredJWT({ email: 'ada@athens.example', iat: 5000, auth_time: 5000 }).encode()
     const logWith = async (written: object): Promise<string> => {
       const database = memoryDatabase()
-      const { book } = await Book.open(database, () => 0)
+      const { book } = await EntryStore.open(database, () => 0)
       const entry = { token, network: '', salt: '', tickets: [] }
       await book.enter({ entry, nonce: 'a'.repeat(64), place: 0, at: 5000, isTold: false })
-      const { log, stop } = await anEnrolmentDesk({
+      const { log, stop } = await anEnrolmentServer({
         provider: { issuer },
         written,
         voters: 'name;email\nAda;ada@athens.example\n',
@@ -196,7 +196,7 @@ describe('a server with entries that release 0.5 took without email_verified', (
 describe('a signed userinfo answer', () => {
   it('counts only with the ID token of the same person, client and time', async () => {
     const { issuer, token, stop } = await anIdentityProvider({})
-    const asked = new Provider({ issuer, clientId: 'desk-1', scopes: [], acr: [], claims: [] })
+    const asked = new OidcProvider({ issuer, clientId: 'desk-1', scopes: [], acr: [], claims: [] })
     const keys = new ProviderKeys(await asked.keys().finally(stop))
     const same = { sub: 'a', aud: 'desk-1', iat: 5000, auth_time: 5000 }
     const idToken = await token({ ...same, nonce: 'n', name: 'Bo' })

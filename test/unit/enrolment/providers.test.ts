@@ -9,21 +9,21 @@ import { jwtVerify } from 'jose'
 import { linesWithOtherDates } from '../../../apps/enrolment/entries/people.ts'
 import { importClientKey } from '../../../apps/enrolment/log-in/authentication.ts'
 import { impostureOf, obstacleOf } from '../../../apps/enrolment/log-in/kinds.ts'
-import { Provider } from '../../../apps/enrolment/log-in/provider.ts'
+import { OidcProvider } from '../../../apps/enrolment/log-in/provider.ts'
 import { logInTime } from '../../../apps/enrolment/log-in/token.ts'
 import type { EnrolmentSettings } from '../../../apps/enrolment/settings.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
-import { anEnrolmentDesk, type TestDesk } from '../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-desk.ts'
 import { anIdentityProvider, CLIENT_SECRET, logInByForm } from '../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
-import { aStandIn, type Habits, SECRET } from '../../support/enrolment/provider-stand-in.ts'
+import { aStandIn, type ProviderQuirks, SECRET } from '../../support/enrolment/provider-stand-in.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from '../../support/programs/pebble.ts'
 
 const CLIENT = { name: 'Town', clientId: 'desk-1', scopes: [], acr: [], claims: [] }
 const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
 
-async function enrol({ address, terms }: TestDesk): Promise<string> {
+async function enrol({ address, terms }: TestEnrolmentServer): Promise<string> {
   const entry = anOpenEntry(terms)
   const { hash } = await logInByForm(`${address}log-in?nonce=${entry.nonce}&return=${address}`)
   const [name, value = ''] = hash.split('=')
@@ -34,7 +34,7 @@ async function enrol({ address, terms }: TestDesk): Promise<string> {
 
 /** Enrols twice. Returns the first outcome, followed by each logged fault with its count. */
 async function outcomeOf(
-  habits: Habits,
+  habits: ProviderQuirks,
   settings: Partial<EnrolmentSettings['provider']> = {},
   clientSecret = SECRET,
   person: EnrolmentSettings['person'] = { oid: 'name' },
@@ -42,7 +42,7 @@ async function outcomeOf(
   const { issuer, server } = await aStandIn(habits)
   const provider = { ...CLIENT, issuer, ...settings }
   const now = Date.now()
-  const desk = await anEnrolmentDesk({
+  const desk = await anEnrolmentServer({
     provider,
     clientSecret,
     voters: 'name,email\nAda,ada@x.example\n',
@@ -81,7 +81,7 @@ describe('a log-in at an unusual provider', () => {
   it('names the right issuer if the setting is the address of the configuration', async () => {
     const { issuer, server } = await aStandIn({})
     const wrong = `${issuer}/.well-known/openid-configuration`
-    const provider = new Provider({ ...CLIENT, clientSecret: SECRET, issuer: wrong })
+    const provider = new OidcProvider({ ...CLIENT, clientSecret: SECRET, issuer: wrong })
     await assert
       .rejects(provider.describe(), {
         fault: 'other-issuer',
@@ -117,7 +117,7 @@ describe('a log-in at an unusual provider', () => {
   })
 
   it('may be dated back only at Entra, and must be as fresh as any other', async () => {
-    const entra: Habits = { claims: (now) => ({ iat: now - 300 }) }
+    const entra: ProviderQuirks = { claims: (now) => ({ iat: now - 300 }) }
     assert.equal(await outcomeOf(entra), 'token-invalid, 2 no-fresh-log-in')
     assert.equal(await outcomeOf(entra, { kind: 'entra' }), 'enrolled')
     for (const early of [0, 300]) {
@@ -129,9 +129,9 @@ describe('a log-in at an unusual provider', () => {
 
   it('works with a secret in the header or the body, or with a private key', async () => {
     assert.equal(await outcomeOf({ knows: (_, basic) => basic === `desk-1:${SECRET}` }), 'enrolled')
-    const post: Habits = { knows: (body) => body.get('client_secret') === SECRET }
+    const post: ProviderQuirks = { knows: (body) => body.get('client_secret') === SECRET }
     assert.equal(await outcomeOf(post, { authentication: 'client_secret_post' }), 'enrolled')
-    const signed: Habits = {
+    const signed: ProviderQuirks = {
       knows: async (body) =>
         (await jwtVerify(body.get('client_assertion')!, publicKey)).protectedHeader.kid === 'one',
     }
@@ -144,7 +144,7 @@ describe('a log-in at an unusual provider', () => {
   })
 
   it('leaves out the parameters that the provider refuses', async () => {
-    const strict: Habits = {
+    const strict: ProviderQuirks = {
       takes: (query) => !/max_age|code_challenge/.test(String(query)) && query.get('prompt') === 'login',
       knows: (body) => !body.has('code_verifier'),
     }
@@ -156,7 +156,7 @@ describe('the check of a provider', () => {
   it('finds a wrong secret, and a provider that is down', async () => {
     const { issuer, stop } = await anIdentityProvider({})
     const attempt = (clientSecret: string): Promise<void> =>
-      new Provider({ ...CLIENT, issuer, clientSecret }).trySecret('http://127.0.0.1/logged-in')
+      new OidcProvider({ ...CLIENT, issuer, clientSecret }).trySecret('http://127.0.0.1/logged-in')
     try {
       await attempt(CLIENT_SECRET)
       await assert.rejects(attempt(SECRET), { fault: 'client-refused' })
@@ -168,7 +168,7 @@ describe('the check of a provider', () => {
 
   it('passes a provider that answers the made-up code with an error page', async () => {
     const { issuer, server } = await aStandIn({})
-    await new Provider({ ...CLIENT, issuer, clientSecret: SECRET })
+    await new OidcProvider({ ...CLIENT, issuer, clientSecret: SECRET })
       .trySecret('http://127.0.0.1/logged-in')
       .finally(() => server.close().closeAllConnections())
   })
@@ -177,7 +177,7 @@ describe('the check of a provider', () => {
     const server = createTlsServer({ cert: readFileSync(SERVER_CERTIFICATE), key: readFileSync(SERVER_KEY) })
     await once(server.listen(0, '127.0.0.1'), 'listening')
     const issuer = `https://127.0.0.1:${(server.address() as AddressInfo).port}`
-    const asking = new Provider({ ...CLIENT, issuer }).describe().finally(() => server.close())
+    const asking = new OidcProvider({ ...CLIENT, issuer }).describe().finally(() => server.close())
     await assert.rejects(asking, /NODE_EXTRA_CA_CERTS/)
   })
 

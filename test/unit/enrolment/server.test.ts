@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { freePorts } from '../../../apps/cli/ports.ts'
 import { ENTRY_BYTES_MAX, ENTRY_VALUES_MAX, UNFINISHED_BYTES_MAX } from '../../../apps/enrolment/limits.ts'
 import { startServer } from '../../../apps/enrolment/server.ts'
-import { anEnrolmentDesk } from '../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentServer } from '../../support/enrolment/enrolment-desk.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
 const [certificate, certificateKey] = ['local.pem', 'local.key'].map((name) =>
@@ -32,7 +32,7 @@ describe('the routes of an enrolment server', () => {
   it('speaks TLS with the certificate of the settings', async () => {
     const [port = 0] = await freePorts(1)
     const settings = { address: `https://localhost:${port}/`, certificate, certificateKey }
-    const desk = await anEnrolmentDesk({ provider: NO_PROVIDER, voters: VOTERS, port, settings })
+    const desk = await anEnrolmentServer({ provider: NO_PROVIDER, voters: VOTERS, port, settings })
     const { desks } = JSON.parse(await askByTls(`${settings.address}enrolment.json`)) as {
       readonly desks: unknown
     }
@@ -43,7 +43,7 @@ describe('the routes of an enrolment server', () => {
 
   it('refuses a certificate for another name', async () => {
     const settings = { address: 'https://enrol.athens.example/', certificate, certificateKey }
-    await assert.rejects(anEnrolmentDesk({ provider: NO_PROVIDER, voters: VOTERS, settings }), {
+    await assert.rejects(anEnrolmentServer({ provider: NO_PROVIDER, voters: VOTERS, settings }), {
       code: 'settings-invalid',
     })
   })
@@ -52,7 +52,7 @@ describe('the routes of an enrolment server', () => {
     const [port = 0] = await freePorts(1)
     const origin = `http://127.0.0.1:${port}`
     const settings = { address: `${origin}/enrol/` }
-    const desk = await anEnrolmentDesk({ provider: NO_PROVIDER, voters: VOTERS, port, settings })
+    const desk = await anEnrolmentServer({ provider: NO_PROVIDER, voters: VOTERS, port, settings })
     for (const path of ['/enrol/enrolment.json', '/enrolment.json'])
       assert.equal((await fetch(origin + path)).status, 200, path)
     await desk.stop()

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { People, type PersonRule } from '../../../apps/enrolment/entries/people.ts'
+import { VoterIndex, type PersonRule } from '../../../apps/enrolment/entries/people.ts'
 import { parseSettings } from '../../../apps/enrolment/settings.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
@@ -61,8 +61,8 @@ describe('the settings of an enrolment server', () => {
 })
 
 describe('the person of a log-in', () => {
-  const people = (rows: string, rule: PersonRule): People =>
-    new People(unwrap(readVoterList(utf8(rows))), rule)
+  const people = (rows: string, rule: PersonRule): VoterIndex =>
+    new VoterIndex(unwrap(readVoterList(utf8(rows))), rule)
   const LIST = `name,number,birthday,email
 Zoë  Łukasz,0017,1990-01-02,zoe@x.example
 Ann Lee,18,1970-05-05,ann@x.example

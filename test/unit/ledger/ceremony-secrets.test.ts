@@ -5,7 +5,7 @@ import { modOrder } from '../../../core/crypto/index.ts'
 import { polynomialAt } from '../../../core/election/index.ts'
 import { encodeBlock, proveCeremony, proveRecord } from '../../../core/ledger/index.ts'
 import {
-  type Attempt,
+  type CeremonyAttempt,
   memberKeys,
   memberPolynomial,
   memberShare,
@@ -27,7 +27,7 @@ import {
 import { trusteeScalar } from '../../support/ledger/ledger-builders.ts'
 
 /** All secrets of an attempt, each with what it is. */
-function secretsOf(at: Attempt): ReadonlyMap<string, bigint> {
+function secretsOf(at: CeremonyAttempt): ReadonlyMap<string, bigint> {
   const secrets = new Map<string, bigint>()
   for (const { name } of at.members) {
     const { signing, decryption } = memberKeys(at, name)

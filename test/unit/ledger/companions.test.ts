@@ -7,7 +7,7 @@ import * as ledger from '../../../core/ledger/index.ts'
 import { MAX_DRAFT_BYTES } from '../../../core/ledger/limits.ts'
 import { annexed } from '../../../core/ledger/record/annex.ts'
 import { draftCodec } from '../../../core/ledger/record/record.ts'
-import { placesOf } from '../../../core/ledger/record/used-places.ts'
+import { quotaCostOf } from '../../../core/ledger/record/used-places.ts'
 import { aDraftWith, COMPANION, draftBy, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
 import {
@@ -120,7 +120,7 @@ describe('the companion of a draft', () => {
 
   it("counts towards the administrator's places", () => {
     const room = 4096 - draftCodec.encode(ATHENS).length
-    assert.equal(placesOf({ draft: ATHENS, companion: companionOfSize(room - 1) }), 1)
+    assert.equal(quotaCostOf({ draft: ATHENS, companion: companionOfSize(room - 1) }), 1)
     const chain = aChain()
     extend(chain, [draftBy(chain, aDraftWith(companionOfSize(room)))])
     assert.deepEqual([...chain.state.inside.usedPlaces.values()], [2])

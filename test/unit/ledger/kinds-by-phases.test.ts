@@ -39,7 +39,7 @@ import {
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { aLife, type Life, type Station } from '../../support/ledger/lives.ts'
+import { aLifecycle, type Lifecycle, type LifecycleStation } from '../../support/ledger/lives.ts'
 import { aShuffle } from '../../support/ledger/mixing-builders.ts'
 import { pointsOf } from '../../support/ledger/points.ts'
 import { aReturnKey, returnKeyBy } from '../../support/ledger/return-codes.ts'
@@ -98,7 +98,7 @@ const CODES: Readonly<Record<string, string>> = {
 type Name = TransactionKind | `change:${'move' | 'cancel'}`
 
 /** Makes a valid transaction. It first adds to the chain what that needs, without leaving the phase. */
-type Example = (chain: TestChain, life: Life) => Transaction | Promise<Transaction>
+type Example = (chain: TestChain, life: Lifecycle) => Transaction | Promise<Transaction>
 
 function prepared(kind: TransactionKind): Example {
   return (chain, { preparation: { keys, chunks, signatures } }) => {
@@ -183,7 +183,7 @@ const [HEADINGS, ...ROWS] = TABLE.trim()
   .split('\n')
   .map((line) => line.trim().split(/ +/))
 
-function cellOf(name: Name, column: Station | 'points'): string {
+function cellOf(name: Name, column: LifecycleStation | 'points'): string {
   return ROWS.find(([first]) => first === name)?.[HEADINGS!.indexOf(column)] ?? assert.fail(`no row ${name}`)
 }
 
@@ -211,7 +211,7 @@ function assertAnswer(
 /** Asserts the cells of a row. Returns the example that was accepted last, with its chain. */
 async function assertRow(
   name: Name,
-  life: Life,
+  life: Lifecycle,
   version: number,
 ): Promise<readonly [TestChain, Transaction]> {
   let last: readonly [TestChain, Transaction] | undefined
@@ -235,10 +235,10 @@ async function assertRow(
 
 for (let version = OLDEST_VERSION; version <= NEWEST_VERSION; version++)
   describe(`a transaction of version ${version}`, () => {
-    let plain: Life
-    let ranked: Life | undefined
+    let plain: Lifecycle
+    let ranked: Lifecycle | undefined
     before(async () => {
-      plain = await aLife(version, false)
+      plain = await aLifecycle(version, false)
     })
 
     for (const name of Object.keys(EXAMPLES) as Name[]) {
@@ -246,7 +246,7 @@ for (let version = OLDEST_VERSION; version <= NEWEST_VERSION; version++)
       const last = LAST_VERSIONS[kind] ?? NEWEST_VERSION
       if (version < FIRST_VERSIONS[kind] || version > last) continue
       it(`of kind ${name} is valid only in its phases, and from version ${FIRST_VERSIONS[kind]} on`, async () => {
-        if (RANKED.includes(kind)) ranked ??= await aLife(version, true)
+        if (RANKED.includes(kind)) ranked ??= await aLifecycle(version, true)
         const [chain, transaction] = await assertRow(name, RANKED.includes(kind) ? ranked! : plain, version)
         assert.equal(transaction.kind, kind)
         for (let older = OLDEST_VERSION; older < FIRST_VERSIONS[kind]; older++)

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { TransactionKind } from '../../../core/ledger/index.ts'
 import { kindOf } from '../../../core/ledger/kinds/kinds.ts'
-import { causeOf, cutReason, joinedNames, SENTENCES, wordsOf } from '../../../core/ledger/reasons.ts'
-import { LIFE } from '../../../core/ledger/state/life.ts'
+import { causeOf, cutReason, joinedNames, SENTENCES, causeSentence } from '../../../core/ledger/reasons.ts'
+import { LIFECYCLE } from '../../../core/ledger/state/life.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
 const PROTOCOL: string = readFileSync(join(ROOT, 'docs/specification/life.md'), 'utf8')
@@ -16,7 +16,7 @@ describe("an election's life", () => {
     )
     // The picture has one state for a count that waits.
     const nameOf = (status: string): string => status.replace('on-hold', 'closed')
-    const made = Object.entries(LIFE).flatMap(([move, { from, to }]) =>
+    const made = Object.entries(LIFECYCLE).flatMap(([move, { from, to }]) =>
       from.map((one) => `${move}: ${nameOf(one)} to ${nameOf(to)}`),
     )
     assert.deepEqual([...new Set(made)].sort(), drawn.sort())
@@ -41,7 +41,7 @@ describe('the sentences in the state', () => {
 
   it('keep names that look like blanks or patterns', () => {
     assert.equal(
-      wordsOf(causeOf('sameKey', { first: '{second}', second: '$&' })),
+      causeSentence(causeOf('sameKey', { first: '{second}', second: '$&' })),
       '{second} and $& have the same key',
     )
   })
@@ -49,7 +49,7 @@ describe('the sentences in the state', () => {
   it('name four trustees, and count the others', () => {
     assert.equal(joinedNames([...'ABCD']), 'A, B, C, D')
     const waits = causeOf('ceremonyWaits', { step: 'a step', names: joinedNames([...'ABCDE']) })
-    assert.match(wordsOf(waits), / for A, B, C, D and 1 more$/)
+    assert.match(causeSentence(waits), / for A, B, C, D and 1 more$/)
   })
 
   it('are cut between characters if they have more than 2,048 bytes', () => {

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { exchangeUuid } from '../../../core/election/internal.ts'
-import type { Provisions, Series } from '../../../core/election/rules/index.ts'
+import type { Provisions, ElectionSeries } from '../../../core/election/rules/index.ts'
 import {
   type ElectionDraft,
   isMakersRegister,
@@ -119,7 +119,7 @@ describe("a signature under a maker's roll", () => {
       [2, [1]],
     ] as const) {
       const chain = signedBy([1, 2])
-      b.extend(chain, [end.askedBy(chain, `registrar ${by}`, UUID, { kind: 'roll', step: 1 }, true)])
+      b.extend(chain, [end.requestedBy(chain, `registrar ${by}`, UUID, { kind: 'roll', step: 1 }, true)])
       assert.deepEqual(signersIn(chain), keys(...left))
     }
   })
@@ -157,7 +157,7 @@ describe('a draft that names a maker', () => {
   const named = { name: 'Town day', nonce: '2'.repeat(22) }
   function member(
     chain: b.TestChain,
-    series: Series,
+    series: ElectionSeries,
     number: number,
     provisions: Provisions,
     more: Partial<ElectionDraft> = {},

@@ -13,7 +13,7 @@ import {
   anOpenElection,
   aPaperCount,
   closeElection,
-  type ElectionOptions,
+  type ChainElectionOptions,
   extend,
   recordOf,
   restart,
@@ -24,7 +24,7 @@ import { assertRefused } from '../../support/ledger/refusals.ts'
 const { uuid } = aDraft()
 const { details: DETAILS, ...BARE } = DETAILED_TOTALS
 
-function closed(options: ElectionOptions = {}, chain = aChain()): TestChain {
+function closed(options: ChainElectionOptions = {}, chain = aChain()): TestChain {
   closeElection(
     chain,
     anOpenElection(chain, { voters: 5, draft: { questions: RULED_QUESTIONS }, ...options }),

@@ -3,10 +3,10 @@
  * docs/specification.
  */
 import { strict as assert } from 'node:assert'
-import { faultOfPlaces } from '../../../core/ledger/drafts/draft-places.ts'
+import { quotaError } from '../../../core/ledger/drafts/draft-places.ts'
 import type { ElectionDraft, Transaction } from '../../../core/ledger/index.ts'
 import { kindOf } from '../../../core/ledger/kinds/kinds.ts'
-import { placesOf } from '../../../core/ledger/record/used-places.ts'
+import { quotaCostOf } from '../../../core/ledger/record/used-places.ts'
 import { withRecord } from '../../../core/ledger/state/election-state.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import type { CeremonySize } from '../../../core/ledger/transactions/kind.ts'
@@ -88,7 +88,7 @@ describe('the places of an election', () => {
       thresholdTrustees(16, 16),
     ]
     assert.deepEqual(
-      drafts.map((changes) => placesOf({ draft: aDraft(changes) })),
+      drafts.map((changes) => quotaCostOf({ draft: aDraft(changes) })),
       [1, 2, 1, 2, 3, 4],
     )
   })
@@ -106,7 +106,7 @@ describe('the places of an election', () => {
     ] as const) {
       const state = withElection(chain.state, withRecord(live, sized(taken)))
       const faultOf = (places: number) =>
-        faultOfPlaces(state, keyOf(name), sized(places), GENESIS_TIME + 86_400_000)
+        quotaError(state, keyOf(name), sized(places), GENESIS_TIME + 86_400_000)
       assert.equal(faultOf(most), undefined)
       assert.match(faultOf(most + 1) ?? '', /its share of the network/)
     }

@@ -1,6 +1,6 @@
 /** Each condition of the verifiers for absence, growth, outlines and lists, broken alone. */
 import { strict as assert } from 'node:assert'
-import { type Refusal, type Result, unwrap } from '../../../core/base/index.ts'
+import { type CodedError, type Result, unwrap } from '../../../core/base/index.ts'
 import { MAX_BALLOTS } from '../../../core/ledger/limits.ts'
 import * as absence from '../../../core/ledger/proofs/absence.ts'
 import { proveExtends, verifyExtends } from '../../../core/ledger/proofs/growth.ts'
@@ -25,7 +25,7 @@ const LOWEST = new Uint8Array(32)
 const HIGHEST = new Uint8Array(32).fill(255)
 const [SECOND, THIRD, UNKNOWN] = ['Second1Bridge2', 'Third11Bridge3', 'Fourth1Bridge4'] as const
 
-function assertBad(verified: Result<unknown, Refusal>, detail: RegExp): void {
+function assertBad(verified: Result<unknown, CodedError>, detail: RegExp): void {
   assert.ok(!verified.ok, 'the proof was accepted')
   assert.equal(verified.error.code, 'bad-proof')
   assert.match(verified.error.detail, detail)
@@ -67,7 +67,7 @@ describe('in a state with an open election and two drafts', () => {
 
   describe('absence from a roll', () => {
     const roll = findElection(state, uuid)!.roll!
-    const entry = (place: number): absence.ProvedEntry => ({
+    const entry = (place: number): absence.RollEntryProof => ({
       ...rollEntry(roll, place),
       branch: rollBranch(roll, place),
     })

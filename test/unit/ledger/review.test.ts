@@ -21,50 +21,50 @@ import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import { extend, recordOf, signed } from '../../support/ledger/ledger-builders.ts'
-import { askPeer } from '../../support/ledger/plain-evidence.ts'
+import { queryPeer } from '../../support/ledger/plain-evidence.ts'
 import {
   ALWAYS_REVIEWING,
   aClosedCount,
   aFinding,
   aWork,
-  type Count,
+  type TestCount,
   reviewAll,
   reviewOf,
   workInTurn,
 } from '../../support/ledger/review-builders.ts'
 
-const recordIn = ({ chain, uuid }: Count) => recordOf(chain, uuid)
-const faultsIn = (count: Count) => recordIn(count).mixing!.faults.map(({ owner, kind }) => `${owner} ${kind}`)
-const acceptedIn = (count: Count) =>
+const recordIn = ({ chain, uuid }: TestCount) => recordOf(chain, uuid)
+const faultsIn = (count: TestCount) => recordIn(count).mixing!.faults.map(({ owner, kind }) => `${owner} ${kind}`)
+const acceptedIn = (count: TestCount) =>
   recordIn(count).review!.accepted.map(({ kind, owner }) => `${kind} ${owner}`)
 const flippedAt = (at: number) => (bytes: Uint8Array) => bytes.with(at, bytes.at(at)! ^ 1)
 
-function codeOf({ chain: { state } }: Count, transaction: Transaction): string {
+function codeOf({ chain: { state } }: TestCount, transaction: Transaction): string {
   const checked = checkTransaction(state, transaction, state.head.time + 1)
   return checked.ok ? 'ok' : checked.error.code
 }
 
-function passDeadline(count: Count): void {
+function passDeadline(count: TestCount): void {
   const { chain } = count
   const { deadline } = recordIn(count).mixing!
   while (chain.state.head.time < deadline) extend(chain, [], chain.state.head.time + 1000)
 }
 
 /** Lets trustee 1 announce its work, and withhold the pieces. */
-async function withhold(count: Count, times: number): Promise<void> {
+async function withhold(count: TestCount, times: number): Promise<void> {
   for (let i = 0; i < times; i++) extend(count.chain, [(await aWork(count, 1))[0]])
 }
 
-function passUntil({ chain }: Count, time: number): void {
+function passUntil({ chain }: TestCount, time: number): void {
   while (chain.state.head.time < time) extend(chain, [], Math.min(time, chain.state.head.time + 1000))
 }
 
 describe('a count that validators review', () => {
-  let closed: Count
+  let closed: TestCount
   before(() => {
     closed = aClosedCount()
   })
-  const aCount = (): Count => ({ ...closed, chain: aCopy(closed.chain) })
+  const aCount = (): TestCount => ({ ...closed, chain: aCopy(closed.chain) })
 
   it('ends with an archive that passes the audit, although the node restarts at every step', async () => {
     const count = await workInTurn(aCount(), [])
@@ -81,7 +81,7 @@ describe('a count that validators review', () => {
     assert.equal(acceptedIn(count).join(), 'tally 0,shuffle 1,shuffle 2,decryption 3,decryption 1,result 0')
     assert.deepEqual(recordIn(count).result?.[0], [0n, 1n, 2n])
     assert.throws(() => resultOf(recordIn(count)), /fetched first/)
-    assert.ok(auditArchive((await askPeer(chain, uuid)).evidence.archive).ok)
+    assert.ok(auditArchive((await queryPeer(chain, uuid)).evidence.archive).ok)
   })
 
   it('V5 needs a quorum of equal findings, one from each validator', async () => {
@@ -140,8 +140,8 @@ describe('a count that validators review', () => {
     for (const late of [...again, ...(await aWork(count, 1))]) assert.equal(codeOf(count, late), 'wrong-step')
   })
 
-  const pauseEnd = (count: Count) => recordIn(count).review!.attempts[0]!.pausedUntil
-  const turnLength = (count: Count) => recordIn(count).mixing!.deadline - count.chain.state.head.time
+  const pauseEnd = (count: TestCount) => recordIn(count).review!.attempts[0]!.pausedUntil
+  const turnLength = (count: TestCount) => recordIn(count).mixing!.deadline - count.chain.state.head.time
 
   it('V1 doubles the pause from the third decryption on, for this trustee alone', async () => {
     const count = await workInTurn(aCount(), [1])

@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { ballotId, nextEvent } from '../../../core/election/index.ts'
-import { sorted, sortedBallots } from '../../../core/ledger/count/sorting.ts'
+import { continueSorting, sortedBallots } from '../../../core/ledger/count/sorting.ts'
 import { boardEntries, loadState, stateRoot } from '../../../core/ledger/index.ts'
 import { encodeRecord } from '../../../core/ledger/record/record.ts'
 import { type ElectionState, sealed, setupHead } from '../../../core/ledger/state/election-state.ts'
@@ -57,7 +57,7 @@ describe('a board without the ballots of voters struck off', () => {
       for (let blocks = 0; election.record.phase === 'sorting'; blocks++) {
         assert.ok(blocks < 5)
         const before = sortedBallots(election.record)
-        election = sorted(election, room, AT)
+        election = continueSorting(election, room, AT)
         assert.equal(sortedBallots(election.record), Math.min(before + room, 5))
         boards.push(election.record.board && toHex(election.record.board.hash))
       }
@@ -68,13 +68,13 @@ describe('a board without the ballots of voters struck off', () => {
     closeElection(chain, uuid)
     const { board, phase } = recordOf(chain, uuid)
     assert.equal(phase, 'decrypting')
-    assert.equal(toHex(board!.hash), toHex(sorted(sortingBegun(open, AT.time), 100, AT).record.board!.hash))
+    assert.equal(toHex(board!.hash), toHex(continueSorting(sortingBegun(open, AT.time), 100, AT).record.board!.hash))
     assert.equal(nextEvent(head, 'EndBallots').head.height, board!.height - 1)
   })
 
   it('can be read, and loaded from the durable image, while it is made', async () => {
     const { chain, uuid } = aMixedBoard()
-    const half: ElectionState = sealed(sorted(sortingBegun(findElection(chain.state, uuid)!, AT.time), 3, AT))
+    const half: ElectionState = sealed(continueSorting(sortingBegun(findElection(chain.state, uuid)!, AT.time), 3, AT))
     assert.equal(half.record.phase, 'sorting')
     const state = withElection(chain.state, half)
     const kinds: string[] = []
@@ -87,7 +87,7 @@ describe('a board without the ballots of voters struck off', () => {
     put(headKey(), headCodec.encode({ ...state.head, stateRoot: stateRoot(state), elections: 1 }))
     const loaded = unwrap(loadState(chain.genesis, chain.networkId, image.values()))
     const [resumed, straight] = [loaded, state].map(
-      (from) => sorted(findElection(from, uuid)!, 100, AT).record.board!.hash,
+      (from) => continueSorting(findElection(from, uuid)!, 100, AT).record.board!.hash,
     )
     assert.equal(toHex(resumed!), toHex(straight!))
   })

@@ -4,7 +4,7 @@ import { sha256 } from '../../../core/crypto/index.ts'
 import {
   emptyBook,
   type NamedTicket,
-  type TicketStanding,
+  type TicketStatus,
   ticketPosition,
   withTickets,
 } from '../../../core/ledger/state/ticket-book.ts'
@@ -14,7 +14,7 @@ const ticket = (number: number): Uint8Array => sha256(`ticket ${number}`)
 
 function entries(
   positions: readonly number[],
-  standing: TicketStanding,
+  standing: TicketStatus,
 ): readonly (readonly [number, NamedTicket])[] {
   return positions.map((at) => [at, { ticket: ticket(at), exchange: 0, standing, by: [] }])
 }

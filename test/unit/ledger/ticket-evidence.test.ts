@@ -1,6 +1,6 @@
 /** The check of a batch of tickets, with one piece of its evidence wrong at a time. */
 import { strict as assert } from 'node:assert'
-import { type Refusal, type Result, toHex, unwrap } from '../../../core/base/index.ts'
+import { type CodedError, type Result, toHex, unwrap } from '../../../core/base/index.ts'
 import { exchangeUuid } from '../../../core/election/internal.ts'
 import { checkTransaction, type Transaction, type TransactionOf } from '../../../core/ledger/index.ts'
 import { findElection } from '../../../core/ledger/state/state.ts'
@@ -35,7 +35,7 @@ type Decryption = TransactionOf<'ticketDecryption'>
 
 const signature = new Uint8Array(64)
 
-function assertUnproven(proven: Result<unknown, Refusal>, detail: RegExp): void {
+function assertUnproven(proven: Result<unknown, CodedError>, detail: RegExp): void {
   assert.ok(!proven.ok, 'the evidence was accepted')
   assert.equal(proven.error.code, 'unproven')
   assert.match(proven.error.detail, detail)

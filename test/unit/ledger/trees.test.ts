@@ -16,8 +16,8 @@ import {
   flatEntries,
   hashedChunk,
   isOnRoll,
-  placeFor,
-  placeOf,
+  rollLowerBound,
+  rollIndexOf,
   rollBranch,
 } from '../../../core/ledger/state/roll.ts'
 import { EMPTY_TRIE, positionOf, withId } from '../../../core/ledger/trees/id-trie.ts'
@@ -274,8 +274,8 @@ describe('a roll', () => {
       const listed = sorted.filter((_, i) => i % 2 === 1).map((credential) => ({ credential, weight: 1n }))
       const roll = buildRoll([hashedChunk(flatEntries(listed))])
       for (const [i, credential] of sorted.entries()) {
-        assert.equal(placeFor(roll, credential), i >> 1)
-        assert.equal(placeOf(roll, credential), i % 2 === 1 ? i >> 1 : undefined)
+        assert.equal(rollLowerBound(roll, credential), i >> 1)
+        assert.equal(rollIndexOf(roll, credential), i % 2 === 1 ? i >> 1 : undefined)
       }
     }
   })
@@ -284,12 +284,12 @@ describe('a roll', () => {
     const all = entries(6)
     const roll = buildRoll([hashedChunk(flatEntries(all))])
     for (const [place, entry] of all.entries()) {
-      assert.equal(placeOf(roll, entry.credential), place)
+      assert.equal(rollIndexOf(roll, entry.credential), place)
       assert.ok(isOnRoll(roll.root, entry, place, rollBranch(roll, place)))
       const heavier = { ...entry, weight: entry.weight + 1n }
       assert.ok(!isOnRoll(roll.root, heavier, place, rollBranch(roll, place)))
     }
-    assert.equal(placeOf(roll, aRoll(7)[6]!.credential), undefined)
-    assert.equal(placeOf(roll, new Uint8Array()), undefined)
+    assert.equal(rollIndexOf(roll, aRoll(7)[6]!.credential), undefined)
+    assert.equal(rollIndexOf(roll, new Uint8Array()), undefined)
   })
 })

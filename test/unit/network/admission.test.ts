@@ -4,8 +4,8 @@ import { once } from 'node:events'
 import { type AddressInfo, createConnection, createServer } from 'node:net'
 import { pipeline } from 'node:stream'
 import {
-  type Holder,
-  Holders,
+  type SlotHolder,
+  RequestSlots,
   MAX_CONNECTIONS,
   PROTOCOL_LIMITS,
   type Transport,
@@ -46,8 +46,8 @@ describe('admission', () => {
 
 describe('a host that has all places for requests', () => {
   it('is found after any order of arrivals and departures', () => {
-    const holders = new Holders()
-    const held: Holder[] = []
+    const holders = new RequestSlots()
+    const held: SlotHolder[] = []
     const countOf = (host: string): number => held.filter((one) => one.host === host).length
     for (let step = 1, draw = 1; step <= 2000; step++) {
       draw = (draw * 48_271) % 2_147_483_647

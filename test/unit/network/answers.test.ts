@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { createDeadline } from '../../../network/deadline.ts'
 import { MAX_DETAIL_BYTES, NetworkError, type ProtocolLimits } from '../../../network/index.ts'
-import { answerFrames, maxFrameBytes, readAnswer } from '../../../network/requests/answers.ts'
+import { responseFrames, maxFrameBytes, readResponse } from '../../../network/requests/answers.ts'
 
 const LIMITS: ProtocolLimits = {
   requestBytes: 10,
@@ -30,7 +30,7 @@ async function framesFor(
 ): Promise<Uint8Array[]> {
   const deadline = createDeadline(LIMITS.idleMs, 'answer')
   try {
-    return await collect(answerFrames(chunks, { ...LIMITS, ...limits }, deadline, onError))
+    return await collect(responseFrames(chunks, { ...LIMITS, ...limits }, deadline, onError))
   } finally {
     deadline.stop()
   }
@@ -38,7 +38,7 @@ async function framesFor(
 async function chunksOf(...frames: readonly Uint8Array[]): Promise<Uint8Array[]> {
   const deadline = createDeadline(LIMITS.idleMs, 'answer')
   try {
-    return await collect(readAnswer(from(...frames), LIMITS, deadline))
+    return await collect(readResponse(from(...frames), LIMITS, deadline))
   } finally {
     deadline.stop()
   }

@@ -1,11 +1,11 @@
 /** Requests as forms, and the way back to bare requests for nodes that know no forms. */
 import assert from 'node:assert/strict'
-import { takeToken } from '../../../client/enrolment/desks.ts'
+import { fetchToken } from '../../../client/enrolment/desks.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import * as network from '../../../network/index.ts'
-import { startAnsweringDesk } from '../../support/enrolment/answering-desk.ts'
+import { startScriptedServer } from '../../support/enrolment/answering-desk.ts'
 
-const { ANSWER_TYPE, createHttpTransport, decodeForm, encodeForm, FORM_TYPE, maxFormBytes } = network
+const { RESPONSE_TYPE, createHttpTransport, decodeForm, encodeForm, FORM_TYPE, maxFormBytes } = network
 const REQUESTS = [
   ...['-', '\r\n--psephos--\r\n', '\n---\n-.', '-'.repeat(999)].map((text) => utf8(text)),
   ...Array.from({ length: 300 }, (_, length) => Uint8Array.from({ length }, (_, i) => i)),
@@ -62,7 +62,7 @@ describe('a client over HTTP', () => {
       sent.push(headers === undefined ? 'bare' : 'form')
       const status = answers.shift() ?? 'cut'
       if (status === 'cut') throw new TypeError('Failed to fetch')
-      const head = status === 'new' ? { headers: { 'content-type': ANSWER_TYPE } } : { status }
+      const head = status === 'new' ? { headers: { 'content-type': RESPONSE_TYPE } } : { status }
       return new Response(Uint8Array.of(0, 0, 0, 1, 1), head)
     })
     while (answers.length > 0) {
@@ -85,11 +85,11 @@ describe('a client over HTTP', () => {
   })
 
   it('repeats a form as plain text for an older enrolment server', async () => {
-    const { address, close } = await startAnsweringDesk(
+    const { address, close } = await startScriptedServer(
       (_, sent) => [200, { token: JSON.stringify(sent) }],
       false,
     )
-    assert.equal(await takeToken({ desk: address, reference: 'a-b' }).finally(close), '{"reference":"a-b"}')
+    assert.equal(await fetchToken({ desk: address, reference: 'a-b' }).finally(close), '{"reference":"a-b"}')
   })
 
   it("does not take a proxy's trouble for an older node", async () => {

@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { GATHERED_BYTES } from '../../../network/limits.ts'
-import { gathered } from '../../../network/requests/gathered.ts'
+import { coalesce } from '../../../network/requests/gathered.ts'
 
 async function lengthsOf(source: AsyncIterable<Uint8Array>): Promise<readonly number[]> {
   const lengths: number[] = []
-  for await (const pieces of gathered(source)) lengths.push(pieces.byteLength)
+  for await (const pieces of coalesce(source)) lengths.push(pieces.byteLength)
   return lengths
 }
 
@@ -23,7 +23,7 @@ describe('gathered pieces', () => {
     async function* three(): AsyncGenerator<Uint8Array> {
       for (const byte of [1, 2, 3]) yield Uint8Array.of(byte)
     }
-    for await (const pieces of gathered(three())) assert.deepEqual([...pieces.subarray()], [1, 2, 3])
+    for await (const pieces of coalesce(three())) assert.deepEqual([...pieces.subarray()], [1, 2, 3])
   })
 
   it('do not wait for what is not there yet', async () => {
@@ -35,7 +35,7 @@ describe('gathered pieces', () => {
       yield Uint8Array.of(2)
     }
     const seen: boolean[] = []
-    for await (const _ of gathered(slow())) seen.push(isLate)
+    for await (const _ of coalesce(slow())) seen.push(isLate)
     assert.deepEqual(seen, [false, true])
   })
 
@@ -48,7 +48,7 @@ describe('gathered pieces', () => {
         isOver = true
       }
     }
-    for await (const _ of gathered(endless())) break
+    for await (const _ of coalesce(endless())) break
     await sleep(0)
     assert.ok(isOver)
     async function* failing(): AsyncGenerator<Uint8Array> {
@@ -58,7 +58,7 @@ describe('gathered pieces', () => {
     }
     const lengths: number[] = []
     await assert.rejects(async () => {
-      for await (const { byteLength } of gathered(failing())) lengths.push(byteLength)
+      for await (const { byteLength } of coalesce(failing())) lengths.push(byteLength)
     }, /broken/)
     assert.deepEqual(lengths, [1])
   })

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { fieldsOf } from '../../../network/gossip/gossip-fields.ts'
 import * as limits from '../../../network/limits.ts'
-import { meterFrames, type Reading } from '../../../network/patches/gossip-frames.ts'
-import { shareThread } from '../../../network/thread.ts'
+import { meterFrames, type FrameReading } from '../../../network/patches/gossip-frames.ts'
+import { createFairScheduler } from '../../../network/thread.ts'
 import { field } from '../../support/network/protobuf.ts'
 
 const times = (count: number, bytes: Uint8Array): Buffer => Buffer.alloc(count * bytes.length, bytes)
@@ -17,7 +17,7 @@ function aReader(isKept: boolean, msPerFrame = 0) {
   const stream = Object.assign(new EventTarget(), { abort: () => seen.aborted++ })
   let source: AsyncIterable<Uint8Array>
   let done = Promise.resolve()
-  const pubsub: Reading = {
+  const pubsub: FrameReading = {
     peers: new Map([[String({}), {}]]),
     streamsInbound: new Map(),
     createInboundStream: (peer) => {
@@ -29,7 +29,7 @@ function aReader(isKept: boolean, msPerFrame = 0) {
   }
   meterFrames(
     pubsub,
-    shareThread(
+    createFairScheduler(
       () => isKept,
       () => seen.frames * msPerFrame,
     ),

@@ -7,7 +7,7 @@ import { multiaddr } from '@multiformats/multiaddr'
 import { createGossip, gossipService } from '../../../network/gossip/gossip.ts'
 import { createHost } from '../../../network/hosts/libp2p-host.ts'
 import { topicName } from '../../../network/names.ts'
-import type { Tables } from '../../../network/patches/gossip-tables.ts'
+import type { GossipTables } from '../../../network/patches/gossip-tables.ts'
 import { MAX_DELIVERY_RECORDS, MAX_SEEN_IDS } from '../../../network/wire-limits.ts'
 import { LOOPBACK, localNodes, NETWORK_ID } from '../../support/network/local-nodes.ts'
 import { field, sized } from '../../support/network/protobuf.ts'
@@ -32,7 +32,7 @@ describe('the tables of gossip', () => {
 
   /** A host on the loopback address, and a guest that is connected to it. */
   async function aPair() {
-    let pubsub!: Parameters<typeof createGossip>[0] & Tables
+    let pubsub!: Parameters<typeof createGossip>[0] & GossipTables
     const over: typeof createGossip = (service, ...rest) => {
       pubsub = service as typeof pubsub
       return createGossip(service, ...rest)

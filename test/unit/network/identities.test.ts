@@ -8,7 +8,7 @@ import { tcp } from '@libp2p/tcp'
 import { yamux } from '@libp2p/yamux'
 import { multiaddr } from '@multiformats/multiaddr'
 import { createLibp2p } from 'libp2p'
-import type { Node } from '../../../network/hosts/libp2p-node.ts'
+import type { Libp2pNode } from '../../../network/hosts/libp2p-node.ts'
 import { MAX_IDENTITY_BYTES } from '../../../network/wire-limits.ts'
 import { eventually } from '../../contract/transport-suite.ts'
 import { LOOPBACK, localNodes } from '../../support/network/local-nodes.ts'
@@ -20,7 +20,7 @@ const SHORT = '/ip4/127.0.0.1/tcp/1'
 const LONG = Buffer.concat([Buffer.of(0xa5, 3), sized(Buffer.alloc(2000, 255))])
 
 /** Replaces a peer's answer to the protocol `identify`. */
-function identifyWith({ libp2p }: Node, answer: (stream: Stream) => void | Promise<void>): Promise<void> {
+function identifyWith({ libp2p }: Libp2pNode, answer: (stream: Stream) => void | Promise<void>): Promise<void> {
   const protocol = libp2p.getProtocols().find((one) => one.endsWith('/id/1.0.0'))!
   return libp2p.handle(protocol, answer, { force: true })
 }
@@ -29,7 +29,7 @@ describe("a peer's identity", () => {
   const start = localNodes({ tuning: { maxConnections: 1 } })
 
   /** Connects a new peer that names these protocols, and has the node identify it. */
-  async function visit(node: Node, protocols: string[] = []): Promise<Node> {
+  async function visit(node: Libp2pNode, protocols: string[] = []): Promise<Libp2pNode> {
     const peer = await start()
     await peer.libp2p.peerStore.merge(peer.libp2p.peerId, { protocols })
     await peer.libp2p.dial(node.libp2p.getMultiaddrs())
@@ -58,7 +58,7 @@ describe("a peer's identity", () => {
 
   it('stays in memory only for the last peers that have left', async () => {
     const node = await start({ listen: [LOOPBACK] })
-    const peers: Node[] = []
+    const peers: Libp2pNode[] = []
     for (let i = 0; i < 5; i++) {
       peers.push(await visit(node))
       await peers[i]!.libp2p.stop()

@@ -59,17 +59,17 @@ const LIMITS: readonly (readonly [
   ],
   [
     'a proof',
-    (past) => network.encodeCertifiedAnswer({ head: HEAD, proof: bytes(network.MAX_PROOF_BYTES + past) }),
-    network.decodeCertifiedAnswer,
+    (past) => network.encodeCertifiedResponse({ head: HEAD, proof: bytes(network.MAX_PROOF_BYTES + past) }),
+    network.decodeCertifiedResponse,
   ],
   [
     'a header',
     (past) =>
-      network.encodeCertifiedAnswer({
+      network.encodeCertifiedResponse({
         head: { ...HEAD, header: bytes(network.MAX_HEADER_BYTES + past) },
         proof: bytes(0),
       }),
-    network.decodeCertifiedAnswer,
+    network.decodeCertifiedResponse,
   ],
   [
     'the heights with acts of an election',

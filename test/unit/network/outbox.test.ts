@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { Outbox, type Parcel } from '../../../network/gossip/outbox.ts'
+import { GossipOutbox, type OutboxMessage } from '../../../network/gossip/outbox.ts'
 import * as limits from '../../../network/limits.ts'
 import { createManualClock, type ManualClock } from '../../support/basics/manual-clock.ts'
 
@@ -9,12 +9,12 @@ const BATCH_BYTES = 8192
 /** An outbox before a connection that carries bytes one after the other. */
 interface Line {
   readonly clock: ManualClock
-  readonly outbox: Outbox
+  readonly outbox: GossipOutbox
   /** The names of the batches that were sent. */
   readonly sent: readonly string[]
   bytesPerMs: number
   roundTripMs: number
-  batch(name: string, bytes?: number): Parcel
+  batch(name: string, bytes?: number): OutboxMessage
   /** How long a vote would now wait behind batches. */
   waitMs(): number
 }
@@ -26,7 +26,7 @@ async function aLine(bytesPerMs: number, isAnswering = true): Promise<Line> {
   const waitMs = (): number => Math.max(0, freeAt - clock.now())
   const ping = (): Promise<void> =>
     new Promise((resolve) => isAnswering && clock.setTimer(waitMs() + line.roundTripMs, resolve))
-  const batch = (name: string, bytes = BATCH_BYTES): Parcel => ({
+  const batch = (name: string, bytes = BATCH_BYTES): OutboxMessage => ({
     bytes,
     send: () => {
       sent.push(name)
@@ -35,7 +35,7 @@ async function aLine(bytesPerMs: number, isAnswering = true): Promise<Line> {
     },
   })
   const line = { clock, sent, bytesPerMs, roundTripMs: ROUND_TRIP_MS, batch, waitMs }
-  const outbox = new Outbox({ ping, now: clock.monotonic, setTimer: clock.setTimer })
+  const outbox = new GossipOutbox({ ping, now: clock.monotonic, setTimer: clock.setTimer })
   await clock.advance(ROUND_TRIP_MS)
   return Object.assign(line, { outbox })
 }

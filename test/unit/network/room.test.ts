@@ -1,23 +1,23 @@
 import assert from 'node:assert/strict'
 import type { MultiaddrConnection } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
-import { firstAnswer } from '../../../network/peers/first-answer.ts'
-import { createPendingLimit, firstToLeave, hostOf } from '../../../network/peers/room.ts'
+import { raceStaggered } from '../../../network/peers/first-answer.ts'
+import { createPendingLimit, connectionToPrune, hostOf } from '../../../network/peers/room.ts'
 
 describe('room for newcomers', () => {
   const guest = (host: string, usedAt: number, isKept = false) => ({ host, usedAt, isKept })
 
   it('comes from the peer that was of no use for longest, and never from a kept one', () => {
     const guests = [guest('a', 1, true), guest('b', 3), guest('c', 2), guest('d', 4)]
-    assert.equal(firstToLeave(guests, 2), guests[2])
-    assert.equal(firstToLeave([guest('a', 1, true)], 2), undefined)
+    assert.equal(connectionToPrune(guests, 2), guests[2])
+    assert.equal(connectionToPrune([guest('a', 1, true)], 2), undefined)
   })
 
   it('comes from a host with more than its share first, however busy it is', () => {
     const crowd = [guest('a', 8), guest('a', 7), guest('a', 9)]
     const guests = [guest('b', 1), ...crowd]
-    assert.equal(firstToLeave(guests, 3), guests[0])
-    assert.equal(firstToLeave(guests, 2), crowd[1])
+    assert.equal(connectionToPrune(guests, 3), guests[0])
+    assert.equal(connectionToPrune(guests, 2), crowd[1])
   })
 
   it('takes an IPv6 network of 64 bits for one host', () => {
@@ -51,7 +51,7 @@ describe('the first answer of several addresses', () => {
 
   it('is taken, and the others are given up', async () => {
     const given: string[] = []
-    const answer = await firstAnswer(
+    const answer = await raceStaggered(
       ['silent', 'dead', 'good', 'late'],
       1,
       new AbortController().signal,
@@ -68,13 +68,13 @@ describe('the first answer of several addresses', () => {
   it('fails with all errors, or with the reason of whoever gives up', async () => {
     const { signal } = new AbortController()
     const refuse = (target: string): Promise<never> => Promise.reject(new Error(target))
-    await assert.rejects(firstAnswer(['a', 'b'], 1, signal, refuse), (error: AggregateError) => {
+    await assert.rejects(raceStaggered(['a', 'b'], 1, signal, refuse), (error: AggregateError) => {
       assert.deepEqual(error.errors.map(String), ['Error: a', 'Error: b'])
       return true
     })
     const enough = AbortSignal.timeout(5)
     await assert.rejects(
-      firstAnswer(['a'], 1, enough, (_, one) => never(one)),
+      raceStaggered(['a'], 1, enough, (_, one) => never(one)),
       { name: 'TimeoutError' },
     )
   })

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { SCORE_HALF_LIFE_MS, SCORE_THRESHOLD } from '../../../network/index.ts'
-import { createScores, type ScoreOptions, type Scores } from '../../../network/peers/scores.ts'
+import { createPeerScores, type PeerScoreOptions, type PeerScores } from '../../../network/peers/scores.ts'
 
-function aBook(options: ScoreOptions = {}): { readonly scores: Scores; readonly pass: (ms: number) => void } {
+function aBook(options: PeerScoreOptions = {}): { readonly scores: PeerScores; readonly pass: (ms: number) => void } {
   let now = 1_000
   return {
-    scores: createScores(() => now, options),
+    scores: createPeerScores(() => now, options),
     pass: (ms) => {
       now += ms
     },

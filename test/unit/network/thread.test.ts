@@ -1,11 +1,11 @@
 /** The turns on a node's only thread. Time is counted here, so the machine's speed does not matter. */
 import assert from 'node:assert/strict'
-import { createVerdictQueue } from '../../../network/gossip/verdict-queue.ts'
+import { createValidationQueue } from '../../../network/gossip/verdict-queue.ts'
 import * as network from '../../../network/index.ts'
-import { type OfferedTransaction, type Transport, withAnswerer } from '../../../network/index.ts'
-import { shareThread } from '../../../network/thread.ts'
+import { type OfferedTransaction, type Transport, withHttpResponder } from '../../../network/index.ts'
+import { createFairScheduler } from '../../../network/thread.ts'
 import { MIN_WAITING_TRANSACTIONS, SUBMISSION_LOOK_MS } from '../../../node/pool/limits.ts'
-import { Submissions } from '../../../node/pool/submissions.ts'
+import { SubmissionQueue } from '../../../node/pool/submissions.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 
 const isKept = (peer: string): boolean => !peer.startsWith('stranger')
@@ -14,7 +14,7 @@ const loop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve)
 /** The queues of one host. Each message costs its first byte in milliseconds, after a few promises. */
 function aHost() {
   const time = { ms: 0 }
-  const takeTurn = shareThread(isKept, () => time.ms)
+  const takeTurn = createFairScheduler(isKept, () => time.ms)
   const handler: network.GossipHandler = async (_, payload) => {
     for (let i = 0; i < 20; i++) await Promise.resolve()
     time.ms += payload[0]!
@@ -22,7 +22,7 @@ function aHost() {
   }
   const queueOf = (topic: network.Topic) => {
     const turnOf = (from: string): Promise<void> => takeTurn(from, topic)
-    const queue = createVerdictQueue(
+    const queue = createValidationQueue(
       handler,
       network.TOPIC_LIMITS[topic],
       () => {},
@@ -100,7 +100,7 @@ const COST_MS = 20
 /** A thread on which each piece of work is costly. `done` has the sender of each. */
 function aThread() {
   const done: string[] = []
-  const takeTurn = shareThread(
+  const takeTurn = createFairScheduler(
     () => false,
     () => done.length * COST_MS,
   )
@@ -110,7 +110,7 @@ function aThread() {
 /** A node whose answers to web visitors have so many costly chunks. */
 function aSite(chunks: number) {
   const { done, takeTurn } = aThread()
-  const { transport, answer } = withAnswerer({ takeTurn, handle: () => {} } as unknown as Transport)
+  const { transport, answer } = withHttpResponder({ takeTurn, handle: () => {} } as unknown as Transport)
   transport.handle('submit', async function* (from) {
     for (let i = 0; i < chunks; i++) yield Uint8Array.of(done.push(from))
   })
@@ -148,7 +148,7 @@ describe("T32 the turns of web visitors' requests", () => {
         return []
       },
     }
-    const line = new Submissions({ clock, chain: { onCommit: () => {} }, pool, transport: { takeTurn } })
+    const line = new SubmissionQueue({ clock, chain: { onCommit: () => {} }, pool, transport: { takeTurn } })
     const senders = [...Array<string>(64).fill('visitor'), 'voter']
     const taking = senders.map((from) => line.take([{ bytes: Uint8Array.of(1) }], from))
     pool.ballots = 0

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import { createVerdictQueue } from '../../../network/gossip/verdict-queue.ts'
+import { createValidationQueue } from '../../../network/gossip/verdict-queue.ts'
 import {
   MAX_CONNECTIONS,
   TOPIC_LIMITS,
   type Topic,
   type TopicLimits,
-  type Verdict,
+  type ValidationResult,
 } from '../../../network/index.ts'
 
 const LIMITS: TopicLimits = { payloadBytes: 10, messages: 4, queuedBytes: 35, concurrency: 2 }
@@ -15,9 +15,9 @@ const atOnce = async (): Promise<void> => undefined
 
 /** A queue whose subscriber answers when told to. */
 function aQueue(limits: Partial<TopicLimits> = {}) {
-  const asked: { readonly from: string; readonly answer: (verdict: Verdict) => void }[] = []
+  const asked: { readonly from: string; readonly answer: (verdict: ValidationResult) => void }[] = []
   const overflows: string[] = []
-  const queue = createVerdictQueue(
+  const queue = createValidationQueue(
     (from) => new Promise((answer) => asked.push({ from, answer })),
     { ...LIMITS, ...limits },
     (from) => overflows.push(from),
@@ -92,14 +92,14 @@ describe('the queue in front of a subscriber', () => {
   })
 
   it('ignores when the subscriber throws, at once or later', async () => {
-    const failing = createVerdictQueue(
+    const failing = createValidationQueue(
       () => {
         throw new Error('planted')
       },
       LIMITS,
       () => undefined,
     )
-    const rejecting = createVerdictQueue(
+    const rejecting = createValidationQueue(
       () => Promise.reject(new Error('planted')),
       LIMITS,
       () => undefined,
@@ -120,7 +120,7 @@ describe('T32 a queue whose places some peers hold', () => {
     const asked: string[] = []
     const held: (() => void)[] = []
     const dropped: string[] = []
-    const { judge } = createVerdictQueue(
+    const { judge } = createValidationQueue(
       async (from) => {
         asked.push(from)
         if (from !== 'honest validator') await new Promise<void>((resolve) => held.push(resolve))

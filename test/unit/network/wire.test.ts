@@ -8,9 +8,9 @@ import { decode, encode } from 'it-length-prefixed'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { STREAM_WINDOW_BYTES } from '../../../network/limits.ts'
 import { networkTag } from '../../../network/names.ts'
-import { paced, wireOf } from '../../../network/patches/wire.ts'
+import { paced, pacerOf } from '../../../network/patches/wire.ts'
 import { bytesOf } from '../../../network/requests/stream-bytes.ts'
-import { CONNECTIONS_PER_TURN, TURN_WORK } from '../../../network/wire-limits.ts'
+import { CONNECTIONS_PER_SLICE, SLICE_WORK } from '../../../network/wire-limits.ts'
 import { eventually } from '../../contract/transport-suite.ts'
 import { LOOPBACK, localNodes, NETWORK_ID } from '../../support/network/local-nodes.ts'
 
@@ -133,7 +133,7 @@ describe('a peer that sends small or empty frames', () => {
 describe('a host with busy connections', () => {
   it('delays a busy connection of another host by one turn, however many it has', async () => {
     const resumed: string[] = []
-    const hosts = [...new Array<string>(10 * CONNECTIONS_PER_TURN).fill('192.0.2.1'), '192.0.2.2']
+    const hosts = [...new Array<string>(10 * CONNECTIONS_PER_SLICE).fill('192.0.2.1'), '192.0.2.2']
     for (const host of hosts) {
       const connection = {
         remoteAddr: multiaddr(`/ip4/${host}/tcp/1`),
@@ -142,7 +142,7 @@ describe('a host with busy connections', () => {
         onData: () => undefined,
         send: () => true,
       }
-      wireOf(paced(connection as unknown as MessageStream & typeof connection)).spend(TURN_WORK)
+      pacerOf(paced(connection as unknown as MessageStream & typeof connection)).spend(SLICE_WORK)
     }
     await eventually('all turns', () => resumed.length === hosts.length)
     assert.equal(resumed.indexOf('192.0.2.2'), 1)

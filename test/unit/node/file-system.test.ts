@@ -4,9 +4,9 @@ import { copyFile, link, mkdir, open, readdir, readFile, rename, rmdir, writeFil
 import { join } from 'node:path'
 import {
   type FileSystem,
-  placeDirectory,
-  placeNew,
-  placeOver,
+  moveDirectory,
+  moveIfAbsent,
+  moveOver,
   syncDirectory,
 } from '../../../node/file-system.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -56,12 +56,12 @@ describe('files on Windows and on drives of little ability', () => {
       await writeFile(draft, 'key')
       for (const code of ['EPERM', 'EISDIR', 'ENOTSUP']) {
         const system = { ...WINDOWS, link: () => fails(code) }
-        await placeNew(draft, path, system)
+        await moveIfAbsent(draft, path, system)
         assert.equal(await readFile(path, 'utf8'), 'key')
-        await assert.rejects(placeNew(draft, path, system), { code: 'EEXIST' })
+        await assert.rejects(moveIfAbsent(draft, path, system), { code: 'EEXIST' })
         await rename(path, draft)
       }
-      await assert.rejects(placeNew(draft, path, { ...WINDOWS, link: () => fails('ENOSPC') }), {
+      await assert.rejects(moveIfAbsent(draft, path, { ...WINDOWS, link: () => fails('ENOSPC') }), {
         code: 'ENOSPC',
       })
     }))
@@ -74,10 +74,10 @@ describe('files on Windows and on drives of little ability', () => {
       let attempts = 0
       const scanned = (from: string, to: string): Promise<void> =>
         ++attempts < 3 ? fails('EBUSY') : rename(from, to)
-      await placeOver(draft, path, { ...WINDOWS, rename: scanned })
+      await moveOver(draft, path, { ...WINDOWS, rename: scanned })
       assert.equal(await readFile(path, 'utf8'), 'new')
       await assert.rejects(
-        placeOver(draft, path, { ...WINDOWS, platform: 'linux', rename: () => fails('EBUSY') }),
+        moveOver(draft, path, { ...WINDOWS, platform: 'linux', rename: () => fails('EBUSY') }),
         {
           code: 'EBUSY',
         },
@@ -90,10 +90,10 @@ describe('files on Windows and on drives of little ability', () => {
       await mkdir(draft)
       await mkdir(path)
       await writeFile(join(draft, 'card.json'), '{}')
-      await placeDirectory(draft, path, WINDOWS)
+      await moveDirectory(draft, path, WINDOWS)
       assert.deepEqual(await readdir(path), ['card.json'])
       await mkdir(draft)
-      await assert.rejects(placeDirectory(draft, path, WINDOWS), { code: 'ENOTEMPTY' })
+      await assert.rejects(moveDirectory(draft, path, WINDOWS), { code: 'ENOTEMPTY' })
       assert.deepEqual(await readdir(path), ['card.json'])
     }))
 })

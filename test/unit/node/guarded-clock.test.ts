@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { guardClock } from '../../../node/guarded-clock.ts'
-import { watchFaults } from '../../../node/health/faults.ts'
-import { FAULT_MEMORY_MS, MIN_JUMP_DURATION_MS } from '../../../node/health/limits.ts'
+import { watchIncidents } from '../../../node/health/faults.ts'
+import { INCIDENT_MEMORY_MS, MIN_JUMP_DURATION_MS } from '../../../node/health/limits.ts'
 import { CLOCK_HOLD_MS, MAX_CLOCK_STEP_MS } from '../../../node/limits.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 
@@ -74,7 +74,7 @@ describe("a daemon's clock", () => {
   it('logs a jump once, which is remembered for a while like a loss', async () => {
     const { clock, jump, pass } = aMachine()
     let [errors, lines] = [0, 0]
-    const read = watchFaults({
+    const read = watchIncidents({
       clock,
       logger: { error: () => void errors++ },
       isShortOfFiles: false,
@@ -89,8 +89,8 @@ describe("a daemon's clock", () => {
     lines = 3
     assert.deepEqual([read().clockJump?.isHeld, read().clockJump?.isHeld, errors], [true, true, 1])
     jump(-HOUR_MS)
-    await pass(FAULT_MEMORY_MS)
-    const droppedLogLines = { count: 3, agoMs: FAULT_MEMORY_MS }
+    await pass(INCIDENT_MEMORY_MS)
+    const droppedLogLines = { count: 3, agoMs: INCIDENT_MEMORY_MS }
     assert.deepEqual(read(), { ...none, droppedLogLines, clockJump: { byMs: HOUR_MS, isHeld: false } })
     await pass(1)
     assert.deepEqual(read(), none)

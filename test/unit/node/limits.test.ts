@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { MAX_ACCELERATOR_BYTES } from '../../../core/election/limits.ts'
 import * as ledger from '../../../core/ledger/index.ts'
 import * as network from '../../../network/index.ts'
-import { VERDICT_TIMEOUT_MS } from '../../../network/limits.ts'
+import { VALIDATION_TIMEOUT_MS } from '../../../network/limits.ts'
 import { TOPIC_LIMITS } from '../../../network/protocols.ts'
 import * as agreement from '../../../node/agreement/limits.ts'
 import * as chain from '../../../node/chain/limits.ts'
@@ -23,19 +23,19 @@ describe("a node's limits", () => {
     assert.ok(ledger.MAX_TRANSACTION_BYTES <= peers.MAX_GOSSIP_BATCH_BYTES)
     assert.ok(ledger.MAX_BLOCK_BYTES <= network.MAX_BLOCK_BYTES)
     assert.ok(MAX_ACCELERATOR_BYTES <= network.MAX_ACCELERATOR_BYTES)
-    assert.ok(ledger.MAX_BLOCK_BYTES <= peers.MAX_BLOCKS_ANSWER_BYTES)
+    assert.ok(ledger.MAX_BLOCK_BYTES <= peers.MAX_BLOCKS_RESPONSE_BYTES)
     assert.ok(ledger.MAX_BLOCK_BYTES <= agreement.MAX_INBOX_BYTES_PER_VALIDATOR)
     const record = ledger.MAX_BLOCK_BYTES + network.MAX_CONSENSUS_MESSAGE_BYTES
-    assert.ok(record < storage.MAX_JOURNAL_RECORD_BYTES, 'a proposal fits a journal record')
+    assert.ok(record < storage.MAX_WAL_RECORD_BYTES, 'a proposal fits a journal record')
     assert.ok(ledger.MAX_BLOCK_BYTES <= storage.MAX_VALUE_BYTES)
   })
 
   it('let blocks be fetched while consensus messages are looked at', () => {
     assert.ok(2 * agreement.MAX_ASSEMBLIES <= TOPIC_LIMITS.consensus.concurrency)
-    assert.ok(agreement.ASSEMBLY_TIMEOUT_MS < VERDICT_TIMEOUT_MS)
+    assert.ok(agreement.ASSEMBLY_TIMEOUT_MS < VALIDATION_TIMEOUT_MS)
   })
 
   it('remember more verified ids than can wait', () => {
-    assert.ok(chain.MAX_VERIFIED_IDS >= 2 * pool.MAX_POOL_TRANSACTIONS)
+    assert.ok(chain.MAX_VERIFIED_IDS >= 2 * pool.MAX_MEMPOOL_TRANSACTIONS)
   })
 })

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { type Handover, isHandover, openHandover, sealHandover } from '../../../apps/office/handover.ts'
+import { type HandoverStep, isHandover, openHandover, sealHandover } from '../../../apps/office/handover.ts'
 import type { SigningKey } from '../../../apps/office/offices.ts'
 import { concat, toHex, utf8 } from '../../../core/base/index.ts'
 import { SIGNATURE_BYTES, sha256, sign } from '../../../core/crypto/index.ts'
@@ -9,7 +9,7 @@ const aKey = (name: string): SigningKey => ({ publicKey: keyOf(name), privateKey
 
 describe('a handover file', () => {
   const [ada, sam, eve] = [aKey('Ada'), aKey('Sam'), aKey('Eve')]
-  const step: Handover = {
+  const step: HandoverStep = {
     networkId: sha256('network'),
     election: 'council',
     step: 'roll',

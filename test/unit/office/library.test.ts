@@ -12,7 +12,7 @@ import { aVotedElection, removeRegistrar } from '../../support/client/ending-sce
 import { RANGE } from '../../support/ledger/changes.ts'
 import { strikeOff } from '../../support/ledger/endings.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
-import { inTown, type Town } from '../../support/office/town.ts'
+import { inTown, type OfficeTown } from '../../support/office/town.ts'
 
 const questions = [{ question: 'Chair?', answers: ['Ada', 'Ben', 2027], min: 1, max: 1, seats: 1 }]
 const TERMS = { name: 'Club', timeZone: 'UTC', opensAt: '+1h', closesAt: '+2h' }
@@ -21,7 +21,7 @@ const voters = ['Zoe', 'Ada', 'Ben', 'Cy'].map((name, id) => ({ name, id, column
 /** A unanimous result of so few voters would show their votes. */
 const FEW = { accept: ['weights'] }
 
-interface Office extends Town {
+interface Office extends OfficeTown {
   readonly administrator: Administrator
   readonly first: Registrar
   readonly second: Registrar

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { approve, hashOfPlan, type Plan } from '../../../apps/office/plan.ts'
+import { approve, hashOfPlan, type ActPlan } from '../../../apps/office/plan.ts'
 
 describe('a plan', () => {
   const content = {
@@ -8,7 +8,7 @@ describe('a plan', () => {
     voters: new Set(['Ada']),
     votes: new Map([['Yes', 1]]),
   }
-  const plan: Plan = { act: 'strike', office: 'registrar', elections: ['a'], content, problems: [] }
+  const plan: ActPlan = { act: 'strike', office: 'registrar', elections: ['a'], content, problems: [] }
 
   it('is approved only with the hash of all that it says', () => {
     const shown = hashOfPlan(plan)
@@ -19,7 +19,7 @@ describe('a plan', () => {
       { voters: new Set(['Bo']) },
       { votes: new Map([['Yes', 2]]) },
     ]
-    const changes: readonly Partial<Plan>[] = [
+    const changes: readonly Partial<ActPlan>[] = [
       { act: 'revoke' },
       { office: 'administrator' },
       { elections: ['a', 'b'] },

@@ -1,7 +1,7 @@
 /** Which trustees a draft with return codes may have. */
 import { strict as assert } from 'node:assert'
 import { textOf } from '../../../apps/office/message.ts'
-import { trusteesFault } from '../../../apps/office/reading/drafts/return-codes.ts'
+import { trusteesError } from '../../../apps/office/reading/drafts/return-codes.ts'
 import { MAX_HOSTS } from '../../../node/web/limits.ts'
 
 function faultWith(count: number): string | undefined {
@@ -9,7 +9,7 @@ function faultWith(count: number): string | undefined {
     name: `trustee ${i}`,
     publicKey: new Uint8Array(32).fill(i),
   }))
-  const fault = trusteesFault({ trustees, trusteeThreshold: 2 }, trustees)
+  const fault = trusteesError({ trustees, trusteeThreshold: 2 }, trustees)
   return fault && textOf(fault)
 }
 

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { lookUntil } from '../../../apps/office/transact.ts'
+import { pollUntil } from '../../../apps/office/transact.ts'
 
 describe('reading what somebody else has just made final', () => {
   /** Peers that are blocks behind: what each look at them shows. */
@@ -8,7 +8,7 @@ describe('reading what somebody else has just made final', () => {
   }
 
   it('goes on until the peers that are asked have it', async () => {
-    assert.equal(await lookUntil(looks(7), (height) => height >= 7), 7)
-    assert.equal(await lookUntil(looks(5, 6, 7), (height) => height >= 7), 7)
+    assert.equal(await pollUntil(looks(7), (height) => height >= 7), 7)
+    assert.equal(await pollUntil(looks(5, 6, 7), (height) => height >= 7), 7)
   })
 })

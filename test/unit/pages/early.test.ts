@@ -3,13 +3,13 @@
  * the page.
  */
 import assert from 'node:assert/strict'
-import { askEarly } from '../../../apps/pages/parts/early.ts'
+import { prefetchElection } from '../../../apps/pages/parts/early.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { selectionFrom } from '../../../core/ledger/index.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
 import {
-  ANSWER_TYPE,
-  answerBody,
+  RESPONSE_TYPE,
+  responseBody,
   encodeElectionsRequest,
   encodeUuid,
   type Fetch,
@@ -34,8 +34,8 @@ function aNetwork(): { readonly send: Fetch; readonly asked: string[]; isDown: b
         yield Uint8Array.of(number)
       }
       const frames: Uint8Array[] = []
-      for await (const frame of answerBody('election', chunks, options)) frames.push(frame)
-      return new Response(Buffer.concat(frames), { headers: { 'content-type': ANSWER_TYPE } })
+      for await (const frame of responseBody('election', chunks, options)) frames.push(frame)
+      return new Response(Buffer.concat(frames), { headers: { 'content-type': RESPONSE_TYPE } })
     },
   }
   return network
@@ -55,9 +55,9 @@ describe('an early question', () => {
   it('about an election goes to the own node, or else to two hosts, and the client gets each answer once', async () => {
     const network = aNetwork()
     const own = aNetwork()
-    askEarly(SITE, 'H7NL1HR2n26Waw', own.send, PAGE)
+    prefetchElection(SITE, 'H7NL1HR2n26Waw', own.send, PAGE)
     assert.equal(own.asked.length, 1)
-    const send = askEarly({ ...SITE, hosts: SITE.hosts.with(0, PAGE) }, 'H7NL1HR2n26Waw', network.send, PAGE)
+    const send = prefetchElection({ ...SITE, hosts: SITE.hosts.with(0, PAGE) }, 'H7NL1HR2n26Waw', network.send, PAGE)
     assert.equal(network.asked.length, 2)
     const ask = (host: string): Promise<number> =>
       answerTo(send, host, 'election', encodeUuid('H7NL1HR2n26Waw'))
@@ -69,21 +69,21 @@ describe('an early question', () => {
 
   it('without an election asks for the list', async () => {
     const network = aNetwork()
-    const send = askEarly(SITE, undefined, network.send, PAGE)
+    const send = prefetchElection(SITE, undefined, network.send, PAGE)
     const request = encodeElectionsRequest({ from: selectionFrom(0) })
     assert.equal(await answerTo(send, 'https://b.example/', 'elections', request), 2)
   })
 
   it('does not answer another question', async () => {
     const network = aNetwork()
-    const send = askEarly(SITE, 'H7NL1HR2n26Waw', network.send, PAGE)
+    const send = prefetchElection(SITE, 'H7NL1HR2n26Waw', network.send, PAGE)
     assert.equal(await answerTo(send, PAGE, 'election', encodeUuid('THzPh')), 2)
   })
 
   it('is asked again if it failed', async () => {
     const network = aNetwork()
     network.isDown = true
-    const send = askEarly(SITE, 'H7NL1HR2n26Waw', network.send, PAGE)
+    const send = prefetchElection(SITE, 'H7NL1HR2n26Waw', network.send, PAGE)
     await new Promise(setImmediate)
     network.isDown = false
     assert.equal(await answerTo(send, PAGE, 'election', encodeUuid('H7NL1HR2n26Waw')), 2)

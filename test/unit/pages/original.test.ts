@@ -1,7 +1,7 @@
 /** The pages show an election's own texts, in their stored order and beside their translations. */
 
 import { strict as assert } from 'node:assert'
-import { foreign } from '../../../apps/pages/parts/element.ts'
+import { userText } from '../../../apps/pages/parts/element.ts'
 import { setLanguage, setTranslations, translationOf } from '../../../apps/pages/parts/original.ts'
 import { linked } from '../../../apps/pages/parts/prose.ts'
 import { openRules } from '../../../apps/pages/vote/rules.ts'
@@ -80,8 +80,8 @@ describe('the direction of a text: an administrator that turns the words of an a
     const shown: unknown[] = []
     const append = (...parts: unknown[]): unknown => shown.push(...parts)
     Object.assign(globalThis, { document: { createElement: () => ({ setAttribute: () => {}, append }) } })
-    foreign('\u202e\u2066Ann\u2069 \u2066instead of\u2069 \u2066Bob\u2069\u202c')
-    foreign('\u200fAnn \u070finstead of \u061cBob')
+    userText('\u202e\u2066Ann\u2069 \u2066instead of\u2069 \u2066Bob\u2069\u202c')
+    userText('\u200fAnn \u070finstead of \u061cBob')
     assert.deepEqual(shown, ['Ann instead of Bob', 'Ann instead of Bob'])
   })
 })

@@ -1,6 +1,6 @@
 /** The result that the recount page draws for a file. */
 import assert from 'node:assert/strict'
-import { recountedVotes, type Sources } from '../../../apps/pages/results/recount/votes.ts'
+import { recountedVotes, type RecountSources } from '../../../apps/pages/results/recount/votes.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import type { Question } from '../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
@@ -24,7 +24,7 @@ function aReport(question: Question): AuditReport {
   }
 }
 
-function recountedText(sources: Sources): Promise<string> {
+function recountedText(sources: RecountSources): Promise<string> {
   return drawnText((words) => recountedVotes(words, sources, false), ' ')
 }
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { SUMMARY_FIELDS } from '../../../core/ledger/proofs/outline.ts'
 import { DRAFT_FIELDS, RECORD_FIELDS } from '../../../core/ledger/record/record.ts'
 import { LIMIT_VALUES } from '../../../scripts/reference/limits.ts'
-import { ledgerSources, refusalsPage } from '../../../scripts/reference/refusals.ts'
+import { ledgerSources, rejectionsPage } from '../../../scripts/reference/refusals.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
 const FOLDER = join(ROOT, 'docs/specification')
@@ -22,7 +22,7 @@ describe('the specification', () => {
   })
 
   it('has every place that refuses', () => {
-    assert.equal(read('refusals.md'), refusalsPage(), 'state the rule on its page, then npm run reference')
+    assert.equal(read('refusals.md'), rejectionsPage(), 'state the rule on its page, then npm run reference')
   })
 
   it('says when each code is given', () => {
@@ -50,7 +50,7 @@ describe('the specification', () => {
 
 describe('the table of refusals', () => {
   const rowsOf = (source: string, file = 'drafts/new') =>
-    refusalsPage(new Map([[file, source]])).match(/^\| `.*/gm)
+    rejectionsPage(new Map([[file, source]])).match(/^\| `.*/gm)
 
   it('gets a row for each place, also with a known code or only a sentence', () => {
     const source = `

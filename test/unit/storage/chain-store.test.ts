@@ -6,7 +6,7 @@ import {
   type ChainStore,
   type Database,
   type FinalisedHeight,
-  type Operation,
+  type BatchOperation,
   openChainStore,
   openLevelDatabase,
 } from '../../../storage/index.ts'
@@ -36,10 +36,10 @@ describe('the chain store', () => {
     assert.deepEqual(await store.block(1), { block: bytes(1, 1), certificate: bytes(2, 1) })
     assert.deepEqual(await store.block(2), { block: bytes(1, 2), certificate: bytes(2, 2) })
     assert.equal(await store.block(3), undefined)
-    assert.deepEqual(await store.places(id(2)), [{ height: 1, index: 1 }])
-    assert.deepEqual(await store.places(id(3)), [{ height: 2, index: 0 }])
-    assert.deepEqual(await store.places(id(4)), [])
-    assert.deepEqual(await store.places(bytes(1)), [])
+    assert.deepEqual(await store.locations(id(2)), [{ height: 1, index: 1 }])
+    assert.deepEqual(await store.locations(id(3)), [{ height: 2, index: 0 }])
+    assert.deepEqual(await store.locations(id(4)), [])
+    assert.deepEqual(await store.locations(bytes(1)), [])
     assert.deepEqual(await stateOf(store), ['b=1', 'c=3'])
   })
 
@@ -52,9 +52,9 @@ describe('the chain store', () => {
       { height: 1, index: 0 },
       { height: 2, index: 0 },
     ]
-    assert.deepEqual(await store.places(one), both)
-    assert.deepEqual(await store.places(twin), both)
-    assert.deepEqual(await store.places(other), [{ height: 1, index: 1 }])
+    assert.deepEqual(await store.locations(one), both)
+    assert.deepEqual(await store.locations(twin), both)
+    assert.deepEqual(await store.locations(other), [{ height: 1, index: 1 }])
   })
 
   it('names the heights of transactions by the first bytes of their ids', async () => {
@@ -87,7 +87,7 @@ describe('the chain store', () => {
       const second = await openChainStore(await openLevelDatabase(path), NETWORK)
       assert.equal(second.height(), 1)
       assert.deepEqual(await second.block(1), { block: bytes(1, 1), certificate: bytes(2, 1) })
-      assert.deepEqual(await second.places(id(1)), [{ height: 1, index: 0 }])
+      assert.deepEqual(await second.locations(id(1)), [{ height: 1, index: 0 }])
       assert.deepEqual(await stateOf(second), ['a=1'])
       await second.append(aHeight(2))
       await second.close()
@@ -113,7 +113,7 @@ describe('the chain store', () => {
   })
 
   it('writes each height in one batch', async () => {
-    const batches: (readonly Operation[])[] = []
+    const batches: (readonly BatchOperation[])[] = []
     const store = await openChainStore(recording(memoryDatabase(), batches), NETWORK)
     batches.length = 0
     await store.append(aHeight(1, { transactionIds: [id(1)], changes: [change('a', 1)] }))
@@ -122,7 +122,7 @@ describe('the chain store', () => {
   })
 
   it('writes several heights in one batch', async () => {
-    const [database, batches] = [memoryDatabase(), [] as (readonly Operation[])[]]
+    const [database, batches] = [memoryDatabase(), [] as (readonly BatchOperation[])[]]
     const store = await openChainStore(recording(database, batches), NETWORK)
     batches.length = 0
     await store.append(aHeight(1), aHeight(2, { areProofsDeferred: true }), aHeight(3))
@@ -236,7 +236,7 @@ describe('opening a chain store', () => {
     ])
     await assert.rejects(store.block(2), { code: 'damaged' })
     await assert.rejects(store.block(3), { code: 'damaged', message: /unpacked/ })
-    await assert.rejects(store.places(id(1)), { code: 'damaged' })
+    await assert.rejects(store.locations(id(1)), { code: 'damaged' })
     await assert.rejects(store.heightsOf(id(1), 0, 10), { code: 'damaged' })
   })
 })
@@ -275,7 +275,7 @@ function ported(database: Database): Database {
   }
 }
 
-function recording(database: Database, batches: (readonly Operation[])[]): Database {
+function recording(database: Database, batches: (readonly BatchOperation[])[]): Database {
   return {
     ...ported(database),
     write: (batch) => {
@@ -285,11 +285,11 @@ function recording(database: Database, batches: (readonly Operation[])[]): Datab
   }
 }
 
-function put(key: Uint8Array, value: Uint8Array): Operation {
+function put(key: Uint8Array, value: Uint8Array): BatchOperation {
   return { type: 'put', key, value }
 }
 
-function remove(key: Uint8Array): Operation {
+function remove(key: Uint8Array): BatchOperation {
   return { type: 'remove', key }
 }
 

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Operation, openFileDatabase } from '../../../storage/index.ts'
+import { type BatchOperation, openFileDatabase } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
-const put = (key: number): Operation => ({ type: 'put', key: Uint8Array.of(key), value: Uint8Array.of(7) })
+const put = (key: number): BatchOperation => ({ type: 'put', key: Uint8Array.of(key), value: Uint8Array.of(7) })
 
 function withTwoBatches(use: (path: string) => Promise<void>): Promise<void> {
   return inTemporaryDirectory(async (directory) => {

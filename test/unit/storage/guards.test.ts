@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type GuardPaths, openGuards, saveJournal, saveLastSigned } from '../../../storage/index.ts'
+import { type GuardPaths, openGuards, saveWal, saveLastSigned } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const SIGNED = { slot: { height: 5, round: 0, step: 3 }, hash: new Uint8Array(32).fill(7) }
@@ -30,7 +30,7 @@ describe('the guards against double signing, opened together', () => {
       await saveLastSigned(paths.lastSigned, SIGNED)
       await refuses(paths, NEW, 'missing', /journal is missing/)
       await refuses(paths, 5, 'missing', /journal is missing/)
-      await saveJournal(paths.journal, 5, [])
+      await saveWal(paths.journal, 5, [])
       await openAndClose(paths, 4)
       await rm(paths.lastSigned)
       await refuses(paths, NEW, 'missing', /last-signed is missing/)
@@ -40,7 +40,7 @@ describe('the guards against double signing, opened together', () => {
   it('T31 are refused where the journal is that of an older backup', () =>
     withPaths(async (paths) => {
       await saveLastSigned(paths.lastSigned, SIGNED)
-      await saveJournal(paths.journal, 4, [])
+      await saveWal(paths.journal, 4, [])
       await refuses(paths, 4, 'missing', /journal of height 5 is missing/)
     }))
 
@@ -49,7 +49,7 @@ describe('the guards against double signing, opened together', () => {
       await saveLastSigned(paths.lastSigned, SIGNED)
       await writeFile(paths.journal, 'no journal')
       await refuses(paths, 4, 'damaged', /journal: at byte 0/)
-      await saveJournal(paths.journal, 5, [Uint8Array.of(1)])
+      await saveWal(paths.journal, 5, [Uint8Array.of(1)])
       await writeFile(paths.lastSigned, 'no record')
       await refuses(paths, 4, 'damaged', /not a last-signed record/)
     }))

@@ -4,10 +4,10 @@ import { mkdir, readdir, readFile, rm, truncate, writeFile } from 'node:fs/promi
 import { join } from 'node:path'
 import * as fc from 'fast-check'
 import { NO_FILE, NO_FILES } from '../../../storage/files.ts'
-import { type Journal, MAX_JOURNAL_BYTES, openJournal } from '../../../storage/index.ts'
-import { FileJournal } from '../../../storage/journal.ts'
+import { type WriteAheadLog, MAX_WAL_BYTES, openWal } from '../../../storage/index.ts'
+import { FileWal } from '../../../storage/journal.ts'
 import {
-  decodeJournal,
+  decodeWal,
   encodeFrame,
   encodeHeader,
   FRAME_HEADER_BYTES,
@@ -69,7 +69,7 @@ describe('the journal after a kill', () => {
   it('makes durable what it finds, before anything rests on it', async () => {
     const calls: string[] = []
     const note = async (what: string): Promise<void> => void calls.push(what)
-    const journal = await openJournal('home/journal', {
+    const journal = await openWal('home/journal', {
       prepare: () => note('prepare'),
       remove: () => note('remove'),
       read: async () => {
@@ -100,7 +100,7 @@ describe('a damaged journal', () => {
         const flipped = Uint8Array.from(whole)
         flipped[at]! ^= 1 << (at % 8)
         await writeFile(path, flipped)
-        await assert.rejects(openJournal(path), (error: Error & { code: string }) => {
+        await assert.rejects(openWal(path), (error: Error & { code: string }) => {
           assert.equal(error.code, 'damaged')
           assert.match(error.message, /journal: at byte \d+: /)
           return true
@@ -115,32 +115,32 @@ describe('a damaged journal', () => {
     for (const at of [frame, frame + 3, frame + 4]) {
       const flipped = Uint8Array.from(whole)
       flipped[at]! ^= 0x40
-      assert.deepEqual(pick(decodeJournal(flipped)), { ok: false, offset: frame })
+      assert.deepEqual(pick(decodeWal(flipped)), { ok: false, offset: frame })
     }
   })
 
   it('is refused when something follows a gap of zeros', () => {
     const whole = Buffer.concat([journalFile(4, [[record(1)]]), new Uint8Array(40), encodeFrame([record(2)])])
-    assert.deepEqual(pick(decodeJournal(whole)), { ok: false, offset: HEADER_BYTES + frameBytes([1]) })
+    assert.deepEqual(pick(decodeWal(whole)), { ok: false, offset: HEADER_BYTES + frameBytes([1]) })
   })
 
   it('is refused when it is empty, cut in its header, of another version or of another kind', () => {
     const header = encodeHeader(4)
     for (const bytes of [header.subarray(0, 0), header.subarray(0, 23), randomBytes(64)]) {
-      assert.deepEqual(pick(decodeJournal(bytes)), { ok: false, offset: 0 })
+      assert.deepEqual(pick(decodeWal(bytes)), { ok: false, offset: 0 })
     }
   })
 
   it('never makes the decoder throw, however many records a frame has', () => {
     const records = new Array<Uint8Array>(200_000).fill(new Uint8Array(0))
-    const read = decodeJournal(journalFile(4, [records]))
+    const read = decodeWal(journalFile(4, [records]))
     assert.ok(read.ok && read.records.length === records.length)
   })
 
   it('never makes the decoder throw, whatever the bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), fc.boolean(), (bytes, hasHeader) => {
-        decodeJournal(hasHeader ? Buffer.concat([encodeHeader(1), bytes]) : bytes)
+        decodeWal(hasHeader ? Buffer.concat([encodeHeader(1), bytes]) : bytes)
       }),
       { numRuns: 500 },
     )
@@ -153,7 +153,7 @@ describe('a damaged journal', () => {
     fc.assert(
       fc.property(fc.maxSafeNat(), frames, (height, written) => {
         const bytes = journalFile(height, written)
-        const read = decodeJournal(bytes)
+        const read = decodeWal(bytes)
         assert.deepEqual(read, { ok: true, height, records: written.flat(), intactBytes: bytes.length })
       }),
       { numRuns: 100 },
@@ -163,8 +163,8 @@ describe('a damaged journal', () => {
 
 describe('the journal and the disk', () => {
   it('is full at its limit, and says so', async () => {
-    const intactBytes = MAX_JOURNAL_BYTES - FRAME_HEADER_BYTES - RECORD_HEADER_BYTES - 1
-    const journal = new FileJournal('journal', NO_FILES, NO_FILE, { height: 4, records: [], intactBytes })
+    const intactBytes = MAX_WAL_BYTES - FRAME_HEADER_BYTES - RECORD_HEADER_BYTES - 1
+    const journal = new FileWal('journal', NO_FILES, NO_FILE, { height: 4, records: [], intactBytes })
     await journal.append(record(1))
     await assert.rejects(journal.append(record()), { name: 'StorageError', code: 'full' })
     assert.deepEqual(journal.records(), [record(1)])
@@ -174,24 +174,24 @@ describe('the journal and the disk', () => {
     inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'journal')
       await writeFile(path, journalFile(4, []))
-      await truncate(path, MAX_JOURNAL_BYTES + 1)
-      await assert.rejects(openJournal(path), { code: 'damaged' })
+      await truncate(path, MAX_WAL_BYTES + 1)
+      await assert.rejects(openWal(path), { code: 'damaged' })
     }))
 
   it('says what failed when its place cannot be used', () =>
     inTemporaryDirectory(async (directory) => {
       await writeFile(join(directory, 'file'), '')
-      await assert.rejects(openJournal(join(directory, 'file', 'journal')), {
+      await assert.rejects(openWal(join(directory, 'file', 'journal')), {
         code: 'failed',
         message: /file/,
       })
       await mkdir(join(directory, 'journal'))
-      await assert.rejects(openJournal(join(directory, 'journal')), { code: 'failed' })
+      await assert.rejects(openWal(join(directory, 'journal')), { code: 'failed' })
     }))
 
   it('takes nothing more after a write failed', () =>
     inTemporaryDirectory(async (directory) => {
-      const journal = await openJournal(join(directory, 'home', 'journal'))
+      const journal = await openWal(join(directory, 'home', 'journal'))
       await rm(join(directory, 'home'), { recursive: true })
       await assert.rejects(journal.reset(2), { code: 'failed', message: /free space/ })
       await assert.rejects(journal.append(record(1)), { code: 'failed' })
@@ -209,8 +209,8 @@ function frameBytes(recordLengths: readonly number[]): number {
   return FRAME_HEADER_BYTES + recordLengths.reduce((sum, length) => sum + RECORD_HEADER_BYTES + length, 0)
 }
 
-async function withJournal(path: string, use: (journal: Journal) => Promise<void>): Promise<void> {
-  const journal = await openJournal(path)
+async function withJournal(path: string, use: (journal: WriteAheadLog) => Promise<void>): Promise<void> {
+  const journal = await openWal(path)
   try {
     await use(journal)
   } finally {
@@ -218,7 +218,7 @@ async function withJournal(path: string, use: (journal: Journal) => Promise<void
   }
 }
 
-function pick(content: ReturnType<typeof decodeJournal>): { readonly ok: boolean; readonly offset?: number } {
+function pick(content: ReturnType<typeof decodeWal>): { readonly ok: boolean; readonly offset?: number } {
   return content.ok ? { ok: true } : { ok: false, offset: content.offset }
 }
 

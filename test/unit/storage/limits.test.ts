@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { AssertionFailure } from '../../../core/base/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, MAX_RECORD_BYTES } from '../../../core/ledger/limits.ts'
 import { checkBatch } from '../../../storage/checks.ts'
-import { MAX_BATCH_OPERATIONS, MAX_JOURNAL_RECORD_BYTES, MAX_VALUE_BYTES } from '../../../storage/index.ts'
-import { BLOCKS_A_PIECE } from '../../../storage/limits.ts'
+import { MAX_BATCH_OPERATIONS, MAX_WAL_RECORD_BYTES, MAX_VALUE_BYTES } from '../../../storage/index.ts'
+import { BLOCKS_PER_MIGRATION_CHUNK } from '../../../storage/limits.ts'
 
 const KEY: Uint8Array = Uint8Array.of(1)
 
@@ -24,10 +24,10 @@ describe('the limits of storage', () => {
   it('leave room for the largest block, the largest record of the state and the largest message', () => {
     assert.ok(MAX_BLOCK_BYTES <= MAX_VALUE_BYTES)
     assert.ok(MAX_RECORD_BYTES <= MAX_VALUE_BYTES)
-    assert.ok(MAX_BLOCK_BYTES <= MAX_JOURNAL_RECORD_BYTES)
+    assert.ok(MAX_BLOCK_BYTES <= MAX_WAL_RECORD_BYTES)
   })
 
   it('leave room in a batch for what a migration writes about the fullest blocks', () => {
-    assert.ok(BLOCKS_A_PIECE * MAX_BLOCK_TRANSACTIONS < MAX_BATCH_OPERATIONS)
+    assert.ok(BLOCKS_PER_MIGRATION_CHUNK * MAX_BLOCK_TRANSACTIONS < MAX_BATCH_OPERATIONS)
   })
 })

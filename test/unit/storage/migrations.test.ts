@@ -15,11 +15,11 @@ import { BUCKET, keyIn, SCHEMA_VERSION, uint32 } from '../../../storage/buckets.
 import {
   type ChainStore,
   type Database,
-  type Operation,
+  type BatchOperation,
   openChainStore,
   openLevelDatabase,
 } from '../../../storage/index.ts'
-import { BLOCKS_A_PIECE } from '../../../storage/limits.ts'
+import { BLOCKS_PER_MIGRATION_CHUNK } from '../../../storage/limits.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { OLDEST_SCHEMA } from '../../../storage/migrations.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
@@ -56,7 +56,7 @@ describe('a database of an older release', () => {
       }))
 
   it('is brought up to date in pieces that a kill at any write may cut', async () => {
-    const height = 2 * BLOCKS_A_PIECE + 1
+    const height = 2 * BLOCKS_PER_MIGRATION_CHUNK + 1
     const old = await anOldChain(height)
     let writes = 0
     for (let at = 0, isWhole = false; !isWhole; at++) {
@@ -74,11 +74,11 @@ describe('a database of an older release', () => {
   })
 
   it('goes on where it was killed', async () => {
-    const database = await anOldChain(2 * BLOCKS_A_PIECE)
+    const database = await anOldChain(2 * BLOCKS_PER_MIGRATION_CHUNK)
     await assert.rejects(opened(dyingAt(database, 1)))
     const seen: number[] = []
     await opened(database, (done) => seen.push(done))
-    assert.deepEqual(seen, [2 * BLOCKS_A_PIECE])
+    assert.deepEqual(seen, [2 * BLOCKS_PER_MIGRATION_CHUNK])
   })
 
   it('stays as it is where it belongs to another network, or where a block cannot be read', async () => {
@@ -152,7 +152,7 @@ function dyingAt(database: Database, at: number): Database {
 
 async function copyOf(database: Database): Promise<Database> {
   const copy = memoryDatabase()
-  const batch: Operation[] = []
+  const batch: BatchOperation[] = []
   for await (const [key, value] of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) }))
     batch.push({ type: 'put', key, value })
   await copy.write(batch)

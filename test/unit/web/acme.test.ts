@@ -5,13 +5,13 @@ import type { RequestListener } from 'node:http'
 import { join } from 'node:path'
 import { systemClock } from '../../../node/clock.ts'
 import { checkSettings } from '../../../node/home/settings.ts'
-import { HOUR_MS, MAX_ANSWER_BYTES, MAX_DEMANDED_MS, OPEN_ORDER_MS } from '../../../node/web/acme/limits.ts'
+import { HOUR_MS, MAX_RESPONSE_BYTES, MAX_DEMANDED_MS, OPEN_ORDER_MS } from '../../../node/web/acme/limits.ts'
 import { nextAttemptAt } from '../../../node/web/acme/pauses.ts'
-import { Renewal, type RenewalOptions } from '../../../node/web/acme/renewal.ts'
+import { CertificateRenewal, type RenewalOptions } from '../../../node/web/acme/renewal.ts'
 import { renewalIdOf, suggestedRenewal } from '../../../node/web/acme/renewal-info.ts'
-import { AcmeStore, type Failure, issuedFor } from '../../../node/web/acme/store.ts'
+import { AcmeStore, type FailedAttempt, issuedFor } from '../../../node/web/acme/store.ts'
 import { listen } from '../../../node/web/listener.ts'
-import type { Log } from '../../../node/web/messages.ts'
+import type { ThreadLog } from '../../../node/web/messages.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aTlsServer } from '../../support/node/tls-server.ts'
@@ -51,14 +51,14 @@ async function firstError(
   now = systemClock.now(),
 ): Promise<Record<string, unknown>> {
   const stop = new AbortController()
-  const log: Log = (level, _, fields) => level === 'error' && stop.abort(fields)
-  await new Renewal(options, { clock: createManualClock(now), log }).run(() => undefined, stop.signal)
+  const log: ThreadLog = (level, _, fields) => level === 'error' && stop.abort(fields)
+  await new CertificateRenewal(options, { clock: createManualClock(now), log }).run(() => undefined, stop.signal)
   return stop.signal.reason
 }
 
 /** Returns the minutes of the first attempts if all of them fail. */
 function attemptMinutes(attempts: number, isRestarted: boolean): readonly number[] {
-  const failures: Failure[] = []
+  const failures: FailedAttempt[] = []
   for (let now = 0; failures.length < attempts; ) {
     now = nextAttemptAt(failures, isRestarted ? 0 : failures.length, now)
     failures.push({ at: now, pauseMs: 0 })
@@ -113,9 +113,9 @@ describe('the renewal by ACME', () => {
         next = { status, body: JSON.stringify({ suggestedWindow }).padEnd(bytes) }
         return suggestedRenewal(acme.directory, RFC_9773, fixture('local.pem'))
       }
-      const time = (await ask({ start, end }, 200, MAX_ANSWER_BYTES))!
+      const time = (await ask({ start, end }, 200, MAX_RESPONSE_BYTES))!
       assert.ok(Date.parse(start) <= time && time <= Date.parse(end))
-      assert.equal(await ask({ start, end }, 200, MAX_ANSWER_BYTES + 1), undefined)
+      assert.equal(await ask({ start, end }, 200, MAX_RESPONSE_BYTES + 1), undefined)
       assert.equal(await ask({ start, end }, 500), undefined)
       for (const window of [{ start: end, end: start }, { start: 'soon', end }, {}])
         assert.equal(await ask(window), undefined)
@@ -166,7 +166,7 @@ describe('the renewal by ACME', () => {
 
   it('logs the cause of each failure, and keeps the stored certificate', () =>
     withAuthority(
-      (_, response) => void response.end('x'.repeat(MAX_ANSWER_BYTES + 1)),
+      (_, response) => void response.end('x'.repeat(MAX_RESPONSE_BYTES + 1)),
       async (options) => {
         await new AcmeStore(options.home, NAME, options.acme).saveCertificate(ISSUED)
         for (const [change, cause] of [
@@ -187,13 +187,13 @@ describe('the renewal by ACME', () => {
 
   it('waits for a busy port without a failed order, and orders as soon as it is free', () =>
     withAuthority(
-      (_, response) => void response.end('x'.repeat(MAX_ANSWER_BYTES + 1)),
+      (_, response) => void response.end('x'.repeat(MAX_RESPONSE_BYTES + 1)),
       async (options) => {
         const { port, close } = await listen('127.0.0.1:0', undefined, () => {})
         const acme = { ...options.acme, listen: `127.0.0.1:${port}` }
         const stop = new AbortController()
         const seen: string[] = []
-        await new Renewal({ ...options, acme }, { clock: systemClock, log: () => {} }).run(
+        await new CertificateRenewal({ ...options, acme }, { clock: systemClock, log: () => {} }).run(
           ({ closedPorts, failures }) => {
             if (seen.push(`${closedPorts?.[0]?.code ?? 'open'} ${failures}`) === 1) void close()
             if (failures === 1) stop.abort()

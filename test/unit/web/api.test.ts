@@ -15,9 +15,9 @@ import {
   verifyElection,
   verifyListed,
 } from '../../../core/ledger/index.ts'
-import type { Answerer } from '../../../network/index.ts'
-import { type Api, type ApiAnswer, createApi } from '../../../node/web/api/addresses.ts'
-import { ApiError, openReading } from '../../../node/web/api/reading.ts'
+import type { HttpResponder } from '../../../network/index.ts'
+import { type Api, type ApiResponse, createApi } from '../../../node/web/api/addresses.ts'
+import { ApiError, openApiReader } from '../../../node/web/api/reading.ts'
 import { aPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { aClosedMayor, aFailedCount, countMayor, declareMayor } from '../../support/client/declared.ts'
 import {
@@ -66,16 +66,16 @@ async function anApi(chain: TestChain): Promise<{ readonly api: Api; readonly as
   await transport.start()
   const id = await transport.dial(peer.address)
   const asked: string[] = []
-  const answer: Answerer = (protocol, _, request, signal) => {
+  const answer: HttpResponder = (protocol, _, request, signal) => {
     asked.push(protocol)
     return transport.request(id, protocol, request, signal)
   }
   const { genesis, networkId } = chain
-  return { api: createApi(await openReading({ genesis: genesisFile(genesis), networkId }, answer)), asked }
+  return { api: createApi(await openApiReader({ genesis: genesisFile(genesis), networkId }, answer)), asked }
 }
 
 const textOf = async (api: Api, address: string, status = 200): Promise<string> => {
-  const answer = (await api(address, true)) as ApiAnswer
+  const answer = (await api(address, true)) as ApiResponse
   const text = Buffer.from(answer.file.content).toString()
   assert.equal(answer.status, status, text)
   assert.equal(answer.file.headers['access-control-allow-origin'], '*')
@@ -261,10 +261,10 @@ describe('the addresses for software', () => {
     assert.equal(await codeOf('polls/%3Cb%3E.json'), 'unknown-election')
     assert.equal(await codeOf('nothing'), 'unknown-address')
     const { networkId, genesis } = chain
-    const silent: Answerer = () => assert.fail('there is no block yet')
-    const early = createApi(await openReading({ networkId, genesis: genesisFile(genesis) }, silent))
+    const silent: HttpResponder = () => assert.fail('there is no block yet')
+    const early = createApi(await openApiReader({ networkId, genesis: genesisFile(genesis) }, silent))
     assert.equal((await jsonOf(early, 'elections.json', 503)).error.code, 'unavailable')
-    const written = (await api('elections.json', false)) as ApiAnswer
+    const written = (await api('elections.json', false)) as ApiResponse
     assert.equal(written.status, 405)
   })
 })
@@ -382,7 +382,7 @@ describe('a refusal below api/', () => {
       asked++
       throw new ApiError('unreachable', 'busy')
     })
-    for (const _ of [1, 2]) assert.equal(((await api('elections.json', true)) as ApiAnswer).status, 503)
+    for (const _ of [1, 2]) assert.equal(((await api('elections.json', true)) as ApiResponse).status, 503)
     assert.equal(asked, 2)
   })
 })

@@ -5,13 +5,13 @@ import { once } from 'node:events'
 import { get, type IncomingMessage } from 'node:http'
 import { gunzipSync } from 'node:zlib'
 import { genesisFile } from '../../../core/ledger/index.ts'
-import { type Answerer, NetworkError } from '../../../network/index.ts'
-import { type Api, type ApiAnswer, createApi } from '../../../node/web/api/addresses.ts'
+import { type HttpResponder, NetworkError } from '../../../network/index.ts'
+import { type Api, type ApiResponse, createApi } from '../../../node/web/api/addresses.ts'
 import { sendArchive } from '../../../node/web/api/download.ts'
-import { openReading } from '../../../node/web/api/reading.ts'
+import { openApiReader } from '../../../node/web/api/reading.ts'
 import { API_QUEUES } from '../../../node/web/limits.ts'
 import { listen } from '../../../node/web/listener.ts'
-import { Questions } from '../../../node/web/questions.ts'
+import { WebRpc } from '../../../node/web/questions.ts'
 import { aPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { frozenWith } from '../../support/ledger/changes.ts'
 import { aChain, aDraft, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
@@ -28,17 +28,17 @@ async function anApi(
   const transport = hub.transport('pages')
   await transport.start()
   const id = await transport.dial(peer.address)
-  const answer: Answerer = async function* (protocol, _, request, signal) {
+  const answer: HttpResponder = async function* (protocol, _, request, signal) {
     await before(protocol)
     yield* transport.request(id, protocol, request, signal)
   }
   return createApi(
-    await openReading({ genesis: genesisFile(chain.genesis), networkId: chain.networkId }, answer),
+    await openApiReader({ genesis: genesisFile(chain.genesis), networkId: chain.networkId }, answer),
   )
 }
 
 async function outcome(api: Api, address: string, host?: string): Promise<string | number> {
-  const { code, status } = (await api(address, true, host)) as ApiAnswer
+  const { code, status } = (await api(address, true, host)) as ApiResponse
   return code ?? status
 }
 
@@ -77,9 +77,9 @@ describe('blocks below api/', () => {
 describe('the download of an archive', () => {
   const [PROOF, CHUNK] = [Buffer.from('proof'), randomBytes(64 * 1024)]
 
-  async function serving(answer: Answerer, use: (url: string) => Promise<void>): Promise<void> {
+  async function serving(answer: HttpResponder, use: (url: string) => Promise<void>): Promise<void> {
     const bridge = aBridge(answer)
-    const questions = new Questions(bridge)
+    const questions = new WebRpc(bridge)
     const listener = await listen('127.0.0.1:0', undefined, (call) => {
       sendArchive('11111111111111', 'visitor', call, questions).catch(call.abort)
     })
@@ -88,7 +88,7 @@ describe('the download of an archive', () => {
 
   it("has the node's chunks without the proof, and asks nothing for HEAD", () => {
     const hosts: string[] = []
-    const answer: Answerer = async function* (_, from) {
+    const answer: HttpResponder = async function* (_, from) {
       hosts.push(from)
       yield* [PROOF, CHUNK, CHUNK]
     }
@@ -101,7 +101,7 @@ describe('the download of an archive', () => {
   })
 
   it('is refused if the node is busy', () => {
-    const answer: Answerer = () => {
+    const answer: HttpResponder = () => {
       throw new NetworkError('refused', 'busy')
     }
     return serving(answer, async (url) => {
@@ -112,7 +112,7 @@ describe('the download of an archive', () => {
   })
 
   it('breaks off if the node fails after the last chunk', () => {
-    const answer: Answerer = async function* () {
+    const answer: HttpResponder = async function* () {
       yield* [PROOF, CHUNK, CHUNK]
       throw new NetworkError('refused', 'damaged')
     }
@@ -122,7 +122,7 @@ describe('the download of an archive', () => {
   it('begins before the archive ends, and frees the node when its client leaves', () => {
     let onEnd = (): void => undefined
     const ended = new Promise<void>((resolve) => (onEnd = resolve))
-    const endless: Answerer = async function* () {
+    const endless: HttpResponder = async function* () {
       try {
         for (;;) yield CHUNK
       } finally {

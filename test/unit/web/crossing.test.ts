@@ -1,14 +1,14 @@
 /** Questions between two threads, over a real channel. */
 import { strict as assert } from 'node:assert'
-import { type Answerer, NetworkError, PROTOCOL_LIMITS } from '../../../network/index.ts'
+import { type HttpResponder, NetworkError, PROTOCOL_LIMITS } from '../../../network/index.ts'
 import { CROSSING_BYTES } from '../../../node/web/limits.ts'
-import type { Asker } from '../../../node/web/thread-bridge.ts'
-import { aBridge, type Bridge } from '../../support/node/bridge.ts'
+import type { BridgeClient } from '../../../node/web/thread-bridge.ts'
+import { aBridge, type TestBridge } from '../../support/node/bridge.ts'
 
 /** Connects a node that answers like this with an asking thread, and calls `use` with the thread's side. */
 async function across(
-  answer: Answerer,
-  use: (ask: Asker['ask'], bridge: Bridge) => Promise<void>,
+  answer: HttpResponder,
+  use: (ask: BridgeClient['ask'], bridge: TestBridge) => Promise<void>,
 ): Promise<void> {
   const bridge = aBridge(answer)
   try {
@@ -24,7 +24,7 @@ const body = Uint8Array.of(1, 2)
 describe('questions that cross to the node', () => {
   it('bring all chunks of any size, and the request as it was', async () => {
     const chunks = [0, 5, 300_000, 1].map((length) => new Uint8Array(length).fill(7))
-    async function* answer(...[protocol, from, request]: Parameters<Answerer>): AsyncGenerator<Uint8Array> {
+    async function* answer(...[protocol, from, request]: Parameters<HttpResponder>): AsyncGenerator<Uint8Array> {
       assert.deepEqual([protocol, from, request], ['blocks', 'web-1', body])
       yield* chunks
     }
@@ -84,7 +84,7 @@ describe('questions that cross to the node', () => {
   })
 
   it('cross together if voters ask while a batch is under way', async () => {
-    async function* answer(...[, , request]: Parameters<Answerer>): AsyncGenerator<Uint8Array> {
+    async function* answer(...[, , request]: Parameters<HttpResponder>): AsyncGenerator<Uint8Array> {
       yield request
     }
     await across(answer, async (_, { askWhole, batches }) => {
@@ -105,7 +105,7 @@ describe('questions that cross to the node', () => {
     it(`end on the node if they are kept in memory and ${why}`, async () => {
       let end = (): void => undefined
       const ended = new Promise<void>((resolve) => (end = resolve))
-      async function* answer(...[, , , left]: Parameters<Answerer>): AsyncGenerator<Uint8Array> {
+      async function* answer(...[, , , left]: Parameters<HttpResponder>): AsyncGenerator<Uint8Array> {
         left.addEventListener('abort', end)
         while (length > 1) yield new Uint8Array(length)
         await ended
@@ -131,10 +131,10 @@ describe('questions that cross to the node', () => {
   })
 
   it('tell the reason of a refusal, and nothing of a failure', async () => {
-    const refusal: Answerer = () => {
+    const refusal: HttpResponder = () => {
       throw new NetworkError('refused', 'there is no block yet')
     }
-    const read = async (ask: Asker['ask']): Promise<void> => {
+    const read = async (ask: BridgeClient['ask']): Promise<void> => {
       for await (const _ of ask('summary', 'web-1', body, signal)) assert.fail('an answer')
     }
     await across(refusal, async (ask, { failures }) => {
@@ -145,7 +145,7 @@ describe('questions that cross to the node', () => {
       })
       assert.deepEqual(failures, [])
     })
-    const failing: Answerer = () => {
+    const failing: HttpResponder = () => {
       throw new Error('secret')
     }
     await across(failing, async (ask, { failures }) => {

@@ -14,7 +14,7 @@ import {
   MAX_RESETS,
   MAX_STREAMS,
 } from '../../../node/web/limits.ts'
-import { type Listener, listen } from '../../../node/web/listener.ts'
+import { type WebListener, listen } from '../../../node/web/listener.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import {
   cancelFrame,
@@ -29,7 +29,7 @@ import { LOCAL_CERTIFICATE } from '../../support/node/tls-server.ts'
 const FILE = randomBytes(300_000)
 
 describe('HTTP/2 at the port of the pages', () => {
-  let listener: Listener
+  let listener: WebListener
   let calls: HttpCall[]
   afterEach(async () => {
     await listener.close()

@@ -1,7 +1,7 @@
 /** The line before the node, and the room for requests. */
 import { strict as assert } from 'node:assert'
-import { MAX_HELD_BYTES, MAX_HELD_HOST_BYTES, QUESTION_LINES } from '../../../node/web/limits.ts'
-import { type Leave, RequestQueue, Room } from '../../../node/web/request-queue.ts'
+import { MAX_HELD_BYTES, MAX_HELD_HOST_BYTES, RPC_QUEUES } from '../../../node/web/limits.ts'
+import { type ReleaseSlot, RequestQueue, MemoryQuota } from '../../../node/web/request-queue.ts'
 
 const LIMITS = { atOnce: 1, atOncePerHost: 1, waiting: 4, waitingPerHost: 3 }
 
@@ -49,7 +49,7 @@ describe('the line of questions', () => {
 
   it('refuses who has waited too long, and forgets who has left', async () => {
     const line = new RequestQueue(LIMITS, 20)
-    const leave = (await line.enter('a')) as Leave
+    const leave = (await line.enter('a')) as ReleaseSlot
     const gone = new AbortController()
     const left = line.enter('b', gone.signal)
     gone.abort()
@@ -66,7 +66,7 @@ describe('the line of questions', () => {
 
 describe('the room for requests', () => {
   it('has a limit for each host, and for all', () => {
-    const room = new Room(10, 6)
+    const room = new MemoryQuota(10, 6)
     const a = { host: 'a', end: assert.fail }
     const b = { host: 'b', end: assert.fail }
     assert.equal(room.take(a, 7), false)
@@ -80,7 +80,7 @@ describe('the room for requests', () => {
   })
 
   it('holds the ballots of a school that votes at the same time', () => {
-    const ballots = QUESTION_LINES.ballots.waitingPerHost
+    const ballots = RPC_QUEUES.ballots.waitingPerHost
     assert.ok(MAX_HELD_HOST_BYTES / ballots > 4096, 'a ballot has two or three kilobytes')
     assert.ok(MAX_HELD_BYTES > MAX_HELD_HOST_BYTES)
   })
@@ -88,7 +88,7 @@ describe('the room for requests', () => {
 
 describe('hosts that fill the line or the room', () => {
   it('lose their newest unfinished upload to the ballot of a further host', () => {
-    const room = new Room(MAX_HELD_BYTES, MAX_HELD_HOST_BYTES)
+    const room = new MemoryQuota(MAX_HELD_BYTES, MAX_HELD_HOST_BYTES)
     const ended: string[] = []
     const take = (host: string, name: string, bytes: number): boolean =>
       room.take({ host, end: () => ended.push(`${host} ${name}`) }, bytes)

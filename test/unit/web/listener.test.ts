@@ -5,7 +5,7 @@ import { createConnection, type Socket } from 'node:net'
 import { connect } from 'node:tls'
 import { MAX_PIPELINED_REQUESTS } from '../../../network/wire-limits.ts'
 import { MAX_HEADER_BYTES } from '../../../node/web/limits.ts'
-import { type Listener, listen } from '../../../node/web/listener.ts'
+import { type WebListener, listen } from '../../../node/web/listener.ts'
 import { LOCAL_CERTIFICATE } from '../../support/node/tls-server.ts'
 
 const LIMITS = { headersMs: 600, requestMs: 900, checkMs: 20, silenceMs: 1200 }
@@ -21,7 +21,7 @@ const PORTS = [
 
 for (const [name, certificate, open] of PORTS)
   describe(`a connection to the pages with HTTP/1.1 ${name}`, () => {
-    let listener: Listener
+    let listener: WebListener
     before(async () => {
       const body = Buffer.alloc(64 * 1024 * 1024)
       listener = await listen('127.0.0.1:0', certificate, (call) => call.send(200, {}, body), LIMITS)

@@ -8,7 +8,7 @@ import { type IncomingMessage, type RequestOptions, request } from 'node:http'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { unwrap } from '../../../core/base/index.ts'
-import type { Rules } from '../../../core/election/rules/index.ts'
+import type { ElectionRules } from '../../../core/election/rules/index.ts'
 import { decodeTransaction, genesisFile, identified } from '../../../core/ledger/index.ts'
 import { encodeUuid, PROTOCOL_LIMITS, webPath } from '../../../network/index.ts'
 import { systemClock } from '../../../node/clock.ts'
@@ -20,10 +20,10 @@ import { startThread } from '../../../node/thread.ts'
 import { challengeHandler } from '../../../node/web/acme/challenges.ts'
 import { parseHttpListen, startWeb } from '../../../node/web/index.ts'
 import { listen } from '../../../node/web/listener.ts'
-import { openSite, type Site } from '../../simulator/elections/world/site.ts'
+import { openSite, type SimulatedSite } from '../../simulator/elections/world/site.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aDeclaredMayor } from '../../support/client/declared.ts'
-import { decrypt, MOTION, type Scene } from '../../support/client/ending-scenes.ts'
+import { decrypt, MOTION, type EndingScene } from '../../support/client/ending-scenes.ts'
 import { aVote, frozenWith } from '../../support/ledger/changes.ts'
 import { aDraftWith, aRuledElection } from '../../support/ledger/companions.ts'
 import { aChain, closeElection, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
@@ -50,7 +50,7 @@ async function call(server: string, calls: readonly Call[]): Promise<readonly st
 
 async function withNode<T>(
   { genesis, blocks }: TestChain,
-  use: (site: Site, fill: () => Promise<void>) => Promise<T>,
+  use: (site: SimulatedSite, fill: () => Promise<void>) => Promise<T>,
 ): Promise<T> {
   const site = await openSite(genesis, systemClock, assert.ifError)
   const fill = async (): Promise<void> => {
@@ -64,7 +64,7 @@ async function withNode<T>(
 }
 
 /** Counts an election under these rules, in which each voter gives one of these answers. */
-function aCount(rules: Rules, answers: readonly ('Yes' | 'No')[], paper = false): Scene {
+function aCount(rules: ElectionRules, answers: readonly ('Yes' | 'No')[], paper = false): EndingScene {
   const [chain, draft] = [aChain(), aDraftWith({ rules, provisions: { paper } })]
   const uuid = frozenWith(chain, draft)
   extend(chain, [], draft.opensAt)
@@ -77,11 +77,11 @@ function aCount(rules: Rules, answers: readonly ('Yes' | 'No')[], paper = false)
   return { chain, uuid }
 }
 
-const SEAT: Rules = { questions: [{ kind: 'seats', seats: 1 }] }
-const BUDGET: Rules = {
+const SEAT: ElectionRules = { questions: [{ kind: 'seats', seats: 1 }] }
+const BUDGET: ElectionRules = {
   questions: [{ kind: 'budget', amount: 9.5, currency: 'EUR', costs: [5.25, 6], tooCostly: 'skip' }],
 }
-const VERDICTS: readonly (readonly [status: string, title: string, scene: () => Scene])[] = [
+const VERDICTS: readonly (readonly [status: string, title: string, scene: () => EndingScene])[] = [
   ['carried', 'a motion', () => aCount({ questions: [MOTION] }, ['Yes'])],
   ['failed', 'a motion', () => aCount({ questions: [MOTION] }, ['No'])],
   ['elected', 'a declared lot', aDeclaredMayor],

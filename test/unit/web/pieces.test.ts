@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { encodeIds } from '../../../network/index.ts'
 import { listen } from '../../../node/web/listener.ts'
-import { Questions } from '../../../node/web/questions.ts'
+import { WebRpc } from '../../../node/web/questions.ts'
 import { aBridge } from '../../support/node/bridge.ts'
 
 describe('a piece of a file', () => {
@@ -16,7 +16,7 @@ describe('a piece of a file', () => {
       await allAsked
       yield Buffer.from('the piece')
     })
-    const questions = new Questions(bridge)
+    const questions = new WebRpc(bridge)
     const listener = await listen('127.0.0.1:0', undefined, (call) => {
       if (++arrived > voters) release()
       void questions.serve('transactions', 'the hall', call)

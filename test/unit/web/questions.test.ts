@@ -4,18 +4,18 @@ import { once } from 'node:events'
 import { type IncomingMessage, request } from 'node:http'
 import { mock } from 'node:test'
 import {
-  type Answerer,
+  type HttpResponder,
   MAX_CAST_WAIT_MS,
   MAX_HOLD_MS,
   NetworkError,
   type Protocol,
 } from '../../../network/index.ts'
 import { SUBMISSION_PATIENCE_MS } from '../../../node/pool/limits.ts'
-import { PATIENCE_MS, QUESTION_LINES } from '../../../node/web/limits.ts'
+import { PATIENCE_MS, RPC_QUEUES } from '../../../node/web/limits.ts'
 import { listen } from '../../../node/web/listener.ts'
-import { Questions } from '../../../node/web/questions.ts'
+import { WebRpc } from '../../../node/web/questions.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
-import { aBridge, type Bridge } from '../../support/node/bridge.ts'
+import { aBridge, type TestBridge } from '../../support/node/bridge.ts'
 
 /** Returns a promise that resolves when `arrive` has been called `count` times. */
 function aGathering(count: number): { readonly isFull: Promise<void>; arrive(): void } {
@@ -27,17 +27,17 @@ function aGathering(count: number): { readonly isFull: Promise<void>; arrive(): 
 
 describe("the questions of the pages' visitors", () => {
   let listener: Awaited<ReturnType<typeof listen>>
-  let bridge: Bridge
-  let questions: Questions
+  let bridge: TestBridge
+  let questions: WebRpc
   afterEach(async () => {
     await listener.close()
     bridge.close()
   })
 
   /** Serves these answers at `/PROTOCOL/HOST`. Returns a promise for the end of each response. */
-  async function serve(answer: Answerer): Promise<Promise<unknown>[]> {
+  async function serve(answer: HttpResponder): Promise<Promise<unknown>[]> {
     bridge = aBridge(answer)
-    questions = new Questions(bridge)
+    questions = new WebRpc(bridge)
     const closed: Promise<unknown>[] = []
     listener = await listen('127.0.0.1:0', undefined, (call) => {
       closed.push(new Promise<void>((resolve) => call.onClose(resolve)))
@@ -78,7 +78,7 @@ describe("the questions of the pages' visitors", () => {
   })
 
   it('take no place of other questions or hosts while they wait for envelopes', async () => {
-    const { atOncePerHost } = QUESTION_LINES.envelopes
+    const { atOncePerHost } = RPC_QUEUES.envelopes
     const held: (() => void)[] = []
     let onFull = (): void => undefined
     const full = new Promise<void>((resolve) => (onFull = resolve))

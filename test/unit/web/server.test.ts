@@ -10,7 +10,7 @@ import type { Worker } from 'node:worker_threads'
 import { brotliCompressSync, brotliDecompressSync, gunzipSync } from 'node:zlib'
 import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
-import { type Answerer, NetworkError, PROTOCOL_LIMITS, post, webPath } from '../../../network/index.ts'
+import { type HttpResponder, NetworkError, PROTOCOL_LIMITS, post, webPath } from '../../../network/index.ts'
 import { startThread } from '../../../node/thread.ts'
 import { type PagesSettings, type RunningWeb, startWeb, type WebOptions } from '../../../node/web/index.ts'
 import { MAX_HEADER_BYTES, SHARED_MS } from '../../../node/web/limits.ts'
@@ -34,7 +34,7 @@ interface Started {
 /** Serves a small page of this directory. */
 async function serve(
   directory: string,
-  answer: Answerer,
+  answer: HttpResponder,
   settings: Partial<PagesSettings> = {},
 ): Promise<Started> {
   await writeFile(join(directory, 'index.html'), PAGE)
@@ -80,14 +80,14 @@ function ask(
   })
 }
 
-const NO_QUESTION: Answerer = () => assert.fail('no question was expected')
+const NO_QUESTION: HttpResponder = () => assert.fail('no question was expected')
 
 describe('the server of the pages', () => {
   let directory: string
   let started: Started
   let url: string
   /** How the node answers in each test. */
-  let answer: Answerer
+  let answer: HttpResponder
 
   before(async () => {
     directory = await mkdtemp(join(tmpdir(), 'psephos-test-'))

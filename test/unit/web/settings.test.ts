@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs'
 import { copyFile, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { systemClock } from '../../../node/clock.ts'
-import { loadNote, type Notes } from '../../../node/home/notes.ts'
+import { loadNote, type HomeNotes } from '../../../node/home/notes.ts'
 import { type CheckedSettings, checkSettings } from '../../../node/home/settings.ts'
-import { type Certificate, readCertificate } from '../../../node/web/certificate.ts'
+import { type TlsCertificate, readCertificate } from '../../../node/web/certificate.ts'
 import { MAX_DESKS, MAX_HOSTS, MAX_TEXT_LENGTH } from '../../../node/web/limits.ts'
 import { keepCertificate } from '../../../node/web/pages-certificate.ts'
 import { until } from '../../e2e/processes.ts'
@@ -101,7 +101,7 @@ describe("the operator's own certificate", () => {
     inTemporaryDirectory(async (home) => {
       const copy = (name: string, end: string): Promise<void> =>
         copyFile(join(CERTIFICATES, `${name}.${end}`), join(home, `site.${end}`))
-      const untilNote = (isRight: (note: Notes['certificate']) => boolean): Promise<true> =>
+      const untilNote = (isRight: (note: HomeNotes['certificate']) => boolean): Promise<true> =>
         until(
           'the note',
           async () => isRight((await loadNote(home, 'certificate'))!) || undefined,
@@ -110,7 +110,7 @@ describe("the operator's own certificate", () => {
         )
       await copy('expired', 'pem')
       await copy('local', 'key')
-      const used: Certificate[] = []
+      const used: TlsCertificate[] = []
       const errors: string[] = []
       const stop = new AbortController()
       const settings = { ...TLS, address: 'https://localhost/', certificate: 'site.pem', key: 'site.key' }

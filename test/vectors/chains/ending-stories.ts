@@ -19,7 +19,7 @@ import {
   thresholdTrustees,
 } from '../../support/ledger/ledger-builders.ts'
 import * as tickets from '../../support/ledger/ticket-builders.ts'
-import { decide, type Story } from './stories.ts'
+import { decide, type ChainStory } from './stories.ts'
 
 const { uuid } = aDraft()
 const DAY_MS = 86_400_000
@@ -48,14 +48,14 @@ export function changeOffices(chain: TestChain, ...changes: readonly OfficeChang
   extend(chain, [])
 }
 
-const PLAYS: Readonly<Record<string, Story['play']>> = {
+const PLAYS: Readonly<Record<string, ChainStory['play']>> = {
   'an election with paper is released and declared': (chain) => {
     open(chain, { paper: true, release: true, leastBallots: 2 })
     end.castVotes(chain, uuid, 0, 1, 2)
     reach(chain, 20)
     for (const isRetraction of [false, true])
       extend(chain, [aStrike(chain, uuid, 'registrar 3', [1, 2], isRetraction)])
-    extend(chain, [end.askedBy(chain, 'registrar 1', uuid, end.RELEASE)])
+    extend(chain, [end.requestedBy(chain, 'registrar 1', uuid, end.RELEASE)])
     end.strikeOff(chain, uuid, 0)
     end.agreeOn(chain, uuid, totals(2), ['registrar 1'])
     end.agreeOn(chain, uuid, totals(1))
@@ -68,7 +68,7 @@ const PLAYS: Readonly<Record<string, Story['play']>> = {
     frozenWith(chain, aDraftWith({ provisions: { releaseMs: 6000 } }, { closesAt: atSecond(5 * 86_400) }))
     extend(chain, [
       aStrike(chain, uuid, 'registrar 1', [0]),
-      end.askedBy(chain, 'registrar 1', uuid, end.CANCEL),
+      end.requestedBy(chain, 'registrar 1', uuid, end.CANCEL),
     ])
     reach(chain, 4 * 86_400 + 3600)
     extend(chain, [aStrike(chain, uuid, 'registrar 2', [0])])
@@ -77,7 +77,7 @@ const PLAYS: Readonly<Record<string, Story['play']>> = {
   },
   'a cancellation is completed after the closing': (chain) => {
     frozenWith(chain, aDraft())
-    extend(chain, [end.askedBy(chain, 'registrar 1', uuid, end.CANCEL)], atSecond(10))
+    extend(chain, [end.requestedBy(chain, 'registrar 1', uuid, end.CANCEL)], atSecond(10))
     reach(chain, 20)
     end.agreeOn(chain, uuid, end.CANCEL, ['registrar 3'])
   },
@@ -133,7 +133,7 @@ const PLAYS: Readonly<Record<string, Story['play']>> = {
   'a signature under a roll is retracted': (chain) => {
     const signature = published(chain, aDraft())
     extend(chain, [signature(1)])
-    extend(chain, [end.askedBy(chain, 'registrar 1', uuid, { kind: 'roll', step: 1 }, true), signature(2)])
+    extend(chain, [end.requestedBy(chain, 'registrar 1', uuid, { kind: 'roll', step: 1 }, true), signature(2)])
   },
   'a meeting goes on with a successor, and closing a motion releases it': (chain) => {
     const roster = frozenWith(chain, end.meetingDraft(chain, 0))
@@ -156,7 +156,7 @@ const PLAYS: Readonly<Record<string, Story['play']>> = {
   },
 }
 
-const OLDER_ELECTION: Story = {
+const OLDER_ELECTION: ChainStory = {
   name: 'an election of version 4 keeps its hold and its kinds, and gets a successor',
   from: 5,
   begins: 4,
@@ -181,7 +181,7 @@ const OLDER_ELECTION: Story = {
   },
 }
 
-export const ENDING_STORIES: readonly Story[] = [
-  ...Object.entries(PLAYS).map(([name, play]): Story => ({ name, from: 5, play })),
+export const ENDING_STORIES: readonly ChainStory[] = [
+  ...Object.entries(PLAYS).map(([name, play]): ChainStory => ({ name, from: 5, play })),
   OLDER_ELECTION,
 ]

@@ -8,11 +8,11 @@ import { aDraft, aStrike, extend, runUntil, thresholdTrustees } from '../../supp
 import { RECONCILED, RECONCILING } from '../../support/ledger/reconciled.ts'
 import * as tickets from '../../support/ledger/ticket-builders.ts'
 import { changeOffices, open, openWithTickets, reach } from './ending-stories.ts'
-import { decide, type Story } from './stories.ts'
+import { decide, type ChainStory } from './stories.ts'
 
 const { uuid } = aDraft()
 
-const PLAYS: Readonly<Record<string, Story['play']>> = {
+const PLAYS: Readonly<Record<string, ChainStory['play']>> = {
   'a poll waits beyond its deadline, is voided, and gets a copy with other trustees': (chain) => {
     const both = frozenPoll(chain, end.electorateDrafts(chain, { ...RECONCILING, releaseMs: 2000 }))
     reach(chain, 10)
@@ -59,7 +59,7 @@ const PLAYS: Readonly<Record<string, Story['play']>> = {
   },
 }
 
-const OLDER_ELECTION: Story = {
+const OLDER_ELECTION: ChainStory = {
   name: 'a closed election of version 5 keeps its revisions, and fails below its minimum',
   from: 6,
   until: 6,
@@ -75,8 +75,8 @@ const OLDER_ELECTION: Story = {
   },
 }
 
-export const RECONCILING_STORIES: readonly Story[] = [
-  ...RECONCILED.map(({ name, play }): Story => ({ name, from: 6, play })),
-  ...Object.entries(PLAYS).map(([name, play]): Story => ({ name, from: 6, play })),
+export const RECONCILING_STORIES: readonly ChainStory[] = [
+  ...RECONCILED.map(({ name, play }): ChainStory => ({ name, from: 6, play })),
+  ...Object.entries(PLAYS).map(([name, play]): ChainStory => ({ name, from: 6, play })),
   OLDER_ELECTION,
 ]

@@ -12,13 +12,13 @@ import * as ledger from '../../../core/ledger/index.ts'
 import { pointsOf } from '../../support/ledger/points.ts'
 
 /** What a block did. Each key names a fact in words. */
-export type Facts = Readonly<Record<string, string>>
+export type BlockFacts = Readonly<Record<string, string>>
 
 export interface RecordedBlock {
   readonly block: string
   /** Transactions that the proposer was offered and left out. */
   readonly refused?: readonly string[]
-  readonly facts: Facts
+  readonly facts: BlockFacts
 }
 
 export interface RecordedChain {
@@ -39,7 +39,7 @@ export interface ReplayedBlock {
   readonly before: ledger.State
   readonly after: ledger.State
   readonly changes: readonly ledger.Change[]
-  readonly facts: Facts
+  readonly facts: BlockFacts
 }
 
 const fileOf = (name: string): URL => new URL(`${name}.json.gz`, import.meta.url)

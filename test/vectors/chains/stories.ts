@@ -67,11 +67,11 @@ import {
 } from '../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../../support/ledger/mixing-builders.ts'
 import { aDraftWithReturnCodes, aReturnKey, returnKeyBy } from '../../support/ledger/return-codes.ts'
-import { aFinding, aWork, type Count, reviewOf, workInTurn } from '../../support/ledger/review-builders.ts'
+import { aFinding, aWork, type TestCount, reviewOf, workInTurn } from '../../support/ledger/review-builders.ts'
 import { rollChunksBy, rollSignatureBy } from '../../support/ledger/roll-builders.ts'
 import * as tickets from '../../support/ledger/ticket-builders.ts'
 
-export interface Story {
+export interface ChainStory {
   readonly name: string
   /** The first and the last protocol version in which the story can happen. */
   readonly from?: number
@@ -121,7 +121,7 @@ export function decide(chain: TestChain, measure: Measure): void {
   extend(chain, [motion, anApproval(chain, 'validator 2', motion), anApproval(chain, 'validator 3', motion)])
 }
 
-function closedWithRankings(chain: TestChain, draft: Partial<ElectionDraft> = {}): Count {
+function closedWithRankings(chain: TestChain, draft: Partial<ElectionDraft> = {}): TestCount {
   anOpenElection(chain, { voters: 7, draft: { questions: ALL_TYPES, ...draft } })
   extend(
     chain,
@@ -160,11 +160,11 @@ function falseFactors(chain: TestChain, name: string): ReturnType<typeof aFalseD
   )
 }
 
-function find(count: Count, outcome?: Parameters<typeof aFinding>[2]): void {
+function find(count: TestCount, outcome?: Parameters<typeof aFinding>[2]): void {
   for (const validator of [1, 2, 3]) extend(count.chain, [aFinding(count, validator, outcome)])
 }
 
-const NETWORKS: readonly Story[] = [
+const NETWORKS: readonly ChainStory[] = [
   {
     name: 'a convicted validator is replaced',
     play: (chain) => {
@@ -210,7 +210,7 @@ const NETWORKS: readonly Story[] = [
   },
 ]
 
-const PREPARATIONS: readonly Story[] = [
+const PREPARATIONS: readonly ChainStory[] = [
   {
     name: 'nothing follows the draft',
     play: (chain) => {
@@ -236,7 +236,7 @@ const PREPARATIONS: readonly Story[] = [
     },
   },
   ...(['dealings', 'keys'] as const).map(
-    (step): Story => ({
+    (step): ChainStory => ({
       name: `the second attempt stops at the ${step}`,
       play: (chain) => {
         const stage = ceremony.aStage(2, 1, { chain, hasRoll: true, changes: opensAtSecond(70) })
@@ -248,7 +248,7 @@ const PREPARATIONS: readonly Story[] = [
     }),
   ),
   ...(['certificates', 'commitments', 'dealings', 'keys'] as const).map(
-    (step): Story => ({
+    (step): ChainStory => ({
       name: `a needed trustee is silent at the ${step}`,
       play: (chain) => {
         const stage = ceremony.aStage(2, 2, { chain, changes: opensAtSecond(45) })
@@ -259,7 +259,7 @@ const PREPARATIONS: readonly Story[] = [
     }),
   ),
   ...(['commitments', 'dealings'] as const).map(
-    (step): Story => ({
+    (step): ChainStory => ({
       name: `a mandatory trustee is late with the ${step}`,
       from: 2,
       play: (chain) => {
@@ -322,7 +322,7 @@ const PREPARATIONS: readonly Story[] = [
   },
 ]
 
-const COUNTS: readonly Story[] = [
+const COUNTS: readonly ChainStory[] = [
   {
     name: 'an election has weights, a second ballot and paper',
     play: (chain) => {
@@ -438,9 +438,9 @@ const CANCELLABLE: Readonly<Record<string, (chain: TestChain) => unknown>> = {
   sorting: sortingWithTickets,
 }
 
-const CHANGES: readonly Story[] = [
+const CHANGES: readonly ChainStory[] = [
   ...Object.entries(CANCELLABLE).map(
-    ([phase, reach]): Story => ({
+    ([phase, reach]): ChainStory => ({
       name: `an election is cancelled in phase ${phase}`,
       from: 4,
       ...(phase === 'sorting' && { until: 4 }),
@@ -507,4 +507,4 @@ const CHANGES: readonly Story[] = [
   },
 ]
 
-export const STORIES: readonly Story[] = [...NETWORKS, ...PREPARATIONS, ...COUNTS, ...CHANGES]
+export const STORIES: readonly ChainStory[] = [...NETWORKS, ...PREPARATIONS, ...COUNTS, ...CHANGES]

@@ -12,7 +12,7 @@ import type { EncodedCiphertext } from '../../../core/election/index.ts'
 import { seeded } from '../../support/election/builders.ts'
 
 /** Gives a value for each name: always the same one, except for the name that is being changed. */
-export class Inputs {
+export class ChallengeInputs {
   readonly used: Set<string> = new Set()
   readonly #changed: string | undefined
 
@@ -64,7 +64,7 @@ export class Inputs {
 }
 
 /** Computes the output of a row with the product's code. */
-export type Row = (the: Inputs) => unknown
+export type ChallengeRow = (the: ChallengeInputs) => unknown
 
 /**
  * The same randomness for every proof, so that its commitments stay and only the hash can change its

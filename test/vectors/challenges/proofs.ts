@@ -50,31 +50,31 @@ import {
 } from '../../../core/ledger/tickets/ticket-proofs.ts'
 import { aQuestion } from '../../support/election/builders.ts'
 import { aFalseDecryption } from '../../support/election/false-factors.ts'
-import { type Inputs, type Row, sameRandom } from './inputs.ts'
+import { type ChallengeInputs, type ChallengeRow, sameRandom } from './inputs.ts'
 
 const ANY_POINT = encodePoint(GENERATOR)
 const ANY_PROOF = { challenge: 1n, response: 1n }
 
-const s0 = (the: Inputs): string => ballotText(the.text('fingerprint'), the.text('credential'))
+const s0 = (the: ChallengeInputs): string => ballotText(the.text('fingerprint'), the.text('credential'))
 const tallyOf = (alpha: Point, beta = GENERATOR): EncryptedTally => ({ ciphertexts: [[{ alpha, beta }]] })
 const challengeIn = (proof: Uint8Array): string => toHex(proof.subarray(0, 32))
 
 /**
  * The text of the proof with this index in an answer with one choice, and a blank one before it if `blank`.
  */
-function answerText(the: Inputs, blank: boolean, index: number, sum = (): string => ''): string {
+function answerText(the: ChallengeInputs, blank: boolean, index: number, sum = (): string => ''): string {
   const ciphertexts = [...(blank ? ['blank'] : []), the.text('ciphertexts')]
   return statementTexts(aQuestion({ blank }), s0(the), ciphertexts, sum)[index]!
 }
 
-const before = (the: Inputs): Uint8Array => flatRow([the.ciphertext('before')])
+const before = (the: ChallengeInputs): Uint8Array => flatRow([the.ciphertext('before')])
 
 /** The record of a shuffle of one ciphertext. */
-function shuffled(the: Inputs, cHat: Uint8Array = ANY_POINT, tHat: Uint8Array = ANY_POINT): Uint8Array {
+function shuffled(the: ChallengeInputs, cHat: Uint8Array = ANY_POINT, tHat: Uint8Array = ANY_POINT): Uint8Array {
   return concat(flatRow([the.ciphertext('after')]), the.encoded('c'), cHat, tHat, scalarWords([0n, 0n]))
 }
 
-function factorProof(the: Inputs, key: bigint, random = sameRandom()): Uint8Array {
+function factorProof(the: ChallengeInputs, key: bigint, random = sameRandom()): Uint8Array {
   const ciphertexts = [{ alpha: the.point('alphas'), beta: GENERATOR }]
   const inRows = <T>(row: readonly T[]): readonly (readonly T[])[] =>
     the.either('lengths', [row, []], [[], row])
@@ -92,7 +92,7 @@ function factorProof(the: Inputs, key: bigint, random = sameRandom()): Uint8Arra
  * The challenge of a decryption of tickets, and whether it verifies. Other factors come with the forgery that
  * Belenios accepts.
  */
-function ticketDecryption(the: Inputs): unknown {
+function ticketDecryption(the: ChallengeInputs): unknown {
   const exchange = { fingerprint: the.text('fingerprint') } as AnyElection
   const [key, tally] = [the.scalar('key'), tallyOf(GENERATOR, the.point('ciphertexts'))]
   const ciphertexts = ticketBytes(encodeRow(tally.ciphertexts[0]!))
@@ -107,7 +107,7 @@ function ticketDecryption(the: Inputs): unknown {
   ]
 }
 
-export const PROOFS: Readonly<Record<string, Row>> = {
+export const PROOFS: Readonly<Record<string, ChallengeRow>> = {
   'a choice is 0 or 1': (the) => answerText(the, false, 0),
   'the number of choices': (the) => answerText(the, false, 1, () => the.text('sum')),
   'blank, or an allowed number': (the) => answerText(the, true, 2),

@@ -8,12 +8,12 @@ import {
   sealEnvelopes,
 } from '../../../core/election/return-codes/index.ts'
 import { aQuestion } from '../../support/election/builders.ts'
-import { type Inputs, type Row, sameRandom } from './inputs.ts'
+import { type ChallengeInputs, type ChallengeRow, sameRandom } from './inputs.ts'
 
-const placeOf = (the: Inputs) => ({ networkId: the.bytes('network'), uuid: the.text('uuid') })
+const placeOf = (the: ChallengeInputs) => ({ networkId: the.bytes('network'), uuid: the.text('uuid') })
 const challengeIn = (answer: Uint8Array): Uint8Array => answer.subarray(2, 34)
 
-export const RETURN_CODES: Readonly<Record<string, Row>> = {
+export const RETURN_CODES: Readonly<Record<string, ChallengeRow>> = {
   'the digits of a line': (the) => {
     const question = aQuestion({ question: the.text('questions'), min: 1 })
     const texts = { name: the.text('name'), questions: [question, question] }

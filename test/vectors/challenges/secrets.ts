@@ -4,7 +4,7 @@ import { LogInStates } from '../../../apps/enrolment/log-in/log-in-state.ts'
 import type { SigningKey } from '../../../apps/office/offices.ts'
 import { uuidOfContents } from '../../../apps/office/reading/drafts/exchange-drafts.ts'
 import { fingerprintOf } from '../../../apps/office/register/codes/fixed-registers.ts'
-import type { Registered } from '../../../apps/office/register/codes/register.ts'
+import type { RegisterEntry } from '../../../apps/office/register/codes/register.ts'
 import { ticketsHash } from '../../../client/enrolment/receipts.ts'
 import { GENERATOR } from '../../../core/crypto/index.ts'
 import { ceremonyKeys } from '../../../core/election/ceremony/certificate.ts'
@@ -20,7 +20,7 @@ import { seriesId } from '../../../core/ledger/record/series.ts'
 import { seal } from '../../../node/keys/keystore.ts'
 import { keyOfMonth } from '../../../node/keys/trustee-months.ts'
 import {
-  type CeremonyPlace,
+  type CeremonyKeyContext,
   ceremonyPolynomial,
   ceremonySeed,
   mandatoryPrivateKey,
@@ -30,19 +30,19 @@ import {
 import { draftHash } from '../../../node/trustee/views.ts'
 import { aQuestion } from '../../support/election/builders.ts'
 import { aDraft } from '../../support/ledger/ledger-builders.ts'
-import type { Inputs, Row } from './inputs.ts'
+import type { ChallengeInputs, ChallengeRow } from './inputs.ts'
 
-function placeOf(the: Inputs): CeremonyPlace {
+function placeOf(the: ChallengeInputs): CeremonyKeyContext {
   return { draftHash: the.bytes('draft hash'), members: [0, the.number('members')] }
 }
 
 /** A draft with its questions and times. */
-function commonOf(the: Inputs): ElectionDraft {
+function commonOf(the: ChallengeInputs): ElectionDraft {
   const questions = [aQuestion({ question: the.text('questions') })]
   return aDraft({ questions, opensAt: the.number('opening'), closesAt: 10 + the.number('closing') })
 }
 
-function wholeDraftOf(the: Inputs): ElectionDraft {
+function wholeDraftOf(the: ChallengeInputs): ElectionDraft {
   const trustees = (name: string): ElectionDraft['mandatoryTrustees'] => [
     { name: 'A', publicKey: the.bytes(name) },
   ]
@@ -62,7 +62,7 @@ function wholeDraftOf(the: Inputs): ElectionDraft {
 const DESK_KEY = new Uint8Array(32)
 const STATES = [0, 1].map(() => new LogInStates(DESK_KEY, () => 0).seal({ nonce: 'n', returnTo: 'r' }).state)
 
-export const SECRETS: Readonly<Record<string, Row>> = {
+export const SECRETS: Readonly<Record<string, ChallengeRow>> = {
   "the secret of a letter's credential or a ticket": (the) =>
     credentialSecret(the.text('uuid'), the.credential('code')),
   "a trustee's signing key": (the) => trusteeSigningKey(the.bytes('seed')),
@@ -147,7 +147,7 @@ export const SECRETS: Readonly<Record<string, Row>> = {
   },
   'the fingerprint of a register': (the) => {
     const credential = the.bytes('credentials')
-    const person = { name: the.text('people'), credentialOf: () => credential } as Registered
+    const person = { name: the.text('people'), credentialOf: () => credential } as RegisterEntry
     return fingerprintOf([person], { privateKey: the.bytes("registrar's key") } as SigningKey)
   },
   'the fingerprint of a sealed register': (the) => {

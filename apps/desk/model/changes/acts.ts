@@ -15,10 +15,10 @@ import {
 import { registrarIndex } from '../../../office/plans/changes/requests.ts'
 import {
   affectedBy,
-  type Candidate,
+  type WithdrawableCandidate,
   candidatesOf,
   isChangeable,
-  type Scope,
+  type ChangeScope,
   scopeOf,
 } from '../../../office/plans/changes/scope.ts'
 import { voidableAmong } from '../../../office/plans/changes/voiding.ts'
@@ -26,7 +26,7 @@ import type { AnyRequested } from '../../../office/reading/chain/standing.ts'
 import type { Desk } from '../desk.ts'
 import { recordsOf } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
-import type { Situation } from '../tasks/task.ts'
+import type { ElectionSnapshot } from '../tasks/task.ts'
 import { beginsCorrection } from './reason.ts'
 
 /** The changes as clerks know them, in the order of the menu. `correct` begins like `draft` or `cancel`. */
@@ -42,14 +42,14 @@ export const ACTS = {
   cancel: 'cancel',
   void: 'cancel',
 } as const
-export type Act = keyof typeof ACTS
+export type ChangeAct = keyof typeof ACTS
 
-export async function scopeAt({ network }: Desk, election: DeskElection): Promise<Scope> {
+export async function scopeAt({ network }: Desk, election: DeskElection): Promise<ChangeScope> {
   return scopeOf((await network!.connection()).client, recordsOf(election))
 }
 
 /** Returns the act that a registrar's request amounts to; undefined if another page asks for it. */
-export function actOf({ record, request, whole }: AnyRequested): Act | undefined {
+export function actOf({ record, request, whole }: AnyRequested): ChangeAct | undefined {
   const { change } = request
   const isOnHold = awaitsCount(record)
   if (change.kind === 'cancel' && hasResult(record)) return 'void'
@@ -67,7 +67,7 @@ export function actOf({ record, request, whole }: AnyRequested): Act | undefined
 }
 
 /** Returns the elections in which this clerk's act would be signed; none if the act is not on offer. */
-export function subjectsOf(act: Act, scope: Scope, situation: Situation): readonly ElectionRecord[] {
+export function subjectsOf(act: ChangeAct, scope: ChangeScope, situation: ElectionSnapshot): readonly ElectionRecord[] {
   const { now, administrator, registrar } = situation
   const kind = ACTS[act]
   // A meeting's end cannot move, and its motions are closed and corrected on the meeting's page.
@@ -86,7 +86,7 @@ export function subjectsOf(act: Act, scope: Scope, situation: Situation): readon
   const signable = live.filter(isSeated)
   const allows = (record: ElectionRecord): boolean => {
     if (kind === 'cancel') return true
-    if (kind === 'withdraw') return standingCandidates([record], false, now).length > 0
+    if (kind === 'withdraw') return remainingCandidates([record], false, now).length > 0
     if (awaitsCount(record) !== (act === 'reopen' || act === 'count')) return false
     if (kind === 'close') return faultOfChange(record, { kind }, now) === undefined
     const { from, to } = closingRange(act, [record], now)
@@ -98,16 +98,16 @@ export function subjectsOf(act: Act, scope: Scope, situation: Situation): readon
 }
 
 /** Returns the act that ends the election with the fewest signatures. */
-export function endingOf(scope: Scope, situation: Situation): 'draft' | 'cancel' {
+export function endingOf(scope: ChangeScope, situation: ElectionSnapshot): 'draft' | 'cancel' {
   return subjectsOf('draft', scope, situation).length > 0 ? 'draft' : 'cancel'
 }
 
 /** Returns the candidates who can still withdraw. */
-export function standingCandidates(
+export function remainingCandidates(
   records: readonly ElectionRecord[],
   isPoll: boolean,
   now: number,
-): readonly Candidate[] {
+): readonly WithdrawableCandidate[] {
   return candidatesOf(records, isPoll).filter(({ wishes }) =>
     wishes.some(({ record, change }) => faultOfChange(record, change, now) === undefined),
   )
@@ -115,7 +115,7 @@ export function standingCandidates(
 
 /** Returns the times between which an act can put the closing of all these elections. */
 export function closingRange(
-  act: Act,
+  act: ChangeAct,
   records: readonly ElectionRecord[],
   now: number,
 ): { from: number; to: number } {

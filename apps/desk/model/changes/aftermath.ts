@@ -9,14 +9,14 @@ import {
 import { requestId, waitingRequests } from '../../../office/reading/chain/standing.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
-import { originalsOf, type Published, recordsOf } from '../members.ts'
+import { originalsOf, type PublishedElection, recordsOf } from '../members.ts'
 import { namedIn } from '../paper/copies.ts'
 import { changedRegisterOf } from '../spares.ts'
 import type { DeskFiles } from '../tasks/task.ts'
 
 export async function afterCorrections(
   desk: Desk,
-  election: Published,
+  election: PublishedElection,
 ): Promise<Pick<DeskFiles, 'unnoticed' | 'lagging'>> {
   const copies = recordsOf(election).filter((one) => isCopy(one) && isBeforeCount(one))
   const unnoticed: string[] = []
@@ -40,7 +40,7 @@ async function isUnnoticed({ network, folder }: Desk, copy: ElectionRecord): Pro
 }
 
 /** A code that is revoked between the making and the signing of a copy's roll stays valid in the copy. */
-async function laggingIn(election: Published, now: number): Promise<readonly string[]> {
+async function laggingIn(election: PublishedElection, now: number): Promise<readonly string[]> {
   // The page of the spare codes reports a damaged register.
   const register = await changedRegisterOf(election).catch(() => undefined)
   const asked = new Set(waitingRequests(recordsOf(election), now).map(({ request }) => requestId(request)))

@@ -11,8 +11,8 @@ import {
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
 import { fieldTime } from '../../../office/local-time.ts'
-import { openSession, type Session } from '../../../office/offices.ts'
-import { type Approved, coveredBy, hashOfPlan, type Plan } from '../../../office/plan.ts'
+import { openSession, type SigningSession } from '../../../office/offices.ts'
+import { type ApprovedPlan, coveredBy, hashOfPlan, type ActPlan } from '../../../office/plan.ts'
 import {
   type ChangePlan,
   planChange,
@@ -48,7 +48,7 @@ interface CorrectionSteps {
   readonly keepsLetters: boolean
 }
 
-export interface CorrectionPlan extends Plan<CorrectionSteps>, CorrectionInput {
+export interface CorrectionPlan extends ActPlan<CorrectionSteps>, CorrectionInput {
   readonly ending: ChangePlan | undefined
 }
 
@@ -133,12 +133,12 @@ async function planEnding(
 export async function signCorrection(
   desk: Desk,
   edit: DeskElection,
-  plan: Approved<CorrectionPlan>,
-  session: Session,
+  plan: ApprovedPlan<CorrectionPlan>,
+  session: SigningSession,
   isCarried: boolean | undefined,
 ): Promise<void> {
   const { ending, publication, draft, content } = plan
-  const sessionOf = async (office: DeskOffice): Promise<Session | undefined> => {
+  const sessionOf = async (office: DeskOffice): Promise<SigningSession | undefined> => {
     if (office === plan.office) return session
     const key = await desk.keyring.key(office)
     return key && openSession(session, { ...key, office, path: keyPath(desk.folder, office) }, session)
@@ -164,8 +164,8 @@ export async function signCorrection(
 async function signRoll(
   desk: Desk,
   copy: DeskElection,
-  approved: Approved<CorrectionPlan>,
-  session: Session,
+  approved: ApprovedPlan<CorrectionPlan>,
+  session: SigningSession,
 ): Promise<boolean> {
   const { content, originals } = approved
   const { voters } = copy.journal

@@ -3,34 +3,34 @@ import { groupBy } from '../../../../core/base/index.ts'
 import { hasEnded, isCopy, isVoid, pollIdIn, seriesIdIn } from '../../../../core/ledger/index.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
 import { originalsOf } from '../members.ts'
-import type { Listed, NetworkCache } from '../network-cache.ts'
+import type { ElectionListEntry, NetworkCache } from '../network-cache.ts'
 
-type FirstDraft = Pick<Listed, 'uuid' | 'name'>
+type FirstDraft = Pick<ElectionListEntry, 'uuid' | 'name'>
 
 /** The first original of each election that was read. Published drafts never change. */
 const origins = new WeakMap<NetworkCache, Map<string, FirstDraft>>()
 
 /** Returns the list with each election's latest copy under the election's first uuid. */
-export async function withCopiesInPlace(
+export async function withLatestCopies(
   network: NetworkCache,
-  all: readonly Listed[],
-): Promise<readonly Listed[]> {
+  all: readonly ElectionListEntry[],
+): Promise<readonly ElectionListEntry[]> {
   const known = origins.get(network) ?? new Map<string, FirstDraft>()
   origins.set(network, known)
   // Only its record shows that an election without a place, or with an unlisted original, is a copy.
   const unread = all
     .filter(({ uuid }) => !known.has(uuid) && !seriesIdIn(uuid) && !pollIdIn(uuid))
     .sort((a, b) => Number(hasEnded(b)) - Number(hasEnded(a)))
-  const read = async ({ uuid }: Listed): Promise<void> => {
+  const read = async ({ uuid }: ElectionListEntry): Promise<void> => {
     const record = (await network.election(uuid)).value?.record
     const origin = record && ((await originalsOf(network, record)).at(-1) ?? record)
     if (origin && !isCopy(origin)) known.set(uuid, { uuid: origin.draft.uuid, name: origin.draft.name })
   }
   await Promise.all(unread.slice(-REQUESTS_READ_MAX).map(read))
   const originals = new Map(all.map((one) => [one.course?.successor, one]))
-  const originOf = (one: Listed): FirstDraft =>
+  const originOf = (one: ElectionListEntry): FirstDraft =>
     known.get(one.uuid) ?? (originals.has(one.uuid) ? originOf(originals.get(one.uuid)!) : one)
-  const rank = (one: Listed): number =>
+  const rank = (one: ElectionListEntry): number =>
     one.course?.successor ? 0 : 1 + 2 * Number(!isVoid(one)) + Number(one.roll !== undefined)
   return [...groupBy(all, (one) => originOf(one).uuid)].map(([uuid, versions]) => {
     const latest = versions.toSorted((a, b) => rank(b) - rank(a))[0]!

@@ -13,7 +13,7 @@ import { moveDurably } from '../../../../node/file-system.ts'
 import { agreeingFiles } from '../../../enrolment/evidence/agreement.ts'
 import { exportTime, isOlder } from '../../../enrolment/evidence/completeness.ts'
 import { type EvidenceHead, fingerprintOf, readHead } from '../../../enrolment/evidence/file.ts'
-import { type MergeFault, verifyEvidence } from '../../../enrolment/evidence/merge.ts'
+import { type MergeWarning, verifyEvidence } from '../../../enrolment/evidence/merge.ts'
 import { quoted } from '../../../enrolment/evidence/names.ts'
 import { chooseFiles, isFinal } from '../../../enrolment/evidence/versions.ts'
 import { makeRolls } from '../../../enrolment/rolls/roll.ts'
@@ -24,10 +24,10 @@ import type { Reporter } from '../../../office/reporter.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import {
   COUNTED,
-  type Counted,
+  type CountedEvidence,
   countedIn,
   evidencePath,
-  type FaultValues,
+  type WarningValues,
   fileOf,
   folderOf,
   matchingRolls,
@@ -37,8 +37,8 @@ import type { DeskElection } from '../situation.ts'
 import { enrolledIn } from '../tasks/enrolment.ts'
 import { hasOwnKey } from '../tasks/task.ts'
 import { votersOf } from '../voters/list.ts'
-import { keepRegisters } from './registers.ts'
-import { standingOf } from './standing.ts'
+import { storeEnrolmentRegisters } from './registers.ts'
+import { evidenceStatus } from './standing.ts'
 
 /** Maximum number of names in the stored description of a fault. */
 const NAMES_MAX = 1_000
@@ -49,7 +49,7 @@ const NAMES_MAX = 1_000
 const TRANSLATED_NAMES_MAX = 20
 
 /** The inputs for counting the evidence: the list of voters and the state of the election. */
-export interface Expected {
+export interface EvidenceInputs {
   readonly voters: StoredList
   readonly weightScale?: bigint | undefined
   /** Public keys of the election's registrars, in hexadecimal. */
@@ -92,10 +92,10 @@ interface Choice {
  * registrar's older files, unless they were exported after enrolment ended. A file is stored even if it
  * contradicts the other servers' files, because later evidence might show that it is the honest one.
  */
-export async function bringEvidence(
+export async function importEvidence(
   folder: ElectionFolder,
   bytes: Uint8Array,
-  expected: Expected,
+  expected: EvidenceInputs,
   reporter: Reporter,
 ): Promise<void> {
   const directory = folderOf(folder)
@@ -128,7 +128,7 @@ export async function bringEvidence(
     )
     const brought = { path, head, registrar, fingerprint, broughtAt: newer?.broughtAt ?? Date.now() }
     const files = [...stored.filter((one) => !dropped.includes(one)), brought]
-    await keepRegisters(folder, await fileOf(folder).read(), expected)
+    await storeEnrolmentRegisters(folder, await fileOf(folder).read(), expected)
     const counted = await countAll(folder, files, expected, reporter)
     const name = `${fingerprint}.evidence`
     const named = counted.files.map((one) => (one.fingerprint === fingerprint ? { ...one, name } : one))
@@ -139,7 +139,7 @@ export async function bringEvidence(
     })
     await moveDurably(path, join(directory, name))
     for (const one of dropped) if (basename(one.path) !== name) await rm(one.path)
-    await keepRegisters(folder, kept, expected)
+    await storeEnrolmentRegisters(folder, kept, expected)
   } finally {
     await rm(path, { force: true })
   }
@@ -148,11 +148,11 @@ export async function bringEvidence(
 /** Counts the stored evidence files again. */
 export async function countAgain(
   folder: ElectionFolder,
-  expected: Expected,
+  expected: EvidenceInputs,
   reporter: Reporter,
-): Promise<Counted> {
+): Promise<CountedEvidence> {
   const counted = await countAll(folder, await storedFiles(folder, expected), expected, reporter)
-  await keepRegisters(folder, await keepCount(folder, counted), expected)
+  await storeEnrolmentRegisters(folder, await keepCount(folder, counted), expected)
   return counted
 }
 
@@ -164,7 +164,7 @@ export async function countAgain(
 export async function removeEvidence(
   folder: ElectionFolder,
   registrar: string,
-  expected: Expected,
+  expected: EvidenceInputs,
   reporter: Reporter,
 ): Promise<void> {
   const before = await countedIn(folder)
@@ -175,14 +175,14 @@ export async function removeEvidence(
     if ((known ?? (await readHead(path)).key).registrar === registrar) removed.push(path)
   }
   if (removed.length === 0) return
-  await keepRegisters(folder, before, expected)
+  await storeEnrolmentRegisters(folder, before, expected)
   const left = await storedFiles(folder, expected, removed)
   const counted = await keepCount(folder, await countAll(folder, left, expected, reporter))
   for (const path of removed) await rm(path)
   // If no evidence is left, delete the stored result too. As long as a result exists, the desk assumes that
   // voters log in to enrol. One registrar's file must not be able to make that assumption permanent.
   if (left.length === 0) await rm(fileOf(folder).path)
-  else await keepRegisters(folder, counted, expected)
+  else await storeEnrolmentRegisters(folder, counted, expected)
 }
 
 /** Records the clerk's confirmation that no more evidence files will arrive. */
@@ -197,7 +197,7 @@ async function storedPaths(folder: ElectionFolder): Promise<readonly string[]> {
 
 async function storedFiles(
   folder: ElectionFolder,
-  { registrars }: Expected,
+  { registrars }: EvidenceInputs,
   without: readonly string[] = [],
 ): Promise<readonly Stored[]> {
   const counted = await fileOf(folder).read()
@@ -222,9 +222,9 @@ async function storedFiles(
 async function countAll(
   folder: ElectionFolder,
   stored: readonly Stored[],
-  expected: Expected,
+  expected: EvidenceInputs,
   reporter: Reporter,
-): Promise<Counted & Required<Pick<Counted, 'files'>>> {
+): Promise<CountedEvidence & Required<Pick<CountedEvidence, 'files'>>> {
   const { accepted, open, registrars } = expected
   const fail = (error: unknown): never => {
     throw withFiles(error, stored, expected)
@@ -258,7 +258,7 @@ async function countAll(
  * Adds the names of all evidence files to an error that occurred while counting them. No single file is
  * blamed, because the cause might be a combination of files.
  */
-function withFiles(error: unknown, stored: readonly Stored[], { registrarName }: Expected): unknown {
+function withFiles(error: unknown, stored: readonly Stored[], { registrarName }: EvidenceInputs): unknown {
   const isOfSystem = error instanceof Error && 'syscall' in error
   if (isOfSystem || isFailure(error, 'interrupted') || isFailure(error, 'file-unwritable')) return error
   const names = stored.map(({ registrar, fingerprint }) => `${fingerprint} of ${registrarName(registrar)}`)
@@ -275,21 +275,21 @@ function withFiles(error: unknown, stored: readonly Stored[], { registrarName }:
  * - the accepted rolls, or the elections that still need a roll, have changed, or
  * - an earlier release of psephos counted the evidence.
  */
-export function isStale(counted: Counted, expected: Expected): boolean {
+export function isStale(counted: CountedEvidence, expected: EvidenceInputs): boolean {
   const { standing, list, accepted } = counted
   return standing === undefined || list !== versionOf(expected.voters) || accepted !== stateText(expected)
 }
 
-function stateText({ accepted, open }: Expected): string {
+function stateText({ accepted, open }: EvidenceInputs): string {
   return accepted.size === 0 ? '' : [...accepted.values(), ...open].sort().join(' ')
 }
 
 async function count(
   folder: ElectionFolder,
   { counting, others, leftOut }: Choice,
-  { voters, weightScale, registrars, registrarName, accepted }: Expected,
+  { voters, weightScale, registrars, registrarName, accepted }: EvidenceInputs,
   reporter: Reporter,
-): Promise<Counted> {
+): Promise<CountedEvidence> {
   const all = counting.map((one) => ({ ...one, at: exportTime(one.head, one.broughtAt) }))
   const undated = all.filter(({ head }) => head.exportedAt === undefined).map(({ registrar }) => registrar)
   const empty = COUNTED.parse({ version: 1, undated, eligible: voters.voters })
@@ -318,7 +318,7 @@ async function count(
   })
   return {
     ...empty,
-    ...standingOf({ all, agreeing, terms, leftOut }, registrars),
+    ...evidenceStatus({ all, agreeing, terms, leftOut }, registrars),
     lists,
     isExchange: terms.exchanges.length > 0,
     closesAt: calendarTime(Math.max(0, terms.closesAt)),
@@ -334,19 +334,19 @@ async function count(
   }
 }
 
-function faultText({ desk = '', detail, people }: MergeFault): string {
+function faultText({ desk = '', detail, people }: MergeWarning): string {
   const names = people.slice(0, NAMES_MAX)
   if (people.length > NAMES_MAX)
     names.push(`and ${people.length - NAMES_MAX} more (psephos enrolment roll names all)`)
   return [desk, detail, names.join(', ')].filter((part) => part !== '').join(': ')
 }
 
-function faultValues({ code, desk = '', people }: MergeFault): FaultValues {
+function faultValues({ code, desk = '', people }: MergeWarning): WarningValues {
   const more = Math.max(0, people.length - TRANSLATED_NAMES_MAX)
   return { code, registrar: desk, people: people.slice(0, TRANSLATED_NAMES_MAX), more }
 }
 
-async function keepCount(folder: ElectionFolder, counted: Counted): Promise<Counted> {
+async function keepCount(folder: ElectionFolder, counted: CountedEvidence): Promise<CountedEvidence> {
   const directory = folderOf(folder)
   await fileOf(folder).change(() => counted)
   for (const name of await readdir(directory))
@@ -356,7 +356,7 @@ async function keepCount(folder: ElectionFolder, counted: Counted): Promise<Coun
 }
 
 /** Returns the inputs for counting the evidence now. */
-export function expectedOf({ slowest, situation }: DeskElection, voters: StoredList): Expected {
+export function expectedOf({ slowest, situation }: DeskElection, voters: StoredList): EvidenceInputs {
   const registrars = registrarsOf(slowest!.record).map(toHex)
   const registrarName = (key: string): string => situation.nameOf(fromHex(key)!)
   const isPublished = enrolledIn(situation).some(({ roll, rolls }) => roll !== undefined || rolls.length > 0)

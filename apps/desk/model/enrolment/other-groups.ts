@@ -8,14 +8,14 @@ import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
-import { type Registered, readRegister } from '../../../office/register/codes/register.ts'
-import { keptPath } from '../../store/election.ts'
-import { type Counted, type MadeRoll, matchingRolls, registerPath } from '../../store/enrolment.ts'
+import { type RegisterEntry, readRegister } from '../../../office/register/codes/register.ts'
+import { storedRegisterPath } from '../../store/election.ts'
+import { type CountedEvidence, type MadeRoll, matchingRolls, registerPath } from '../../store/enrolment.ts'
 import type { DeskElection } from '../situation.ts'
 import { hasOwnKey } from '../tasks/task.ts'
 
 /** The result of comparing a roll with the rolls of other groups. */
-export interface Overlap {
+export interface RollOverlap {
   /** The names of people who are also on another group's roll. */
   readonly twice: readonly string[]
   /** Whether this desk lacks the register of another group's roll. */
@@ -45,12 +45,12 @@ export function otherGroups({ situation }: DeskElection, roll: MadeRoll): readon
  */
 export async function overlapOf(
   election: DeskElection,
-  counted: Counted,
+  counted: CountedEvidence,
   roll: MadeRoll,
   others: readonly ElectionRecord[],
-): Promise<Overlap> {
+): Promise<RollOverlap> {
   const { folder, situation } = election
-  const countedOn = async (uuid: string): Promise<readonly Registered[]> => {
+  const countedOn = async (uuid: string): Promise<readonly RegisterEntry[]> => {
     const made = counted.rolls.find((one) => one.election === uuid)
     return made === undefined ? [] : readRegister(uuid, registerPath(folder, counted, made))
   }
@@ -59,7 +59,7 @@ export async function overlapOf(
   for (const { draft, roll: accepted, rolls } of others.filter((one) => !isVoid(one))) {
     const signed = accepted ? [accepted] : rolls.filter((one) => hasOwnKey(situation, one.signers))
     for (const { hash } of signed) {
-      const path = keptPath(folder, hash)
+      const path = storedRegisterPath(folder, hash)
       if (await exists(path)) {
         // Skip the entries that are still in the other group according to the latest count of the evidence. A
         // count puts each person in only one group. So if such an entry matches a name on `roll`, it belongs
@@ -84,8 +84,8 @@ export async function overlapOf(
  * Compares each roll that is not accepted yet with the other groups' rolls, using the cached state of the
  * network.
  */
-export async function overlapOfAll(election: DeskElection, counted: Counted): Promise<Overlap> {
-  const all: Overlap[] = []
+export async function overlapOfAll(election: DeskElection, counted: CountedEvidence): Promise<RollOverlap> {
+  const all: RollOverlap[] = []
   for (const roll of counted.rolls)
     all.push(await overlapOf(election, counted, roll, otherGroups(election, roll)))
   return {
@@ -94,10 +94,10 @@ export async function overlapOfAll(election: DeskElection, counted: Counted): Pr
   }
 }
 
-function personText({ name, id = '', email = '' }: Registered): string {
+function personText({ name, id = '', email = '' }: RegisterEntry): string {
   return JSON.stringify([name, id, email])
 }
 
-function entryText(one: Registered): string {
+function entryText(one: RegisterEntry): string {
   return personText(one) + toHex(one.credentialOf())
 }

@@ -15,9 +15,9 @@ import { readInput } from '../../../office/files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
 import { codesIn } from '../../../office/register/codes/forget.ts'
 import { readRoll } from '../../../office/register/codes/roll.ts'
-import { type ElectionFolder, keptPath } from '../../store/election.ts'
+import { type ElectionFolder, storedRegisterPath } from '../../store/election.ts'
 import {
-  type Counted,
+  type CountedEvidence,
   countedIn,
   folderOf,
   type MadeRoll,
@@ -40,24 +40,24 @@ interface Accepted {
  * Stores the register of each roll in `counted` that the network has accepted. If this registrar has signed a
  * roll and its register is already stored, that register is left unchanged.
  */
-export async function keepRegisters(
+export async function storeEnrolmentRegisters(
   folder: ElectionFolder,
-  counted: Counted,
+  counted: CountedEvidence,
   { accepted, signed }: Accepted,
 ): Promise<void> {
   for (const roll of await matchingRolls(folder, counted, accepted)) {
-    const isFixed = signed.includes(roll.election) && (await isKept(folder, counted, roll))
-    if (!isFixed) await keepRegister(folder, counted, roll)
+    const isFixed = signed.includes(roll.election) && (await isRegisterStored(folder, counted, roll))
+    if (!isFixed) await storeEnrolmentRegister(folder, counted, roll)
   }
 }
 
 /** Stores the register of a roll, and replaces any register that was stored before. */
-export async function keepRegister(folder: ElectionFolder, counted: Counted, roll: MadeRoll): Promise<void> {
+export async function storeEnrolmentRegister(folder: ElectionFolder, counted: CountedEvidence, roll: MadeRoll): Promise<void> {
   if (counted.isExchange) {
     const { hash } = await readRoll(rollPath(folder, counted, roll))
     const register = await readInput(registerPath(folder, counted, roll), CREDENTIALS_BYTES_MAX)
     // It needs no encryption, and so no key, because it follows from the plain evidence.
-    return replaceFile(keptPath(folder, hash), register, 0o600)
+    return replaceFile(storedRegisterPath(folder, hash), register, 0o600)
   }
   // If the election has no exchange, copy the roll and its register into the `credentials` folder. Never
   // overwrite voting codes in that folder.
@@ -70,9 +70,9 @@ export async function keepRegister(folder: ElectionFolder, counted: Counted, rol
 }
 
 /** Whether this desk has stored a register of the roll. */
-export async function isKept(folder: ElectionFolder, counted: Counted, roll: MadeRoll): Promise<boolean> {
+export async function isRegisterStored(folder: ElectionFolder, counted: CountedEvidence, roll: MadeRoll): Promise<boolean> {
   const { hash } = await readRoll(rollPath(folder, counted, roll))
-  if (counted.isExchange) return exists(keptPath(folder, hash))
+  if (counted.isExchange) return exists(storedRegisterPath(folder, hash))
   const kept = await folder.roll()
   return kept !== undefined && equalBytes((await readRoll(kept)).hash, hash)
 }
@@ -91,7 +91,7 @@ export async function acceptedRegisters({
   const registers = new Map<string, string>()
   for (const [election, hash] of accepted) {
     const roll = matching.find((one) => one.election === election)
-    const paths = [keptPath(folder, fromHex(hash)!)]
+    const paths = [storedRegisterPath(folder, fromHex(hash)!)]
     if (roll !== undefined) paths.push(registerPath(folder, counted!, roll))
     for (const path of paths)
       if (!registers.has(election) && (await exists(path))) registers.set(election, path)

@@ -7,11 +7,11 @@ import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { warn } from '../../../office/message.ts'
 import type { ApprovedSession } from '../../../office/plan.ts'
-import { standingOf } from '../../../office/plans/rolls/roll-transactions.ts'
+import { rollStatusOf } from '../../../office/plans/rolls/roll-transactions.ts'
 import { readRoll } from '../../../office/register/codes/roll.ts'
-import type { Listed } from '../../../office/register/rolls/exchange/lost.ts'
+import type { ListedPeople } from '../../../office/register/rolls/exchange/lost.ts'
 import { writeExchangedRoll } from '../../../office/register/rolls/exchange/roll.ts'
-import { type Counted, type MadeRoll, rollPath } from '../../store/enrolment.ts'
+import { type CountedEvidence, type MadeRoll, rollPath } from '../../store/enrolment.ts'
 import { fileIn } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../situation.ts'
@@ -19,7 +19,7 @@ import { heldExchanges } from '../tasks/enrolment.ts'
 import { votersOf } from '../voters/list.ts'
 import { signOwnRolls } from '../voters/rolls.ts'
 import { otherGroups, overlapOf } from './other-groups.ts'
-import { isKept, keepRegister } from './registers.ts'
+import { isRegisterStored, storeEnrolmentRegister } from './registers.ts'
 
 /** The clerk's answers in the form. */
 interface Answers {
@@ -40,7 +40,7 @@ interface Answers {
 export async function signAll(
   desk: Desk,
   election: DeskElection,
-  counted: Counted,
+  counted: CountedEvidence,
   { isComplete, allowsTwice }: Answers,
   session: ApprovedSession,
 ): Promise<void> {
@@ -54,7 +54,7 @@ export async function signAll(
     const others = await Promise.all(otherGroups(election, roll).map(readAgain))
     const { twice, isUnknown } = await overlapOf(election, counted, roll, others)
     if ((twice.length > 0 && !allowsTwice) || (isUnknown && !isComplete)) return false
-    if (!(await isKept(election.folder, counted, roll))) await keepRegister(election.folder, counted, roll)
+    if (!(await isRegisterStored(election.folder, counted, roll))) await storeEnrolmentRegister(election.folder, counted, roll)
     await signIfOpen(desk, session, roll.election, rollPath(election.folder, counted, roll))
     return true
   }
@@ -116,10 +116,10 @@ async function signIfOpen(
   session: ApprovedSession,
   uuid: string,
   file: string,
-  listed?: Listed,
+  listed?: ListedPeople,
 ): Promise<void> {
   const { record } = await session.client.election(uuid)
-  const publishes = standingOf(record, await readRoll(file)) === undefined
+  const publishes = rollStatusOf(record, await readRoll(file)) === undefined
   if (record.roll !== undefined && publishes)
     warn(session.reporter, (t) => t.otherListAccepted({ election: uuid }))
   if (record.roll !== undefined || isVoid(record)) return

@@ -4,24 +4,24 @@
  * file from every registrar, the clerk must confirm that no file is missing.
  */
 
-import type { Terms } from '../../../enrolment/entries/terms.ts'
+import type { EnrolmentTerms } from '../../../enrolment/entries/terms.ts'
 import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
 import type { EnrolmentStatus } from '../../store/enrolment.ts'
 
 /** The evidence file of a registrar's enrolment server. */
-export interface Brought {
+export interface ImportedEvidence {
   /** The registrar's public key in hexadecimal. */
   readonly registrar: string
   /** An upper bound on the time at which the file was exported, in milliseconds since 1970. */
   readonly at: number
-  readonly head: { readonly terms: Pick<Terms, 'closesAt'> }
+  readonly head: { readonly terms: Pick<EnrolmentTerms, 'closesAt'> }
 }
 
 interface Files {
-  readonly all: readonly Brought[]
+  readonly all: readonly ImportedEvidence[]
   /** The files that have the same enrolment settings (`terms`) as the majority. */
-  readonly agreeing: readonly Brought[]
-  readonly terms: Terms
+  readonly agreeing: readonly ImportedEvidence[]
+  readonly terms: EnrolmentTerms
   /** The keys of the registrars whose enrolment servers are ignored. Their files are not in `all`. */
   readonly leftOut: readonly string[]
 }
@@ -31,7 +31,7 @@ interface Files {
  * - `at`: more than half of the enrolment servers exported their files at or after this time.
  * - `awaited`: the registrars whose files are still needed.
  */
-export function standingOf(
+export function evidenceStatus(
   { all, agreeing, terms, leftOut }: Files,
   registrars: readonly string[],
 ): { readonly standing: EnrolmentStatus; readonly at: number; readonly awaited: readonly string[] } {
@@ -47,7 +47,7 @@ export function standingOf(
   // If one file gives a later closing time than most files do, enrolment might have been extended. But a
   // cheating enrolment server can also claim a later closing time, so the clerk decides.
   const lastEnd = Math.max(...all.map(({ head }) => head.terms.closesAt))
-  const mayBeOutdated = ({ head }: Brought): boolean =>
+  const mayBeOutdated = ({ head }: ImportedEvidence): boolean =>
     lastEnd > terms.closesAt && head.terms.closesAt < lastEnd
   const settled = all.filter((one) => (one.at >= end || !isOver) && !mayBeOutdated(one))
   const awaited = registrars.filter(

@@ -2,7 +2,7 @@
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { isVoid } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../office/error.ts'
-import { type BallotBox, loadVoterRegister } from '../../../office/register/codes/voter-register.ts'
+import { type RegisterElection, loadVoterRegister } from '../../../office/register/codes/voter-register.ts'
 import type { PapersRegisters, RegisteredPaper } from '../../../office/register/rolls/series/people.ts'
 import {
   type Participant,
@@ -12,7 +12,7 @@ import {
 import type { Reporter } from '../../../office/reporter.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { knownRegisters } from '../spares.ts'
-import { keptRegister } from '../voters/kept-register.ts'
+import { storedRegister } from '../voters/kept-register.ts'
 import { registerOf } from './people.ts'
 
 /** Returns the registers that this desk has made or kept. Throws if one is missing. */
@@ -23,7 +23,7 @@ export async function papersRegisters(election: DeskElection): Promise<PapersReg
       `this desk has no register of "${name}"; use a desk that has signed its roll`,
     )
   }
-  const all = (await registerOf(election)) ?? (await keptRegister(election)) ?? missing(election.name)
+  const all = (await registerOf(election)) ?? (await storedRegister(election)) ?? missing(election.name)
   const { papers, cancelled = [] } = await knownRegisters(election, all)
   const paired = (read: CertifiedElection): RegisteredPaper => {
     const known = [...papers, ...cancelled].find((one) => one.read.record === read.record)
@@ -34,7 +34,7 @@ export async function papersRegisters(election: DeskElection): Promise<PapersReg
 }
 
 /** Returns a box for each ballot paper, or the only box of an ordinary election. */
-export async function boxesOf(election: DeskElection): Promise<readonly BallotBox[]> {
+export async function boxesOf(election: DeskElection): Promise<readonly RegisterElection[]> {
   if (election.papers === undefined) return election.members.map((read) => ({ read }))
   return (await loadVoterRegister(await papersRegisters(election))).boxes()
 }
@@ -46,6 +46,6 @@ export async function participationIn(
   reporter: Reporter,
 ): Promise<readonly Participant[]> {
   if (election.papers) return participationOnPapers(client, await papersRegisters(election), reporter)
-  const register = (await registerOf(election)) ?? (await keptRegister(election)) ?? ''
+  const register = (await registerOf(election)) ?? (await storedRegister(election)) ?? ''
   return readParticipation(client, election.uuid, register, reporter)
 }

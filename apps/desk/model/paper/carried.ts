@@ -1,7 +1,7 @@
 /** Compares a corrected copy with its original and with the other ballot papers, person by person. */
 import { type ElectionRecord, isCopy } from '../../../../core/ledger/index.ts'
 import { isFailure } from '../../../office/error.ts'
-import { type Comparison, checkCarried, uncarriedAmong } from '../../../office/plans/ending/carried-notes.ts'
+import { type CarryComparison, checkCarried, uncarriedAmong } from '../../../office/plans/ending/carried-notes.ts'
 import { paperVotersOf } from '../../../office/plans/voters/carried-strikes.ts'
 import {
   type MissedRevocation,
@@ -23,7 +23,7 @@ async function compareWithOriginal(
   { network }: Desk,
   home: DeskElection,
   copy: ElectionRecord,
-): Promise<Comparison<KnownVoter> | undefined> {
+): Promise<CarryComparison<KnownVoter> | undefined> {
   const [original] = await originalsOf(network!, copy)
   if (original === undefined) return undefined
   const [register, oldRegister] = [await registerFor(home, copy), await registerFor(home, original)]

@@ -10,7 +10,7 @@
 
 import { toHex } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Person } from '../../../office/reading/voters/directory.ts'
+import type { ListedPerson } from '../../../office/reading/voters/directory.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import { readPaperCode } from '../../../office/register/turnout/paper-codes.ts'
 import type { KnownVoter } from '../../store/paper.ts'
@@ -52,8 +52,8 @@ export function checkLines(
   texts: Texts,
   uuid: string,
   lines: readonly KnownVoter[],
-  people: readonly (KnownVoter & Person)[] = [],
-  absent: readonly Person[] = [],
+  people: readonly (KnownVoter & ListedPerson)[] = [],
+  absent: readonly ListedPerson[] = [],
 ): { readonly voters: readonly KnownVoter[]; readonly contradicting: readonly string[] } {
   const own = new Map(people.map((person) => [person.credential, person]))
   const names = new Set(people.map(({ name }) => nameKey(name)))
@@ -89,7 +89,7 @@ export function checkLines(
  * Returns up to two strings that identify a person. One combines the name with the voter number, and the
  * other combines the name with the e-mail address.
  */
-function marksOf({ name, id = '', email = '' }: Person): readonly string[] {
+function marksOf({ name, id = '', email = '' }: ListedPerson): readonly string[] {
   return [id, email].filter((cell) => cell !== '').map((cell) => `${nameKey(name)}\n${nameKey(cell)}`)
 }
 
@@ -97,7 +97,7 @@ function marksOf({ name, id = '', email = '' }: Person): readonly string[] {
  * Whether an imported line refers to someone other than `holder` (the credential's owner) who has the same
  * name. The voter number or e-mail address in the line tells the two apart.
  */
-function meansNamesake({ name, about }: KnownVoter, holder: Person, marks: ReadonlySet<string>): boolean {
+function meansNamesake({ name, about }: KnownVoter, holder: ListedPerson, marks: ReadonlySet<string>): boolean {
   const told = about.split(', ').flatMap((id) => marksOf({ name, id }))
   return told.some((mark) => marks.has(mark)) && !marksOf(holder).some((mark) => told.includes(mark))
 }

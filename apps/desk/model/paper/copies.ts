@@ -12,12 +12,12 @@ import {
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
-import { type Members, originalsOf, recordsOf } from '../members.ts'
+import { type VoteMembers, originalsOf, recordsOf } from '../members.ts'
 import { votersHomeOf } from '../spares.ts'
 import { ticked, waitingIn } from './ticks.ts'
 
 /** The paper voters from before a correction, on whom the clerk has not decided. */
-export interface Uncopied {
+export interface UncopiedVoters {
   readonly ticks: readonly KnownVoter[]
   readonly unclear: readonly string[]
   /** For each copy, the number of voters that any registrar has named in its original. */
@@ -39,7 +39,7 @@ export function copiesAmong(records: readonly ElectionRecord[]): readonly string
 }
 
 /** Records in new ticks that their ballots are for the current ballot papers. */
-export function votingNow(election: Members, voters: readonly KnownVoter[]): readonly KnownVoter[] {
+export function votingNow(election: VoteMembers, voters: readonly KnownVoter[]): readonly KnownVoter[] {
   const copies = Object.fromEntries(copiesAmong(recordsOf(election)).map((uuid) => [uuid, 'yes' as const]))
   return election.kind === 'papers' ? voters.map((voter) => ({ ...voter, copies })) : voters
 }
@@ -87,7 +87,7 @@ export async function uncopiedVoters(
   desk: Pick<Desk, 'folder' | 'network'>,
   id: string,
   records: readonly ElectionRecord[],
-): Promise<Uncopied> {
+): Promise<UncopiedVoters> {
   const read = (uuid: string): Promise<PaperFile> => paperFileOf(new ElectionFolder(desk.folder, uuid)).read()
   const own = await read(id)
   const copies = copiesAmong(records).filter((uuid) => !own.copies?.includes(uuid))

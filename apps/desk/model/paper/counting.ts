@@ -3,24 +3,24 @@
 import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import { planTotals } from '../../../office/plans/paper/paper-count.ts'
 import { type CountingSheet, sheetOf } from '../../../office/reading/ballots/paper-figures.ts'
-import { fateOf, lastTotals } from '../../../office/reading/chain/paper-standing.ts'
+import { totalsOutcome, lastTotals } from '../../../office/reading/chain/paper-standing.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { DeskFolder } from '../../store/folder.ts'
 import { type JsonFile, versionOf } from '../../store/json-file.ts'
-import { type Typed, typedFile } from '../../store/totals.ts'
+import { type TypedTotals, typedFile } from '../../store/totals.ts'
 import { singleMember } from '../members.ts'
 import { totalsTask } from '../tasks/after.ts'
-import { isRegistrar, type Situation } from '../tasks/task.ts'
-import { areBlank, hasEntries, personOf, progressOf, type Step, stepOf } from './typed.ts'
+import { isRegistrar, type ElectionSnapshot } from '../tasks/task.ts'
+import { areBlank, hasEntries, personOf, progressOf, type TotalsStep, stepOf } from './typed.ts'
 
 /** This registrar's progress in typing and signing the totals of one ballot paper. */
-export interface Counting {
+export interface TotalsProgress {
   readonly record: ElectionRecord
   readonly sheet: CountingSheet
   readonly registrar: Uint8Array
-  readonly file: JsonFile<Typed>
-  readonly typed: Typed
-  readonly step: Step
+  readonly file: JsonFile<TypedTotals>
+  readonly typed: TypedTotals
+  readonly step: TotalsStep
   /** Whether one entry is enough at this desk, because another registrar must sign the same numbers. */
   readonly isOnce: boolean
   /** Begins the names of this paper's form fields. Empty if the vote has only one paper. */
@@ -28,9 +28,9 @@ export interface Counting {
 }
 
 /** Returns the papers whose totals this desk can state now. */
-export async function countingsOf(desk: DeskFolder, situation: Situation): Promise<readonly Counting[]> {
+export async function countingsOf(desk: DeskFolder, situation: ElectionSnapshot): Promise<readonly TotalsProgress[]> {
   const { members, registrar, now } = situation
-  const all = members.map(async (member, i): Promise<Counting[]> => {
+  const all = members.map(async (member, i): Promise<TotalsProgress[]> => {
     const { record } = member
     const own = { ...situation, ...singleMember(member) }
     const { state = 'blocked' } = totalsTask(own) ?? {}
@@ -39,7 +39,7 @@ export async function countingsOf(desk: DeskFolder, situation: Situation): Promi
     const typed = await file.read()
     const sheet = sheetOf(record)
     const stated = lastTotals(record, registrar, now)
-    const fate = stated && fateOf(record, stated)
+    const fate = stated && totalsOutcome(record, stated)
     let step = stepOf(sheet, typed, stated?.totals, fate === 'overruled' ? stated?.number : undefined)
     // Registrars who sign at the same moment can make two requests with equal totals. One must join the other.
     if (
@@ -58,8 +58,8 @@ export async function countingsOf(desk: DeskFolder, situation: Situation): Promi
 }
 
 /** Returns the papers that the form asks for now. Papers that were left empty wait until the others are signed. */
-export function papersToType(all: readonly Counting[]): readonly Counting[] {
-  const at = (wanted: Step): readonly Counting[] => all.filter(({ step }) => step === wanted)
+export function papersToType(all: readonly TotalsProgress[]): readonly TotalsProgress[] {
+  const at = (wanted: TotalsStep): readonly TotalsProgress[] => all.filter(({ step }) => step === wanted)
   if (at('second').length > 0) return at('second')
   const isBegun = at('first').some(
     ({ typed }) => typed.isAgain || hasEntries(typed) || !areBlank(typed.drafts?.first),
@@ -68,7 +68,7 @@ export function papersToType(all: readonly Counting[]): readonly Counting[] {
 }
 
 /** Returns the hashes by which a form notices another window's steps (`seen`) and its typing (`version`). */
-export function formVersions(papers: readonly Counting[]): {
+export function formVersions(papers: readonly TotalsProgress[]): {
   readonly seen: string
   readonly version: string
 } {

@@ -18,7 +18,7 @@ function sentIn({ takenBack = [] }: DeskElection, file: PaperFile): readonly Kno
 }
 
 /** Returns the voters who are ticked off here, and whose strike this desk cannot be sure of. */
-export function doubtfulIn(election: DeskElection, file: PaperFile): readonly KnownVoter[] {
+export function unconfirmedIn(election: DeskElection, file: PaperFile): readonly KnownVoter[] {
   const records = recordsOf(election)
   // From protocol version 5 on, a strike can lapse, and the strikes of other registrars hide that in the counters.
   const isSure =
@@ -32,7 +32,7 @@ export async function lateIn(
   election: DeskElection,
   file: PaperFile,
 ): Promise<readonly KnownVoter[]> {
-  return notStruck(desk, election, doubtfulIn(election, file))
+  return notStruck(desk, election, unconfirmedIn(election, file))
 }
 
 /** Returns the voters whose strike this registrar has signed, if it still waits or has lapsed. */
@@ -85,7 +85,7 @@ export function isAmong(
 }
 
 /** Finds the voters who have voted both on paper and electronically, and saves them in `paper.json`. */
-export async function lookForTwice(desk: Desk, election: DeskElection, reporter: Reporter): Promise<void> {
+export async function findDoubleVoters(desk: Desk, election: DeskElection, reporter: Reporter): Promise<void> {
   const paper = paperFileOf(election.folder)
   const { client } = await desk.network!.connection()
   const late = await lateIn(desk, election, await paper.read())

@@ -4,14 +4,14 @@
  */
 
 import { present, toHex } from '../../../../core/base/index.ts'
-import { lastRead } from '../../../office/last-read.ts'
+import { createReadCache } from '../../../office/last-read.ts'
 import { personKey } from '../../../office/reading/voters/directory.ts'
-import type { Voter } from '../../../office/reading/voters/voter-list.ts'
+import type { ListedVoter } from '../../../office/reading/voters/voter-list.ts'
 import { registersIn } from '../../../office/register/codes/forget.ts'
 import { readRegister } from '../../../office/register/codes/register.ts'
 import { enrolledBeside, missingBeside } from '../../../office/register/turnout/missing.ts'
 import {
-  type Electorate,
+  type PaperElectorate,
   electorateOf,
   electorateWithMissing,
 } from '../../../office/register/turnout/paper-list.ts'
@@ -19,7 +19,7 @@ import { countedIn, registerPath } from '../../store/enrolment.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { acceptedRegisters } from '../enrolment/registers.ts'
 import { changedRegisterOf } from '../spares.ts'
-import { keptRegister } from '../voters/kept-register.ts'
+import { storedRegister } from '../voters/kept-register.ts'
 import { acceptedList } from '../voters/list.ts'
 import { aboutOf, addressIndexes, type RegisteredVoter } from './search.ts'
 
@@ -27,12 +27,12 @@ import { aboutOf, addressIndexes, type RegisteredVoter } from './search.ts'
  * The voters that this desk knows. `people` are in one of the desk's registers. `absent` are on the list of
  * voters, but in no register.
  */
-export interface DeskElectorate extends Electorate<RegisteredVoter> {
-  readonly absent: readonly (Electorate<RegisteredVoter>['absent'][number] & Pick<RegisteredVoter, 'about'>)[]
+export interface DeskElectorate extends PaperElectorate<RegisteredVoter> {
+  readonly absent: readonly (PaperElectorate<RegisteredVoter>['absent'][number] & Pick<RegisteredVoter, 'about'>)[]
 }
 
 /** Caches the voters of the election that was read last. A register never changes, but it can be deleted. */
-const last = lastRead<DeskElectorate>()
+const last = createReadCache<DeskElectorate>()
 
 /**
  * Returns the path of the register. Returns undefined if the register is at another desk or has been deleted,
@@ -49,7 +49,7 @@ export async function registerOf({
 
 /** Reads the register's voters, in the order of the list of voters. Undefined if this desk has no register. */
 export async function peopleOf(election: DeskElection): Promise<DeskElectorate | undefined> {
-  const register = (await registerOf(election)) ?? (await keptRegister(election))
+  const register = (await registerOf(election)) ?? (await storedRegister(election))
   return peopleIn(election, new Map(register === undefined ? [] : [[election.uuid, register]]))
 }
 
@@ -63,7 +63,7 @@ export async function peopleOf(election: DeskElection): Promise<DeskElectorate |
  * the roll that the network has accepted for that exchange.
  */
 export async function paperElectorateOf(election: DeskElection): Promise<DeskElectorate | undefined> {
-  const own = (await registerOf(election)) ?? (await keptRegister(election))
+  const own = (await registerOf(election)) ?? (await storedRegister(election))
   if (own !== undefined) return peopleIn(election, new Map([[election.uuid, own]]))
   const hasExchanges = (election.situation.exchanges ?? []).length > 0
   return peopleIn(election, hasExchanges ? await acceptedRegisters(election) : new Map(), true)
@@ -116,7 +116,7 @@ async function peopleIn(
 async function othersOf(
   { folder }: DeskElection,
   registers: ReadonlyMap<string, string>,
-): Promise<readonly Voter[]> {
+): Promise<readonly ListedVoter[]> {
   const counted = await countedIn(folder)
   const rolls = counted?.rolls.filter(({ election }) => registers.has(election)) ?? []
   const paths = [...registers.values(), ...rolls.map((roll) => registerPath(folder, counted!, roll))]

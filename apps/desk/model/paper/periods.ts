@@ -12,10 +12,10 @@ import { copiesAmong, refusedIn } from './copies.ts'
 import { ticked } from './ticks.ts'
 
 /** For each corrected copy, the time from which paper ballots count for it; 0 if all of them count. */
-export type Starts = Readonly<Record<string, number>>
+export type CopyStartTimes = Readonly<Record<string, number>>
 
 /** Finds for each copy the last correction that ruled out paper ballots. Its time is that of its draft. */
-export async function startsIn(desk: Desk, election: DeskElection, own: PaperFile): Promise<Starts> {
+export async function startsIn(desk: Desk, election: DeskElection, own: PaperFile): Promise<CopyStartTimes> {
   const starts: Record<string, number> = {}
   for (const record of recordsOf(election)) {
     const lineage = [record, ...(await originalsOf(desk.network!, record))]
@@ -37,13 +37,13 @@ export async function startsIn(desk: Desk, election: DeskElection, own: PaperFil
  * Returns the starts of the periods from which a list can be, ascending. An earlier period is possible only with
  * several ballot papers, because its ballots still count for the other papers.
  */
-export function periodsOf({ papers }: DeskElection, starts: Starts): readonly number[] {
+export function periodsOf({ papers }: DeskElection, starts: CopyStartTimes): readonly number[] {
   const all = [...new Set([0, ...Object.values(starts)])].sort((one, other) => one - other)
   return papers ? all : all.slice(-1)
 }
 
 /** Whether a name is still unclear on a list from another period than that which begins at `since`. */
-export function isOpenElsewhere(file: PaperFile, name: string, starts: Starts, since: number): boolean {
+export function isOpenElsewhere(file: PaperFile, name: string, starts: CopyStartTimes, since: number): boolean {
   const differs = ([uuid, start]: readonly [string, number]): boolean =>
     start <= since !== (file.unclearOn?.[uuid] ?? []).includes(name)
   return file.unclear.includes(name) && Object.entries(starts).some(differs)
@@ -54,7 +54,7 @@ export function withList(
   { papers }: DeskElection,
   file: PaperFile,
   { voters, names }: { readonly voters: readonly KnownVoter[]; readonly names: readonly string[] },
-  starts: Starts,
+  starts: CopyStartTimes,
   since: number,
 ): PaperFile {
   const unclear = [...new Set([...file.unclear, ...names])]

@@ -2,12 +2,12 @@
 import { headingsOf } from '../../../office/reading/voters/addresses/address.ts'
 import { ADDRESS_PARTS, STREET_PARTS } from '../../../office/reading/voters/addresses/address-roles.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
-import type { Voter, VoterList } from '../../../office/reading/voters/voter-list.ts'
-import type { Enrolled } from '../../../office/register/turnout/paper-list.ts'
+import type { ListedVoter, VoterList } from '../../../office/reading/voters/voter-list.ts'
+import type { RegisteredPerson } from '../../../office/register/turnout/paper-list.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 
 /** A voter in the register of this desk. */
-export interface RegisteredVoter extends KnownVoter, Enrolled {
+export interface RegisteredVoter extends KnownVoter, RegisteredPerson {
   /** Set if registrars have revoked the code of the register. */
   readonly revoked?: 'replaced' | 'removed'
 }
@@ -18,7 +18,7 @@ export interface RegisteredVoter extends KnownVoter, Enrolled {
  */
 const CELLS_SHOWN = 3
 
-type Details = Pick<Voter, 'id' | 'email' | 'others'>
+type Details = Pick<ListedVoter, 'id' | 'email' | 'others'>
 
 /** Returns the indexes, among a voter's other cells, of the home address, or else of the mailing address. */
 export function addressIndexes({ address, otherColumns }: VoterList): readonly number[] {
@@ -38,7 +38,7 @@ export function aboutOf({ id = '', email = '', others = [] }: Details, address: 
 }
 
 /** Returns the details that earlier desks stored with a tick. */
-export function earlierAboutOf({ id = '', email = '', listed }: Partial<Enrolled>): string {
+export function earlierAboutOf({ id = '', email = '', listed }: Partial<RegisteredPerson>): string {
   return firstCells([id, ...(listed?.others ?? []), email])
 }
 

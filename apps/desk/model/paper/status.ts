@@ -112,7 +112,7 @@ export async function paperStatus(
 }
 
 /** Whether this desk's registrar must still sign the strike of a known paper voter. */
-export function isOwnTurn(status: PaperStatus | undefined): boolean {
+export function needsOwnSignature(status: PaperStatus | undefined): boolean {
   return status?.step !== undefined && ['uncopied', 'unsent', 'lapsed', 'unclear'].includes(status.step)
 }
 

@@ -4,22 +4,22 @@ import { reconciliationOf } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isCopy, provisionsOf, takesStrikes } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../office/error.ts'
-import type { Session } from '../../../office/offices.ts'
-import { type Approved, type ApprovedSession, coveredBy } from '../../../office/plan.ts'
+import type { SigningSession } from '../../../office/offices.ts'
+import { type ApprovedPlan, type ApprovedSession, coveredBy } from '../../../office/plan.ts'
 import {
   isDraftOfCopy,
   planStrikeRetraction,
   planStrikes,
   requireAllStruck,
   type StrikePlan,
-  type Struck,
+  type StrikeOutcome,
   signStrikes,
 } from '../../../office/plans/voters/strike.ts'
 import { takesPaperCodes } from '../../../office/register/turnout/paper-codes.ts'
 import type { PaperVoter } from '../../../office/register/turnout/paper-voters.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
-import { type Members, originalsOf, recordsOf } from '../members.ts'
+import { type VoteMembers, originalsOf, recordsOf } from '../members.ts'
 import { type DeskElection, loadElection } from '../situation.ts'
 import { votersHomeOf } from '../spares.ts'
 import { boxesOf } from './boxes.ts'
@@ -41,18 +41,18 @@ export interface TicksPlan extends StrikePlan {
 }
 
 /** Returns the record that says how far voting on paper is. A copy's draft holds up no other ballot paper. */
-export function pollingRecord(election: Members): ElectionRecord | undefined {
+export function pollingRecord(election: VoteMembers): ElectionRecord | undefined {
   const record = election.slowest?.record
   return record && isDraftOfCopy(record) ? (recordsOf(election).find(takesStrikes) ?? record) : record
 }
 
 /** Whether the published election rules out paper ballots. */
-export function hasNoPaper({ slowest }: Members): boolean {
+export function hasNoPaper({ slowest }: VoteMembers): boolean {
   return slowest !== undefined && provisionsOf(slowest.record).paper === false
 }
 
 /** Whether the desk may take codes from voters' phones, from a scanner or from another registrar's file. */
-export function takesCodes(election: Members): boolean {
+export function takesCodes(election: VoteMembers): boolean {
   return recordsOf(election).every(takesPaperCodes)
 }
 
@@ -112,11 +112,11 @@ export async function planTickRetraction(
 export async function signTickRetraction(
   election: DeskElection,
   voter: KnownVoter,
-  plan: Approved<StrikePlan>,
-  session: Session,
+  plan: ApprovedPlan<StrikePlan>,
+  session: SigningSession,
 ): Promise<void> {
   const outcomes = await signStrikes(plan, session)
-  const isMade = ({ record, lists }: Struck, i: number): boolean =>
+  const isMade = ({ record, lists }: StrikeOutcome, i: number): boolean =>
     lists === 0 && struckIn(record) > struckIn(plan.records[i]!)
   if (outcomes.some(isMade)) throw new OfficeError('change-made', 'it is too late: the voter is struck off')
   await paperFileOf(election.folder).change((before) => unsigned(before, [voter]))
@@ -129,8 +129,8 @@ function struckIn(record: ElectionRecord): number {
 /** Signs the strikes. A voter who is on no roll stays ticked off. */
 export async function signTicks(
   election: DeskElection,
-  plan: Approved<TicksPlan>,
-  session: Session,
+  plan: ApprovedPlan<TicksPlan>,
+  session: SigningSession,
 ): Promise<void> {
   const struck = await signStrikes(plan, session)
   const leftOut = new Set(struck.flatMap((one) => one.leftOut).map(({ voter }) => toHex(voter.credential)))

@@ -13,30 +13,30 @@ import { isNumbers, type NumbersQuestion } from '../../../../core/election/index
 import { areSameTotals, type PaperTotals } from '../../../../core/ledger/index.ts'
 import {
   type CountingSheet,
-  type Row,
+  type TotalsRow,
   rowScale,
   rowsOf,
 } from '../../../office/reading/ballots/paper-figures.ts'
 import { plainSigns, wholeNumberIn } from '../../../office/reading/tables/numbers.ts'
 import { totalIn } from '../../../office/reading/voters/weights.ts'
 import { versionOf } from '../../store/json-file.ts'
-import type { Fields, Typed } from '../../store/totals.ts'
+import type { TotalsFields, TypedTotals } from '../../store/totals.ts'
 import { lineDifferences, pilesIn, storedLines } from './typed-lines.ts'
 
-export type Person = 'first' | 'second'
+export type Typist = 'first' | 'second'
 
 /** Returns a hash that changes with each step, but not while a person types. */
-export function progressOf(typed: Typed): string {
+export function progressOf(typed: TypedTotals): string {
   return versionOf({ ...typed, drafts: undefined })
 }
 
 /** Returns the person whose turn it is. */
-export function personOf({ first }: Typed): Person {
+export function personOf({ first }: TypedTotals): Typist {
   return first === undefined ? 'first' : 'second'
 }
 
 /** A ranked or graded question, and the name of the field for its lines. */
-export interface Ranked {
+export interface RankedField {
   readonly key: string
   readonly index: number
   readonly question: NumbersQuestion
@@ -45,37 +45,37 @@ export interface Ranked {
 const LINES = 'lines-'
 
 /** Returns the questions whose ballots belong to the totals. */
-export function rankedOf({ questions, hasDetails }: CountingSheet): readonly Ranked[] {
+export function rankedOf({ questions, hasDetails }: CountingSheet): readonly RankedField[] {
   return questions.flatMap((question, index) =>
     hasDetails && isNumbers(question) ? [{ key: `${LINES}${index + 1}`, index, question }] : [],
   )
 }
 
-type Settled = Pick<Typed, 'settled' | 'piles'>
+type Settled = Pick<TypedTotals, 'settled' | 'piles'>
 
 /** Returns the questions whose ballots people still have to type. */
-export function rankedLeft(sheet: CountingSheet, { piles }: Settled): readonly Ranked[] {
+export function rankedLeft(sheet: CountingSheet, { piles }: Settled): readonly RankedField[] {
   return rankedOf(sheet).filter(({ key }) => piles?.[key] === undefined)
 }
 
 /** Returns the rows that people still have to type. */
-export function rowsLeft(sheet: CountingSheet, { settled }: Settled): readonly Row[] {
+export function rowsLeft(sheet: CountingSheet, { settled }: Settled): readonly TotalsRow[] {
   return rowsOf(sheet).filter(({ key }) => settled[key] === undefined)
 }
 
 /** Whether files can still be brought. Both people's numbers must be checked against them. */
-export function takesFiles(sheet: CountingSheet, { first, compared }: Typed): boolean {
+export function takesFiles(sheet: CountingSheet, { first, compared }: TypedTotals): boolean {
   return rankedOf(sheet).length > 0 && first === undefined && compared === undefined
 }
 
 /** Stores the unfinished fields of the person whose turn it is. */
-export function withDraft(typed: Typed, fields: Fields): Typed {
+export function withDraft(typed: TypedTotals, fields: TotalsFields): TypedTotals {
   const person = personOf(typed)
   return { ...typed, drafts: { ...typed.drafts, [person]: { ...typed.drafts?.[person], ...fields } } }
 }
 
-function onlyLines({ drafts }: Typed): Record<Person, Fields> {
-  const linesAmong = (fields: Fields = {}): Fields =>
+function onlyLines({ drafts }: TypedTotals): Record<Typist, TotalsFields> {
+  const linesAmong = (fields: TotalsFields = {}): TotalsFields =>
     Object.fromEntries(Object.entries(fields).filter(([key]) => key.startsWith(LINES)))
   return { first: linesAmong(drafts?.first), second: linesAmong(drafts?.second) }
 }
@@ -84,19 +84,19 @@ function onlyLines({ drafts }: Typed): Record<Person, Fields> {
  * Starts over, but keeps the lines. After totals were signed, the second person types theirs again, so that a
  * correction is checked independently.
  */
-export function restarted(typed: Typed, after: number | undefined): Typed {
+export function restarted(typed: TypedTotals, after: number | undefined): TypedTotals {
   const lines = onlyLines(typed)
   const drafts = after === typed.after ? lines : { first: lines.first }
   return { version: 1, settled: {}, drafts, isAgain: true, after }
 }
 
 /** Opens totals that were typed once for a correction. All fields keep their texts. */
-export function reopened({ drafts }: Typed, after: number | undefined): Typed {
+export function reopened({ drafts }: TypedTotals, after: number | undefined): TypedTotals {
   return { version: 1, settled: {}, drafts, isAgain: true, after }
 }
 
 /** Settles what a single person has typed. */
-export function takeOnce(sheet: CountingSheet, typed: Typed, fields: Fields): Typed {
+export function takeOnce(sheet: CountingSheet, typed: TypedTotals, fields: TotalsFields): TypedTotals {
   const piles = { ...typed.piles }
   for (const { key, question } of rankedLeft(sheet, typed))
     piles[key] = storedLines(question, fields[key] ?? '')
@@ -107,24 +107,24 @@ export function takeOnce(sheet: CountingSheet, typed: Typed, fields: Fields): Ty
   }
 }
 
-export function areBlank(fields: Fields = {}): boolean {
+export function areBlank(fields: TotalsFields = {}): boolean {
   return Object.values(fields).every((text) => text.trim() === '')
 }
 
 /** Whether a person has finished a turn or brought a file since the last start. */
-export function hasEntries({ first, settled, piles, compared }: Typed): boolean {
+export function hasEntries({ first, settled, piles, compared }: TypedTotals): boolean {
   return first !== undefined || Object.keys({ ...settled, ...piles, ...compared }).length > 0
 }
 
 /** Returns the numbers of the open rows, from fields without mistakes. */
-export function numbersIn(sheet: CountingSheet, typed: Typed, fields: Fields): Typed['settled'] {
+export function numbersIn(sheet: CountingSheet, typed: TypedTotals, fields: TotalsFields): TypedTotals['settled'] {
   return Object.fromEntries(
     rowsLeft(sheet, typed).map((row) => [row.key, numberIn(fields[row.key]!, rowScale(sheet, row))!]),
   )
 }
 
 /** Ends a person's turn. After the second person, settles the numbers and ballots on which both agree. */
-export function takeFields(sheet: CountingSheet, typed: Typed, fields: Fields): Typed {
+export function takeFields(sheet: CountingSheet, typed: TypedTotals, fields: TotalsFields): TypedTotals {
   const { first } = typed
   const numbers = numbersIn(sheet, typed, fields)
   const drafts = onlyLines(withDraft(typed, fields))
@@ -144,7 +144,7 @@ export function totalsOf(sheet: CountingSheet, typed: Settled): PaperTotals | un
   if (rowsLeft(sheet, typed).length > 0 || rankedLeft(sheet, typed).length > 0) return undefined
   const { settled, piles = {} } = typed
   const rows = rowsOf(sheet)
-  const valuesOf = (kind: Row['kind']): readonly (readonly bigint[])[] =>
+  const valuesOf = (kind: TotalsRow['kind']): readonly (readonly bigint[])[] =>
     sheet.questions.map((_, i) =>
       rows.filter((row) => row.kind === kind && row.question === i).map(({ key }) => BigInt(settled[key]!)),
     )
@@ -158,7 +158,7 @@ export function totalsOf(sheet: CountingSheet, typed: Settled): PaperTotals | un
 }
 
 /** The next step on the page of totals. */
-export type Step = Person | 'sign' | 'stated'
+export type TotalsStep = Typist | 'sign' | 'stated'
 
 /**
  * Returns the next step. `stated` holds the totals that this registrar signed most recently.
@@ -168,10 +168,10 @@ export type Step = Person | 'sign' | 'stated'
  */
 export function stepOf(
   sheet: CountingSheet,
-  typed: Typed,
+  typed: TypedTotals,
   stated: PaperTotals | undefined,
   overruled?: number,
-): Step {
+): TotalsStep {
   const totals = totalsOf(sheet, typed)
   if (totals !== undefined) {
     if (stated === undefined || !areSameTotals(stated, totals)) return 'sign'

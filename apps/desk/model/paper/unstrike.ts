@@ -9,8 +9,8 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { LockedError } from '../../../office/encryption.ts'
 import { isFailure } from '../../../office/error.ts'
-import type { Session } from '../../../office/offices.ts'
-import type { Approved } from '../../../office/plan.ts'
+import type { SigningSession } from '../../../office/offices.ts'
+import type { ApprovedPlan } from '../../../office/plan.ts'
 import { type AnyPlan, requireInTime, signChange } from '../../../office/plans/changes/plan.ts'
 import type { AnyRequested } from '../../../office/reading/chain/standing.ts'
 import { credentialIn } from '../../../office/register/codes/voter-register.ts'
@@ -55,8 +55,8 @@ export async function votersOfRequest(
 export async function signUnstrike(
   { folder }: DeskElection,
   voters: readonly KnownVoter[],
-  plan: Approved<AnyPlan>,
-  session: Session,
+  plan: ApprovedPlan<AnyPlan>,
+  session: SigningSession,
 ): Promise<void> {
   requireInTime(plan, await signChange(plan, session))
   await paperFileOf(folder).change((before) => unsigned(unticked(before, voters.map(tickOf)), voters))

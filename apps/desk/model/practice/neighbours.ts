@@ -10,7 +10,7 @@ import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
 import { randomChoice } from '../../../office/random-choice.ts'
 import {
   credentialsIn,
-  type Holder,
+  type CredentialHolder,
   readCredentials,
 } from '../../../office/register/codes/credentials-file.ts'
 import { sendAndWait } from '../../../office/transact.ts'
@@ -20,7 +20,7 @@ import type { Desk } from '../desk.ts'
 import { NEIGHBOURS_MAX } from './limits.ts'
 
 /** Returns the voters with their codes; none if the codes are not made yet, or deleted. */
-export async function codeHolders({ credentials }: ElectionFolder): Promise<readonly Holder[]> {
+export async function codeHolders({ credentials }: ElectionFolder): Promise<readonly CredentialHolder[]> {
   const path = await credentialsIn(credentials)
   return (await exists(path)) ? readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials) : []
 }

@@ -5,13 +5,13 @@ import { PhotonImage } from '@cf-wasm/photon/node'
 type Ellipse = readonly [colour: number, x: number, y: number, radiusX: number, radiusY: number]
 
 /** The colours of a portrait, and how far its hair reaches down from the middle of the head. */
-export type Looks = Readonly<Record<'wall' | 'shirt' | 'skin' | 'hair' | 'hairLength', number>>
+export type PortraitStyle = Readonly<Record<'wall' | 'shirt' | 'skin' | 'hair' | 'hairLength', number>>
 
 /** The side of a picture in pixels. Publishing shrinks the picture, which smooths its edges. */
 const SIDE = 400
 const INK = 0x2b1d16
 
-export function drawPortrait({ wall, shirt, skin, hair, hairLength }: Looks): Uint8Array {
+export function drawPortrait({ wall, shirt, skin, hair, hairLength }: PortraitStyle): Uint8Array {
   return drawPng([
     [wall, 50, 50, 75, 75],
     [hair, 50, 13 + hairLength, 24, hairLength],

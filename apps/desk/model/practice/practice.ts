@@ -7,8 +7,8 @@ import { readdir, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { asResult } from '../../../../client/index.ts'
-import { Turns } from '../../../../core/base/index.ts'
-import { placeOver } from '../../../../node/file-system.ts'
+import { Mutex } from '../../../../core/base/index.ts'
+import { moveOver } from '../../../../node/file-system.ts'
 import { exists } from '../../../../node/home/home.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { OfficeError } from '../../../office/error.ts'
@@ -17,7 +17,7 @@ import { DeskFolder } from '../../store/folder.ts'
 import type { Desk } from '../desk.ts'
 import { Keyring } from '../keyring.ts'
 import { NetworkCache } from '../network-cache.ts'
-import { Work } from '../work.ts'
+import { BackgroundWork } from '../work.ts'
 import { BLOCK_LOOK_MS } from './limits.ts'
 
 /** The name of the subfolder, and the first segment of the pages' addresses. */
@@ -27,7 +27,7 @@ type PracticeDesk = Omit<Desk, 'now'> & { readonly network: NetworkCache }
 
 export class Practice {
   readonly #path: string
-  readonly #turns = new Turns()
+  readonly #turns = new Mutex()
   #running: { readonly desk: PracticeDesk; readonly node: { stop(): Promise<void> } } | undefined
   #problem: unknown
 
@@ -46,7 +46,7 @@ export class Practice {
 
   /** Founds the network unless it exists. After a problem, lets the node try again. */
   prepare(texts: Texts): Promise<void> {
-    return this.#turns.take(async () => {
+    return this.#turns.runExclusive(async () => {
       if (this.#problem !== undefined) await this.#stop()
       if (!(await this.exists())) await (await import('./network.ts')).foundPractice(this.#path, texts)
     })
@@ -54,7 +54,7 @@ export class Practice {
 
   /** Starts the node on first use. Returns undefined if there is no practice, or if it has a problem. */
   desk(): Promise<PracticeDesk | undefined> {
-    return this.#turns.take(async () => {
+    return this.#turns.runExclusive(async () => {
       if (this.#problem !== undefined) return undefined
       if (this.#running === undefined && (await this.exists())) await this.#start().catch(this.#fail)
       return this.#problem === undefined ? this.#running?.desk : undefined
@@ -63,12 +63,12 @@ export class Practice {
 
   /** Deletes the network with its keys and elections. */
   remove(): Promise<void> {
-    return this.#turns.take(async () => {
+    return this.#turns.runExclusive(async () => {
       await this.#stop()
       if (await this.exists()) {
         await this.#folder()
         // Rename the folder first, so that an interruption leaves no half of a practice.
-        await placeOver(this.#path, `${this.#path}.deleted-${Date.now()}`)
+        await moveOver(this.#path, `${this.#path}.deleted-${Date.now()}`)
       }
       await this.finishDeleting()
     })
@@ -83,7 +83,7 @@ export class Practice {
   }
 
   stop(): Promise<void> {
-    return this.#turns.take(() => this.#stop())
+    return this.#turns.runExclusive(() => this.#stop())
   }
 
   readonly #fail = (error: unknown): void => {
@@ -103,7 +103,7 @@ export class Practice {
     const node = await (await import('./network.ts')).startPracticeNode(folder)
     node.done.catch(this.#fail)
     const network = new NetworkCache(trust, { peers: [node.pagesUrl!] })
-    this.#running = { desk: { folder, network, work: new Work(), keyring: new Keyring(folder) }, node }
+    this.#running = { desk: { folder, network, work: new BackgroundWork(), keyring: new Keyring(folder) }, node }
     await awaitNewBlock(network)
   }
 

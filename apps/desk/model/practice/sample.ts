@@ -9,7 +9,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { OfficeError, orFail } from '../../../office/error.ts'
 import { replaceFile } from '../../../office/files.ts'
 import { machineTimeZone } from '../../../office/local-time.ts'
-import { openSession, type Session } from '../../../office/offices.ts'
+import { openSession, type SigningSession } from '../../../office/offices.ts'
 import { organiserField } from '../../../office/output/letters/organiser.ts'
 import { electionJson } from '../../../office/output/text/election-text.ts'
 import { approve, hashOfPlan } from '../../../office/plan.ts'
@@ -132,7 +132,7 @@ async function signAs(
   { folder, network, keyring }: Desk,
   office: DeskOffice,
   reporter: Reporter,
-  sign: (session: Session) => Promise<unknown>,
+  sign: (session: SigningSession) => Promise<unknown>,
 ): Promise<void> {
   assert(network?.trust.genesis.practice === true, 'only the practice signs without a preview')
   const key = { ...(await keyring.key(office))!, office, path: keyPath(folder, office) }

@@ -10,7 +10,7 @@ import { isUuid } from '../../../../core/election/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../../office/files.ts'
-import { type Parts, sealHandover } from '../../../office/handover.ts'
+import { type HandoverFiles, sealHandover } from '../../../office/handover.ts'
 import { HANDOVER_BYTES_MAX } from '../../../office/limits.ts'
 import type { SigningKey } from '../../../office/offices.ts'
 import { ADDED_FILE, mergeNotes } from '../../../office/register/codes/changes/added.ts'
@@ -21,7 +21,7 @@ import { isRollOf } from '../../../office/register/codes/roll-forms.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { groupOfFile } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'
-import { type Published, recordsOf, resolveElection, voteUuids } from '../members.ts'
+import { type PublishedElection, recordsOf, resolveElection, voteUuids } from '../members.ts'
 import { settleCodes } from '../voters/code-sets.ts'
 import { addedIn, editionsOf, madeRoll, needsCodes } from './editions.ts'
 import { networkParts } from './network-parts.ts'
@@ -39,7 +39,7 @@ const CODES: readonly string[] = [...CODE_FILES, RETURN_SECRET_FILE]
 const LAST: readonly string[] = ['journal.json', 'credentials/roll.json']
 
 /** Returns the backup, and notes that the codes are saved. */
-export async function makeBackup(desk: Desk, election: Published, key: SigningKey): Promise<Uint8Array> {
+export async function makeBackup(desk: Desk, election: PublishedElection, key: SigningKey): Promise<Uint8Array> {
   for (const { folder, acceptedRoll } of await editionsOf(desk, election))
     if (acceptedRoll) await settleCodes(new ElectionFolder(desk.folder, folder.uuid), acceptedRoll)
   const editions = await editionsOf(desk, election)
@@ -60,7 +60,7 @@ export async function makeBackup(desk: Desk, election: Published, key: SigningKe
   return file
 }
 
-async function noteSaved(edition: Published): Promise<void> {
+async function noteSaved(edition: PublishedElection): Promise<void> {
   const savedCodes = await codesVersion(edition)
   if (savedCodes) await edition.folder.journal.change((journal) => ({ ...journal, savedCodes }))
 }
@@ -85,7 +85,7 @@ function isBackedUp(name: string): boolean {
 }
 
 /** Adds a backup's files to the desk. Newer work stays, and codes come back only while they can vote. */
-export async function restoreBackup(desk: Desk, election: Published, parts: Parts): Promise<void> {
+export async function restoreBackup(desk: Desk, election: PublishedElection, parts: HandoverFiles): Promise<void> {
   const takesCodes = needsCodes(await editionsOf(desk, election))
   for (const id of new Set(
     Object.keys(parts)
@@ -139,7 +139,7 @@ function isMissingOrDamaged(path: string): Promise<boolean> {
 }
 
 /** Whether the files have the codes of a roll that this registrar has replaced since. */
-function isOutdated(edition: Published, files: ReadonlyMap<string, Uint8Array>): boolean {
+function isOutdated(edition: PublishedElection, files: ReadonlyMap<string, Uint8Array>): boolean {
   return recordsOf(edition).some(({ draft, roll, rolls }) => {
     const made = files.get(edition.papers ? `credentials/${draft.uuid}/roll.json` : 'credentials/roll.json')
     const hashes = (roll ? [roll] : rolls).map(({ hash }) => toHex(hash))

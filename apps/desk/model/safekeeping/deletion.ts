@@ -3,22 +3,22 @@
 import { isBeforeCount, isSeriesId } from '../../../../core/ledger/index.ts'
 import { holdsSpareLetters } from '../../../office/register/codes/codes-folder.ts'
 import { codesIn, deletePrivate } from '../../../office/register/codes/forget.ts'
-import { placesLeft } from '../../store/afterwards.ts'
+import { fileGroupsLeft } from '../../store/afterwards.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
-import type { PlaceId } from '../../store/files.ts'
+import type { FileGroupId } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'
-import { type Published, recordsOf, resolveElection } from '../members.ts'
+import { type PublishedElection, recordsOf, resolveElection } from '../members.ts'
 import { editionsOf, holdsCodes, madeRoll } from './editions.ts'
 
 /**
  * Leaves each code in one place once a copy's roll is accepted. A plain election's copy takes over from its
  * original. The copy of a ballot paper uses the codes of its series, unless it has new ones.
  */
-export async function deleteDuplicateCodes(accepted: readonly Published[]): Promise<void> {
+export async function deleteDuplicateCodes(accepted: readonly PublishedElection[]): Promise<void> {
   if (accepted.length < 2) return
-  const own: Published[] = []
+  const own: PublishedElection[] = []
   for (const one of accepted) if ((await madeRoll(one)) && (await holdsCodes(one))) own.push(one)
-  const hasSpares = ({ folder }: Published): Promise<boolean> => holdsSpareLetters(folder.credentials)
+  const hasSpares = ({ folder }: PublishedElection): Promise<boolean> => holdsSpareLetters(folder.credentials)
   for (const one of own) {
     const { codesFrom } = await one.folder.journal.read()
     const series = own.find(({ papers }) => papers !== undefined && papers.id === codesFrom)
@@ -30,7 +30,7 @@ export async function deleteDuplicateCodes(accepted: readonly Published[]): Prom
 }
 
 /** Returns the visited folder, and those of the vote's other editions and lapsed copies whose voting is over. */
-export async function foldersToClear(desk: Desk, visited: Published): Promise<readonly ElectionFolder[]> {
+export async function foldersToClear(desk: Desk, visited: PublishedElection): Promise<readonly ElectionFolder[]> {
   const editions = await editionsOf(desk, visited)
   const ids = editions.map(({ folder }) => folder.uuid)
   const others = editions.filter((one) => one !== visited)
@@ -47,6 +47,6 @@ export async function foldersToClear(desk: Desk, visited: Published): Promise<re
 }
 
 /** Returns the groups of private files that any of these folders still has. */
-export async function placesLeftIn(folders: readonly ElectionFolder[]): Promise<readonly PlaceId[]> {
-  return (await Promise.all(folders.map(placesLeft))).flat()
+export async function fileGroupsLeftIn(folders: readonly ElectionFolder[]): Promise<readonly FileGroupId[]> {
+  return (await Promise.all(folders.map(fileGroupsLeft))).flat()
 }

@@ -15,16 +15,16 @@ import { ADDED_FILE } from '../../../office/register/codes/changes/added.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { rollHash } from '../../store/roll-hash.ts'
 import type { Desk } from '../desk.ts'
-import { originalsOf, ownRecord, type Published, recordsOf, resolveElection } from '../members.ts'
+import { originalsOf, ownRecord, type PublishedElection, recordsOf, resolveElection } from '../members.ts'
 import { wholeRegister } from '../spares.ts'
 import { acceptedCodes } from '../voters/code-sets.ts'
 
 /** Returns the editions, oldest first. A copy without an accepted roll is included only if it is `visited`. */
 export async function editionsOf(
   { network, folder: desk }: Desk,
-  visited: Published,
-): Promise<readonly Published[]> {
-  const resolve = async (id: string): Promise<Published> => {
+  visited: PublishedElection,
+): Promise<readonly PublishedElection[]> {
+  const resolve = async (id: string): Promise<PublishedElection> => {
     if (id === visited.folder.uuid) return visited
     const found = await resolveElection(network!, new ElectionFolder(desk, id))
     const { folder } = found.acceptedRoll ? await acceptedCodes(found.folder, found.acceptedRoll) : found
@@ -35,7 +35,7 @@ export async function editionsOf(
   for (const member of recordsOf(first)) {
     let record: ElectionRecord | undefined = (await originalsOf(network!, member)).at(-1) ?? member
     while (record?.course?.successor !== undefined) {
-      const copy: Published = await resolve(record.course.successor)
+      const copy: PublishedElection = await resolve(record.course.successor)
       editions.add(copy)
       record = ownRecord(copy)
     }
@@ -45,24 +45,24 @@ export async function editionsOf(
 }
 
 /** Returns the hash of the edition's accepted or pending roll, if this desk has made that roll. */
-export async function madeRoll({ folder, rolls, acceptedRoll }: Published): Promise<string | undefined> {
+export async function madeRoll({ folder, rolls, acceptedRoll }: PublishedElection): Promise<string | undefined> {
   const file = await folder.roll()
   const hash = file && (await rollHash(file, acceptedRoll))
   return rolls.some((roll) => roll.hash === hash) ? hash : undefined
 }
 
-export function holdsCodes({ folder }: Pick<Published, 'folder'>): Promise<boolean> {
+export function holdsCodes({ folder }: Pick<PublishedElection, 'folder'>): Promise<boolean> {
   return exists(join(folder.credentials, 'credentials.csv'))
 }
 
 /** Whether a code can still vote, here or in a corrected copy. */
-export function needsCodes(editions: readonly Published[]): boolean {
+export function needsCodes(editions: readonly PublishedElection[]): boolean {
   const records = editions.flatMap(recordsOf)
   return records.some(isBeforeCount) || records.every((one) => isVoid(one) && !isRoster(one))
 }
 
 /** Returns the file with the names of added voters, if there is one. */
-export async function addedIn(edition: Published): Promise<Uint8Array | undefined> {
+export async function addedIn(edition: PublishedElection): Promise<Uint8Array | undefined> {
   const register = await wholeRegister(edition)
   const path = register && join(register, '..', ADDED_FILE)
   return path && (await exists(path)) ? readInput(path, VOTERS_BYTES_MAX) : undefined

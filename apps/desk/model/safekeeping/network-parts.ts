@@ -1,11 +1,11 @@
 /** Carries the desk's network in a hand-over file, so that the file can restore an empty desk. */
 import * as z from 'zod'
-import { checkpointFile, parseCheckpoint, type Trust } from '../../../../client/index.ts'
+import { checkpointFile, parseCheckpoint, type TrustRoot } from '../../../../client/index.ts'
 import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
 import { orFail } from '../../../office/error.ts'
 import { readInput } from '../../../office/files.ts'
-import type { Parts } from '../../../office/handover.ts'
+import type { HandoverFiles } from '../../../office/handover.ts'
 import { GENESIS_BYTES_MAX } from '../../../office/limits.ts'
 import { type Desk, presentSettings } from '../desk.ts'
 
@@ -19,11 +19,11 @@ const ADDRESSES = z.object({
 
 export interface CarriedNetwork {
   readonly genesis: Uint8Array
-  readonly trust: Trust
+  readonly trust: TrustRoot
   readonly settings: z.infer<typeof ADDRESSES>
 }
 
-export async function networkParts(desk: Desk): Promise<Parts> {
+export async function networkParts(desk: Desk): Promise<HandoverFiles> {
   const { networkId, checkpoint } = desk.network!.trust
   return {
     [GENESIS]: await readInput(desk.folder.genesisPath, GENESIS_BYTES_MAX),
@@ -33,7 +33,7 @@ export async function networkParts(desk: Desk): Promise<Parts> {
 }
 
 /** Returns the network that the file's sender names; undefined if an older desk has made the file. */
-export function networkIn(parts: Parts): CarriedNetwork | undefined {
+export function networkIn(parts: HandoverFiles): CarriedNetwork | undefined {
   const { [GENESIS]: genesis, [CHECKPOINT]: changes, [SETTINGS]: addresses } = parts
   const settings = addresses && ADDRESSES.safeParse(unicodeJson(addresses)).data
   if (genesis === undefined || settings === undefined) return undefined

@@ -5,23 +5,23 @@ import { readInput } from '../../../office/files.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { ADDED_FILE } from '../../../office/register/codes/changes/added.ts'
 import { type ZippedFile, zipOf } from '../../../office/zip.ts'
-import { PLACES } from '../../store/places.ts'
+import { FILE_GROUPS } from '../../store/places.ts'
 import type { Desk } from '../desk.ts'
-import type { Published } from '../members.ts'
+import type { PublishedElection } from '../members.ts'
 import { filesBelow } from './backup.ts'
 import { addedIn, editionsOf, madeRoll } from './editions.ts'
 import { makersFiles } from './registers.ts'
 
 export async function plainZip(
   desk: Desk,
-  election: Published,
+  election: PublishedElection,
   withCodes: boolean,
 ): Promise<AsyncIterable<Uint8Array>> {
   const files: ZippedFile[] = []
   for (const edition of await editionsOf(desk, election)) {
     const { uuid, path, credentials } = edition.folder
     const made = (await madeRoll(edition)) ? await filesBelow(credentials) : []
-    const codes = withCodes ? [] : await PLACES.codes.find(path)
+    const codes = withCodes ? [] : await FILE_GROUPS.codes.find(path)
     const paths = new Map([
       ...(await makersFiles(edition)),
       ...made.map((name) => [name, join(credentials, name)] as const),

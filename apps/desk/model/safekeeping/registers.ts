@@ -10,7 +10,7 @@ import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../../office/files.ts'
-import type { Parts } from '../../../office/handover.ts'
+import type { HandoverFiles } from '../../../office/handover.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { MOTIONS_FILE, motionRollsIn } from '../../../office/plans/meeting/rolls.ts'
 import {
@@ -23,26 +23,26 @@ import { deletePrivate } from '../../../office/register/codes/forget.ts'
 import type { RollFile } from '../../../office/register/codes/roll.ts'
 import {
   REGISTERS_FILE,
-  type RollFiles,
+  type RollPaths,
   withRegisters,
 } from '../../../office/register/rolls/series/registers.ts'
 import { receivedPath } from '../../store/election.ts'
 import { fileIn } from '../../store/files.ts'
 import { findMotions, saveMotions } from '../../store/motions.ts'
 import type { Desk } from '../desk.ts'
-import { noteRolls, originalsOf, ownRecord, type Published, recordsOf } from '../members.ts'
+import { noteRolls, originalsOf, ownRecord, type PublishedElection, recordsOf } from '../members.ts'
 import { wholeRegister } from '../spares.ts'
-import { keepRegister } from '../voters/kept-register.ts'
+import { storeRegister } from '../voters/kept-register.ts'
 import { addedIn, editionsOf, madeRoll } from './editions.ts'
 import { networkParts } from './network-parts.ts'
 
 /** Returns the names of the files that the other registrars compare. */
-export function partNames({ papers }: Published): readonly string[] {
+export function partNames({ papers }: PublishedElection): readonly string[] {
   return papers ? [REGISTERS_FILE] : ['roll.json', 'register.csv']
 }
 
 /** Returns the paths of the maker's files by their names; none unless this desk has them all. */
-export async function makersFiles(edition: Published): Promise<ReadonlyMap<string, string>> {
+export async function makersFiles(edition: PublishedElection): Promise<ReadonlyMap<string, string>> {
   const { folder, acceptedRoll } = edition
   const isOwn = acceptedRoll === undefined || (await madeRoll(edition)) !== undefined
   const pathOf = (name: string): string =>
@@ -52,7 +52,7 @@ export async function makersFiles(edition: Published): Promise<ReadonlyMap<strin
 }
 
 /** Returns all that another registrar's desk needs of the vote's registers. It has no code. */
-export async function registerParts(desk: Desk, named: Published): Promise<Parts> {
+export async function registerParts(desk: Desk, named: PublishedElection): Promise<HandoverFiles> {
   const parts = { ...(await networkParts(desk)) }
   for (const edition of await editionsOf(desk, named)) {
     const { folder, kind, acceptedRoll = await madeRoll(edition) } = edition
@@ -75,8 +75,8 @@ export const NEW_LETTERS = 'new-letters'
 
 /** Runs `use` with the paths of another registrar's files, in the order of {@link partNames}. */
 export async function withOffered<T>(
-  edition: Published,
-  parts: Parts,
+  edition: PublishedElection,
+  parts: HandoverFiles,
   use: (paths: readonly string[]) => Promise<T>,
 ): Promise<T> {
   const names = partNames(edition)
@@ -95,10 +95,10 @@ export async function withOffered<T>(
 }
 
 /** Stores the checked parts that came with the roll of all voters. Earlier ones stay, unless it `replaces`. */
-export async function keepParts(
-  edition: Published,
+export async function storeParts(
+  edition: PublishedElection,
   roll: RollFile,
-  parts: Parts,
+  parts: HandoverFiles,
   replaces = false,
 ): Promise<void> {
   const { folder, papers, members } = edition
@@ -123,14 +123,14 @@ export async function keepParts(
 export interface HandedBack {
   /** The id of the edition that the file names. */
   readonly named: string
-  readonly parts: Parts
+  readonly parts: HandoverFiles
   readonly registrar: Uint8Array
   /** Whether the clerk takes registers whose names the network cannot confirm. */
   readonly isTrusted: boolean
 }
 
 /** Keeps the registers of the vote's accepted rolls. It replaces none that the desk has. */
-export async function takeRegisters(desk: Desk, election: Published, file: HandedBack): Promise<void> {
+export async function takeRegisters(desk: Desk, election: PublishedElection, file: HandedBack): Promise<void> {
   let isUseful = false
   for (const edition of await editionsOf(desk, election)) {
     const prefix = edition.folder.uuid === file.named ? '' : `${edition.folder.uuid}/`
@@ -148,12 +148,12 @@ export async function takeRegisters(desk: Desk, election: Published, file: Hande
 
 async function takeEdition(
   { network }: Desk,
-  edition: Published,
+  edition: PublishedElection,
   { parts, registrar, isTrusted }: HandedBack,
 ): Promise<void> {
   const { folder, papers } = edition
   const checked = new Map<string, AcceptedRegister>()
-  const check = async (record: ElectionRecord, files: RollFiles): Promise<AcceptedRegister> => {
+  const check = async (record: ElectionRecord, files: RollPaths): Promise<AcceptedRegister> => {
     const one = await checkAcceptedRegister(record, files)
     const { registrar: maker, signers } = record.roll!
     // A maker can seal a second register with swapped names. So another registrar must have signed this one.
@@ -183,9 +183,9 @@ async function takeEdition(
     await folder.journal.change((journal) => ({ ...journal, isHandedBack: true }))
   for (const { roll, lines } of new Set([...checked.values(), all])) {
     const people = lines.map((line) => ({ ...line, credential: toHex(line.credentialOf()) }))
-    await keepRegister(folder, roll.hash, people)
+    await storeRegister(folder, roll.hash, people)
   }
   if (papers)
     await noteRolls(folder, all.roll.hash, new Map([...checked].map(([uuid, { roll }]) => [uuid, roll.hash])))
-  await keepParts(edition, all.roll, parts)
+  await storeParts(edition, all.roll, parts)
 }

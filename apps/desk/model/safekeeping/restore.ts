@@ -8,7 +8,7 @@ import { claimsOf, openHandover } from '../../../office/handover.ts'
 import type { SigningKey } from '../../../office/offices.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
-import { type Published, recordsOf, resolveElection } from '../members.ts'
+import { type PublishedElection, recordsOf, resolveElection } from '../members.ts'
 import { recoverTicks } from '../paper/recovered.ts'
 import { BACKUP_STEP, restoreBackup } from './backup.ts'
 import { takeRegisters } from './registers.ts'
@@ -16,7 +16,7 @@ import { takeRegisters } from './registers.ts'
 /** Fails with `register-unconfirmed` if the file needs the clerk's trust. It can be repeated. */
 export async function restoreVote(
   desk: Desk,
-  election: Published,
+  election: PublishedElection,
   file: Uint8Array,
   key: SigningKey,
   isTrusted = false,

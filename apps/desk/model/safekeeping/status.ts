@@ -4,12 +4,12 @@ import { equalBytes } from '../../../../core/base/index.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { versionOf } from '../../store/json-file.ts'
 import type { Desk } from '../desk.ts'
-import type { Published } from '../members.ts'
+import type { PublishedElection } from '../members.ts'
 import { wholeRegister } from '../spares.ts'
 import { deleteDuplicateCodes } from './deletion.ts'
 import { addedIn, editionsOf, holdsCodes, madeRoll, needsCodes } from './editions.ts'
 
-export interface Safekeeping {
+export interface SafekeepingStatus {
   /** `lost`: this registrar has signed a roll, or succeeds one who has, but the desk lacks its register. */
   readonly register: 'held' | 'lost' | 'absent' | 'deleted'
   readonly codes: 'none' | 'unsaved' | 'saved' | 'deleted'
@@ -19,17 +19,17 @@ export interface Safekeeping {
 /** Returns undefined until a roll is accepted, and in a practice. */
 export async function safekeepingOf(
   desk: Desk,
-  election: Published,
+  election: PublishedElection,
   registrar: Uint8Array | undefined,
   settles: boolean,
-): Promise<Safekeeping | undefined> {
+): Promise<SafekeepingStatus | undefined> {
   if (registrar === undefined || desk.network!.trust.genesis.practice) return undefined
   const all = await editionsOf(desk, election)
   const editions = all.filter(({ acceptedRoll }) => acceptedRoll !== undefined)
   if (editions.length === 0) return undefined
   if (settles) await deleteDuplicateCodes(editions)
   const hasOwn = (keys: readonly Uint8Array[]): boolean => keys.some((key) => equalBytes(key, registrar))
-  const registers = new Set<Safekeeping['register']>()
+  const registers = new Set<SafekeepingStatus['register']>()
   let [hasCodes, isSaved, isDeleted] = [false, true, false]
   for (const edition of editions) {
     const { folder, rolls, slowest } = edition
@@ -53,7 +53,7 @@ export async function safekeepingOf(
 }
 
 /** Identifies what only a backup can bring back; undefined if another desk has made the roll. */
-export async function codesVersion(edition: Published): Promise<string | undefined> {
+export async function codesVersion(edition: PublishedElection): Promise<string | undefined> {
   const roll = await madeRoll(edition)
   return roll && versionOf([roll, new TextDecoder().decode(await addedIn(edition))])
 }

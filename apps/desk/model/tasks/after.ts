@@ -26,11 +26,11 @@ import {
   blocked,
   done,
   isRegistrar,
-  type Rule,
+  type TaskRule,
   requestsIn,
-  type Situation,
+  type ElectionSnapshot,
   signing,
-  type Task,
+  type ClerkTask,
   todo,
 } from './task.ts'
 
@@ -38,7 +38,7 @@ import {
  * Whether this desk knows that some people voted on paper. If so, the result needs the totals of the paper
  * ballots.
  */
-export function areTotalsDue(record: ElectionRecord, { files }: Situation): boolean {
+export function areTotalsDue(record: ElectionRecord, { files }: ElectionSnapshot): boolean {
   // Count only the voters whom enough registrars have struck off, and the voters who are ticked off at this
   // desk. One registrar's claim alone must not make the result look incomplete at other desks.
   const hasOwnVoters = (files.paper?.waiting ?? 0) + (files.paper?.sent ?? 0) > 0
@@ -50,7 +50,7 @@ export function areTotalsDue(record: ElectionRecord, { files }: Situation): bool
 }
 
 /** The task of reporting the totals of the paper ballots. It exists if the draft or a registrar speaks of any. */
-export const totalsTask: Rule = (situation) => {
+export const totalsTask: TaskRule = (situation) => {
   const requests = requestsIn(situation, 'totals')
   // Agreed totals would rule out the reopening that too few ballots call for.
   const ready = requests.filter(({ record, waiting }) => waiting || !hasTooFewBallots(record))
@@ -69,7 +69,7 @@ export const totalsTask: Rule = (situation) => {
   )
 }
 
-const result: Rule = (situation) => {
+const result: TaskRule = (situation) => {
   const { slowest, files } = situation
   if (slowest === undefined) return blocked('result', 'not-closed')
   const { record } = slowest
@@ -87,7 +87,7 @@ const result: Rule = (situation) => {
 }
 
 /** Returns the trustees that a closed election or exchange is still waiting for. */
-export function awaitedForResult(election: ElectionWithCeremony): NonNullable<Task['awaited']> {
+export function awaitedForResult(election: ElectionWithCeremony): NonNullable<ClerkTask['awaited']> {
   const { record, ceremony } = election
   if (awaitsValidators(record)) return { names: [], needed: 0, until: 0 }
   const isSorting = statusOf(record) === 'sorting'
@@ -98,11 +98,11 @@ export function awaitedForResult(election: ElectionWithCeremony): NonNullable<Ta
   const { mandatory, members, needed } = isSorting
     ? missingForTickets(election)
     : missingDecryptions(record, ceremony)
-  const names = [...mandatory, ...members].map((place) => allTrustees(record.draft)[place]?.name ?? '')
+  const names = [...mandatory, ...members].map((index) => allTrustees(record.draft)[index]?.name ?? '')
   return { names, needed: mandatory.length + needed, mandatory: mandatory.length, until: 0 }
 }
 
-const putAway: Rule = (situation) => {
+const putAway: TaskRule = (situation) => {
   const { slowest, files, now } = situation
   if (!files.hasDraft && !isRegistrar(situation)) return undefined
   const record = slowest?.record
@@ -120,10 +120,10 @@ const putAway: Rule = (situation) => {
 }
 
 /** The task of deleting the list of people who have voted. The task exists only as long as the list does. */
-const attendance: Rule = ({ files, now }) => {
+const attendance: TaskRule = ({ files, now }) => {
   if (files.attendance === undefined) return undefined
   return now >= Date.parse(files.attendance) ? todo('attendance') : { id: 'attendance', state: 'awaited' }
 }
 
-export const BEFORE_RESULT: readonly Rule[] = [totalsTask, release]
-export const AFTER: readonly Rule[] = [provisional, declare, print, result, putAway, attendance]
+export const BEFORE_RESULT: readonly TaskRule[] = [totalsTask, release]
+export const AFTER: readonly TaskRule[] = [provisional, declare, print, result, putAway, attendance]

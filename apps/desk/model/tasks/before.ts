@@ -23,32 +23,32 @@ import {
   isOwnKey,
   isRegistrar,
   passed,
-  type Rule,
+  type TaskRule,
   requestsIn,
-  type Situation,
+  type ElectionSnapshot,
   signing,
   type TaskStatus,
   todo,
   waiting,
 } from './task.ts'
 
-const draft: Rule = ({ slowest, files }) => {
+const draft: TaskRule = ({ slowest, files }) => {
   if (slowest !== undefined) return done('draft')
   return files.isDraftComplete ? done('draft') : todo('draft')
 }
 
-const trial: Rule = ({ slowest, files }) => {
+const trial: TaskRule = ({ slowest, files }) => {
   if (slowest !== undefined || !files.hasDraft) return undefined
   if (!files.isDraftComplete) return { ...blocked('trial', 'draft-incomplete'), isOptional: true }
   return files.isTried ? done('trial') : { ...todo('trial'), isOptional: true }
 }
 
 /** Whether the publication was interrupted before all pictures and documents were final. */
-export function lacksFiles({ members }: Pick<Situation, 'members'>): boolean {
+export function lacksFiles({ members }: Pick<ElectionSnapshot, 'members'>): boolean {
   return members.some(({ record }) => isDraft(record) && missingPieces(record) > 0)
 }
 
-const publish: Rule = ({ members, files, administrator }) => {
+const publish: TaskRule = ({ members, files, administrator }) => {
   if (members.length > 0) return lacksFiles({ members }) ? todo('publish') : done('publish')
   if (!files.isDraftComplete) return blocked('publish', 'draft-incomplete')
   return administrator === undefined ? blocked('publish', 'not-administrator') : todo('publish')
@@ -59,7 +59,7 @@ const publish: Rule = ({ members, files, administrator }) => {
  * the clerk has already signed every such roll, returns the signed ones instead. Only one roll can be
  * accepted, so the clerk might have to give up this desk's own roll in favour of one of these.
  */
-export function foreignRolls(situation: Situation): readonly SignedRoll[] {
+export function othersRolls(situation: ElectionSnapshot): readonly SignedRoll[] {
   // Return codes work only with the printer's own codes.
   if (situation.registrar === undefined || printsDigits(situation)) return []
   const rolls = situation.rolls.filter(
@@ -70,7 +70,7 @@ export function foreignRolls(situation: Situation): readonly SignedRoll[] {
 }
 
 /** Whether this clerk has signed a roll that another registrar has published. */
-export function hasSignedForeign(situation: Situation): boolean {
+export function hasSignedOthersRoll(situation: ElectionSnapshot): boolean {
   if (situation.acceptedRoll !== undefined) return false
   return situation.rolls.some(
     (roll) => !isOwnKey(situation, roll.publisher) && hasOwnKey(situation, roll.signers),
@@ -81,7 +81,7 @@ export function hasSignedForeign(situation: Situation): boolean {
  * Whether another registrar has signed this clerk's roll, in which case the ledger does not let the clerk
  * replace that roll. It always lets a named maker.
  */
-export function isCosigned(situation: Situation): boolean {
+export function isCosigned(situation: ElectionSnapshot): boolean {
   if (namesMaker(situation)) return false
   return recordsOf(situation)
     .flatMap((record) => (applies('strictRolls', record) ? record.rolls : []))
@@ -93,23 +93,23 @@ export function isCosigned(situation: Situation): boolean {
  * Returns the task of signing a roll. The task is optional if the clerk has already signed another
  * registrar's roll, because a new signature would withdraw the earlier signature.
  */
-function toSign(id: 'codes' | 'compare', situation: Situation): TaskStatus {
-  return hasSignedForeign(situation)
+function toSign(id: 'codes' | 'compare', situation: ElectionSnapshot): TaskStatus {
+  return hasSignedOthersRoll(situation)
     ? { ...todo(id), isOptional: true }
     : { ...todo(id), request: requestsIn(situation, 'roll')[0] }
 }
 
 /** Whether another registrar has published a roll, but this desk has not published its own. */
-function hasOthersCodes(situation: Situation): boolean {
+function hasOthersCodes(situation: ElectionSnapshot): boolean {
   const { rolls, files } = situation
-  return foreignRolls(situation).length > 0 && !rolls.some(({ hash }) => hash === files.roll)
+  return othersRolls(situation).length > 0 && !rolls.some(({ hash }) => hash === files.roll)
 }
 
 /**
  * Whether another desk has published a roll with this clerk's key. In that case, only the other desk has the
  * voting codes.
  */
-export function hasCodesElsewhere({ kind, rolls, files, registrar }: Situation): boolean {
+export function hasCodesElsewhere({ kind, rolls, files, registrar }: ElectionSnapshot): boolean {
   // After an interrupted replacement, some ballot papers still have this desk's earlier rolls.
   if (kind === 'papers' && files.roll !== undefined) return false
   return (
@@ -122,7 +122,7 @@ export function hasCodesElsewhere({ kind, rolls, files, registrar }: Situation):
  * Whether the clerk may make voting codes even though another registrar has made them, or is to make them.
  * Without this option, a single bogus roll or absent registrar would block all desks.
  */
-export function mayMakeCodes(situation: Situation): boolean {
+export function mayMakeCodes(situation: ElectionSnapshot): boolean {
   if (!mayPublishRoll(situation) || situation.files.voters === undefined) return false
   return (
     (hasOthersCodes(situation) || awaitsMaker(situation)) &&
@@ -135,7 +135,7 @@ export function mayMakeCodes(situation: Situation): boolean {
  * Whether the clerk has made or published voting codes, and can still replace them with codes for a newer
  * list of voters.
  */
-export function mayReplaceRoll(situation: Situation): boolean {
+export function mayReplaceRoll(situation: ElectionSnapshot): boolean {
   const { kind, members, files } = situation
   if (!mayPublishRoll(situation)) return false
   if (namesMaker(situation) && members.some(({ record }) => rollsLeft(record) === 0)) return false
@@ -145,12 +145,12 @@ export function mayReplaceRoll(situation: Situation): boolean {
 }
 
 /** Whether another registrar is to make the codes, and this desk has not taken over. */
-function awaitsMaker(situation: Situation): boolean {
+function awaitsMaker(situation: ElectionSnapshot): boolean {
   const maker = makerOf(situation)
   return maker !== undefined && situation.files.roll === undefined && !isOwnKey(situation, maker)
 }
 
-const voters: Rule = (situation) => {
+const voters: TaskRule = (situation) => {
   const { slowest, files } = situation
   if (!isRegistrar(situation)) return undefined
   if (slowest === undefined && files.isForGroups) return blocked('voters', 'not-published')
@@ -158,7 +158,7 @@ const voters: Rule = (situation) => {
   return situation.acceptedRoll === undefined ? todo('voters') : passed('voters')
 }
 
-const codes: Rule = (situation) => {
+const codes: TaskRule = (situation) => {
   const { slowest, files } = situation
   if (slowest === undefined) return blocked('codes', 'not-published')
   if (!isRegistrar(situation)) return codesOfOthers(situation)
@@ -173,7 +173,7 @@ const codes: Rule = (situation) => {
 }
 
 /** The other desk may be lost. The registrars then wait in vain for its file, until this desk replaces the roll. */
-function codesElsewhere(situation: Situation): TaskStatus {
+function codesElsewhere(situation: ElectionSnapshot): TaskStatus {
   const { files, acceptedRoll } = situation
   if (files.roll === undefined && acceptedRoll !== undefined) return done('codes')
   const isReplaceable = mayReplaceRoll(situation) && !isCosigned(situation)
@@ -186,21 +186,21 @@ function codesElsewhere(situation: Situation): TaskStatus {
  * Returns the task of making voting codes, as shown to a clerk who cannot make them. The task waits until at
  * least one registrar has published a roll.
  */
-function codesOfOthers(situation: Situation): TaskStatus {
+function codesOfOthers(situation: ElectionSnapshot): TaskStatus {
   if (situation.rolls.some((roll) => isOffered(situation, roll))) return done('codes')
   const [request] = requestsIn(situation, 'roll')
   if (request === undefined) return passed('codes')
   return waiting('codes', { ...request, awaited: [makerOf(situation)!] }, situation)
 }
 
-const compare: Rule = (situation) => {
-  const [roll] = foreignRolls(situation)
+const compare: TaskRule = (situation) => {
+  const [roll] = othersRolls(situation)
   if (roll === undefined || !isRegistrar(situation)) return undefined
   if (hasOwnKey(situation, roll.signers)) return done('compare')
   return situation.acceptedRoll === undefined ? toSign('compare', situation) : passed('compare')
 }
 
-const signatures: Rule = (situation) => {
+const signatures: TaskRule = (situation) => {
   const { slowest, rolls, acceptedRoll } = situation
   // If voters log in, a registrar's enrolment task already shows the missing signatures.
   if (slowest === undefined || (logsIn(situation) && isRegistrar(situation))) return undefined
@@ -219,7 +219,7 @@ const signatures: Rule = (situation) => {
  * The task of waiting for the trustees to make the encryption keys. It shows the keys for the exchanges
  * before the election key, because voters cannot log in until the exchanges have their keys.
  */
-const key: Rule = ({ slowest, exchanges = [] }) => {
+const key: TaskRule = ({ slowest, exchanges = [] }) => {
   if (slowest === undefined) return undefined
   const waiting = [...exchanges, slowest].find(
     ({ record, ceremony }) => isDraft(record) && ceremony.step !== 'done',
@@ -231,7 +231,7 @@ const key: Rule = ({ slowest, exchanges = [] }) => {
   return { id: 'key', state: 'awaited', awaited: { names, needed: names.length, until } }
 }
 
-export const letters: Rule = onlyWithCodes((situation) => {
+export const letters: TaskRule = onlyWithCodes((situation) => {
   const { slowest, files } = situation
   if (!isRegistrar(situation) || hasOthersCodes(situation) || hasOtherMaker(situation)) return undefined
   const isOver = slowest !== undefined && hasCountBegun(slowest.record)
@@ -246,7 +246,7 @@ export const letters: Rule = onlyWithCodes((situation) => {
 })
 
 /** The task of sending the key of the return codes. The letters do not wait for it. */
-const returnKey: Rule = (situation) => {
+const returnKey: TaskRule = (situation) => {
   if (!hasDigits(situation) || isVoid(situation.slowest!.record)) return undefined
   if (withoutReturnKey(situation).length === 0) return done('return-key')
   if (!isReturnKeyDue(situation)) return blocked('return-key', 'not-ready')
@@ -255,7 +255,7 @@ const returnKey: Rule = (situation) => {
   return signing('return-key', requestsIn(situation, 'return-key'), situation)
 }
 
-export const BEFORE: readonly Rule[] = [
+export const BEFORE: readonly TaskRule[] = [
   draft,
   trial,
   publish,

@@ -20,17 +20,17 @@ import { CONTEST_MS } from '../../limits.ts'
 import { beginsCorrection } from '../changes/reason.ts'
 import { dueTasks, tasksOf } from './index.ts'
 import { SAFEKEEPING } from './safekeeping.ts'
-import { isRegistrar, type Situation, signing, type TaskStatus, todo } from './task.ts'
+import { isRegistrar, type ElectionSnapshot, signing, type TaskStatus, todo } from './task.ts'
 
 /** The id of the follow-up with which a clerk leaves a ballot cancelled. */
 export const GIVEN_UP = 'correction'
 
 /** An election, or all ballot papers of a series, as far as tasks depend on it. */
 export interface VotePart {
-  readonly situation: Situation
+  readonly situation: ElectionSnapshot
 }
 
-export interface Correction<P extends VotePart = VotePart> {
+export interface PendingCorrection<P extends VotePart = VotePart> {
   /** The election or ballot paper with the mistake. */
   readonly original: ElectionRecord
   /** The uuid of this desk's unpublished draft. */
@@ -43,7 +43,7 @@ export interface Correction<P extends VotePart = VotePart> {
 
 export type CorrectionStage = 'edit' | 'cancel' | 'publish' | 'roll'
 
-export function isAdministratorOf(record: ElectionRecord, { administrator }: Situation): boolean {
+export function isAdministratorOf(record: ElectionRecord, { administrator }: ElectionSnapshot): boolean {
   return administrator !== undefined && equalBytes(administrator, administratorOf(record))
 }
 
@@ -53,7 +53,7 @@ export function isCorrectable(record: ElectionRecord, now: number): boolean {
 }
 
 /** Whether a correction is begun, and neither finished nor given up. */
-export function isUnfinished(correction: Correction, { now, files }: Situation): boolean {
+export function isUnfinished(correction: PendingCorrection, { now, files }: ElectionSnapshot): boolean {
   const { original, edit, copy, hasLapsed = false } = correction
   if (!isCorrectable(original, now)) return false
   if (edit !== undefined || copy !== undefined) return true
@@ -68,7 +68,7 @@ export function isUnfinished(correction: Correction, { now, files }: Situation):
 }
 
 /** Returns the waiting requests that make room for the copy. At the desk with the edit, any reason does. */
-export function cancellationsOf({ original, edit }: Correction, now: number): readonly SignatureRequest[] {
+export function cancellationsOf({ original, edit }: PendingCorrection, now: number): readonly SignatureRequest[] {
   return requestsOf([original], now).filter(
     ({ asked, missing, waiting }) =>
       missing > 0 &&
@@ -78,7 +78,7 @@ export function cancellationsOf({ original, edit }: Correction, now: number): re
   )
 }
 
-export function correctionStage(correction: Correction, now: number): CorrectionStage {
+export function correctionStage(correction: PendingCorrection, now: number): CorrectionStage {
   const { original, edit, copy } = correction
   if (isVoid(original)) return copy !== undefined && edit === undefined ? 'roll' : 'publish'
   const canWithdraw = edit !== undefined && original.roll === undefined
@@ -86,7 +86,7 @@ export function correctionStage(correction: Correction, now: number): Correction
 }
 
 /** Returns the next step of an unfinished correction. In the stage `roll`, it is a task of the copy. */
-export function correctionTask(correction: Correction, situation: Situation): TaskStatus {
+export function correctionTask(correction: PendingCorrection, situation: ElectionSnapshot): TaskStatus {
   const { original, copy } = correction
   const { now, nameOf, isRemoved } = situation
   const waitingFor = (names: readonly string[]): TaskStatus => ({

@@ -14,9 +14,9 @@ import { requestDeadline } from '../../../office/reading/chain/requests.ts'
 import { recordsOf } from '../members.ts'
 import { reopeningUntil } from './during.ts'
 import { enrolledIn } from './enrolment.ts'
-import type { Situation, Task } from './task.ts'
+import type { ElectionSnapshot, ClerkTask } from './task.ts'
 
-export interface Deadline {
+export interface TaskDeadline {
   /**
    * `vital` and `key`: the election is abandoned without its roll, or without the key of its return codes.
    * `post`: letters must arrive. `day`: a whole day.
@@ -28,13 +28,13 @@ export interface Deadline {
 
 /** Returns the deadline of an unfinished task, if one lies ahead. */
 export function deadlineOf(
-  { id, state, isOptional, request }: Task,
-  situation: Situation,
-): Deadline | undefined {
+  { id, state, isOptional, request }: ClerkTask,
+  situation: ElectionSnapshot,
+): TaskDeadline | undefined {
   if (state === 'done' || state === 'passed' || (state === 'blocked' && isOptional)) return undefined
   const { now, files, exchanges } = situation
   const records = recordsOf(situation).filter((one) => !isVoid(one))
-  const next = (kind: Deadline['kind'], ...times: readonly (number | undefined)[]): Deadline | undefined => {
+  const next = (kind: TaskDeadline['kind'], ...times: readonly (number | undefined)[]): TaskDeadline | undefined => {
     const ahead = times.filter((time): time is number => time !== undefined && time > now)
     return ahead.length === 0 ? undefined : { kind, at: Math.min(...ahead) }
   }

@@ -2,28 +2,28 @@
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { companionOf, provisionsOf } from '../../../../core/ledger/index.ts'
 import { awaitsReturnKey, isPrinter } from '../../../office/plans/rolls/return-key.ts'
-import type { Situation } from './task.ts'
+import type { ElectionSnapshot } from './task.ts'
 
 /** Whether the published election has return codes. */
-export function hasDigits({ slowest }: Situation): boolean {
+export function hasDigits({ slowest }: ElectionSnapshot): boolean {
   return slowest !== undefined && provisionsOf(slowest.record).returnCodes === true
 }
 
 /** Whether this clerk is the one registrar who makes the codes of an election with return codes. */
-export function printsDigits(situation: Situation): boolean {
+export function printsDigits(situation: ElectionSnapshot): boolean {
   const { slowest, registrar } = situation
   return hasDigits(situation) && registrar !== undefined && isPrinter(slowest!.record, registrar)
 }
 
 /** Returns the election, or its ballot papers, if they still need the key of their return codes. */
-export function withoutReturnKey({ kind, members }: Situation): readonly ElectionWithCeremony[] {
+export function withoutReturnKey({ kind, members }: ElectionSnapshot): readonly ElectionWithCeremony[] {
   // A corrected ballot paper has codes and tasks of its own.
   const own = members.filter(({ record }) => kind !== 'papers' || companionOf(record).corrects === undefined)
   return own.filter(({ record }) => awaitsReturnKey(record))
 }
 
 /** Whether only the key of the return codes is missing, so that the printer can send it now. */
-export function isReturnKeyDue(situation: Situation): boolean {
+export function isReturnKeyDue(situation: ElectionSnapshot): boolean {
   return withoutReturnKey(situation).some(
     ({ record, ceremony }) => record.roll !== undefined && ceremony.step === 'done',
   )

@@ -20,9 +20,9 @@ import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
 import { hasDigits, isReturnKeyDue } from './digits.ts'
 import { hasTooFewBallots } from './ending.ts'
-import { blocked, done, familyIn, isRegistrar, type Rule, requestsIn, todo, waiting } from './task.ts'
+import { blocked, done, familyIn, isRegistrar, type TaskRule, requestsIn, todo, waiting } from './task.ts'
 
-const voting: Rule = (situation) => {
+const voting: TaskRule = (situation) => {
   const { slowest } = situation
   if (slowest === undefined) return blocked('voting', 'not-published')
   if (hasCountBegun(slowest.record)) return done('voting')
@@ -34,7 +34,7 @@ const voting: Rule = (situation) => {
 }
 
 /** The task of deciding on a reopening: after a standstill over the closing, or with too few ballots. */
-const hold: Rule = (situation) => {
+const hold: TaskRule = (situation) => {
   const closed = recordsOf(situation).filter(awaitsCount)
   if (!isRegistrar(situation)) return undefined
   if (closed.some(hasTooFewBallots) || reopenableAmong(familyIn(situation).all, situation.now).length > 0)
@@ -53,7 +53,7 @@ export function reopeningUntil(record: ElectionRecord): number {
 }
 
 /** The task of striking off the people who vote on paper. It is optional while the desk knows of none. */
-const paper: Rule = (situation) => {
+const paper: TaskRule = (situation) => {
   const { slowest, files } = situation
   const records = recordsOf(situation)
   if (records.every((one) => isDraft(one) || isVoid(one)) || !isRegistrar(situation)) return undefined
@@ -89,9 +89,9 @@ function isReconciled(record: ElectionRecord): boolean {
 }
 
 /** The task of helping voters with wrong check numbers. Voters can also call after the closing. */
-const calls: Rule = (situation) =>
+const calls: TaskRule = (situation) =>
   hasDigits(situation) && situation.slowest!.record.board !== undefined
     ? { ...todo('calls'), isOptional: true }
     : undefined
 
-export const DURING: readonly Rule[] = [hold, voting, calls, paper]
+export const DURING: readonly TaskRule[] = [hold, voting, calls, paper]

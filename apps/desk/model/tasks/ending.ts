@@ -18,27 +18,27 @@ import {
 import { awaitsAdministrator, type VacantSeat } from '../../../office/plans/ending/succession.ts'
 import { declaredAt } from '../ending.ts'
 import { recordsOf } from '../members.ts'
-import { isOwnTurn } from '../paper/status.ts'
+import { needsOwnSignature } from '../paper/status.ts'
 import {
   blocked,
   done,
   familyIn,
   isRegistrar,
   passed,
-  type Rule,
+  type TaskRule,
   requestsIn,
-  type Situation,
+  type ElectionSnapshot,
   signing,
   todo,
 } from './task.ts'
 
 /** Returns the elections of the family that need a declaration, or have one. */
-function toDeclare(situation: Situation): readonly ElectionRecord[] {
+function toDeclare(situation: ElectionSnapshot): readonly ElectionRecord[] {
   return familyIn(situation).all.filter((one) => applies('endings', one) && !isRoster(one) && !isVoid(one))
 }
 
 /** Whether a result of these elections, or one that is still to come, lacks its declaration. */
-export function lacksDeclaration(situation: Situation): boolean {
+export function lacksDeclaration(situation: ElectionSnapshot): boolean {
   return toDeclare(situation).some((one) => statusOf(one) !== 'declared')
 }
 
@@ -54,12 +54,12 @@ export function awaitsTotals(record: ElectionRecord): boolean {
 }
 
 /** The task exists from the start if the draft asks for a release, and otherwise only while the count waits. */
-export const release: Rule = (situation) => {
+export const release: TaskRule = (situation) => {
   const requests = requestsIn(situation, 'release')
   const isUnreleased = recordsOf(situation).some((one) => awaitsCount(one) && !one.ending?.release)
   const lacksPaper = isUnreleased && familyIn(situation).all.some(awaitsTotals)
   if (requests.length > 0 || lacksPaper) {
-    if (isOwnTurn(situation.files.paper)) return blocked('release', 'not-struck')
+    if (needsOwnSignature(situation.files.paper)) return blocked('release', 'not-struck')
     // The request has the deadline of an election that does not wait for its totals.
     return lacksPaper
       ? { ...blocked('release', 'no-totals'), request: requests[0] }
@@ -74,13 +74,13 @@ export const release: Rule = (situation) => {
 }
 
 /** The task of recounting a result before the registrars declare it. */
-export const provisional: Rule = (situation) => {
+export const provisional: TaskRule = (situation) => {
   const record = situation.slowest?.record
   if (record === undefined || !applies('endings', record) || statusOf(record) !== 'tallied') return undefined
   return situation.files.isRecounted ? done('provisional') : todo('provisional')
 }
 
-export const declare: Rule = (situation) => {
+export const declare: TaskRule = (situation) => {
   const id = situation.kind === 'meeting' ? 'declare-all' : 'declare'
   const records = toDeclare(situation)
   if (records.length === 0) return undefined
@@ -95,7 +95,7 @@ export const declare: Rule = (situation) => {
   return signing(situation.hasTie ? 'lot' : id, requests, situation)
 }
 
-export const print: Rule = (situation) => {
+export const print: TaskRule = (situation) => {
   const { files } = situation
   const records = toDeclare(situation)
   if (records.length === 0 || (!files.hasDraft && !isRegistrar(situation))) return undefined
@@ -113,7 +113,7 @@ function isNeeded({ office, records }: VacantSeat): boolean {
   )
 }
 
-export const successor: Rule = (situation) => {
+export const successor: TaskRule = (situation) => {
   const { vacancies = [], isRemoved } = situation
   const orphaned = vacancies.filter((one) => awaitsAdministrator(one, situation.administrator))
   if (orphaned.length > 0)

@@ -23,16 +23,16 @@ import {
   blocked,
   done,
   isRegistrar,
-  type Rule,
-  type Situation,
+  type TaskRule,
+  type ElectionSnapshot,
   signing,
-  type Task,
+  type ClerkTask,
   type TaskStatus,
   todo,
 } from './task.ts'
 
 /** Whether voters log in instead of getting voting codes. */
-export function logsIn({ files, exchanges = [] }: Situation): boolean {
+export function logsIn({ files, exchanges = [] }: ElectionSnapshot): boolean {
   return files.logsIn === true || exchanges.length > 0
 }
 
@@ -41,7 +41,7 @@ export function logsIn({ files, exchanges = [] }: Situation): boolean {
  * a draft that it made itself, from an exchange, or from the evidence files that the clerk imports from the
  * enrolment servers.
  */
-export function mayLogIn(situation: Situation): boolean {
+export function mayLogIn(situation: ElectionSnapshot): boolean {
   const { slowest, files } = situation
   if (slowest !== undefined && companionOf(slowest.record).series !== undefined) return false
   if (hasDigits(situation) || namesMaker(situation)) return false
@@ -49,7 +49,7 @@ export function mayLogIn(situation: Situation): boolean {
 }
 
 /** Whether this clerk is a registrar of an election that still needs a roll of voting codes. */
-export function mayPublishRoll(situation: Situation): boolean {
+export function mayPublishRoll(situation: ElectionSnapshot): boolean {
   const isOpen = isDraft(situation.slowest?.record) && situation.acceptedRoll === undefined
   return isOpen && isRegistrar(situation) && !logsIn(situation)
 }
@@ -62,7 +62,7 @@ export function mayPublishRoll(situation: Situation): boolean {
 export function heldExchanges({
   exchanges = [],
   files: { exchangesWithVoters },
-}: Situation): readonly ElectionWithCeremony[] {
+}: ElectionSnapshot): readonly ElectionWithCeremony[] {
   const statedBy = ({ record }: ElectionWithCeremony) => exchangeIn(record.draft.questions)
   const hasVoters = ({ record }: ElectionWithCeremony): boolean =>
     record.roll !== undefined || exchangesWithVoters?.includes(record.draft.uuid) !== false
@@ -88,7 +88,7 @@ export function heldExchanges({
  * If it did, a dishonest enrolment server could stop the election with the help of a single voter who is
  * alone in a group. The clerk is warned about abandoned exchanges before signing.
  */
-export function livingExchanges(situation: Situation): readonly ElectionWithCeremony[] {
+export function livingExchanges(situation: ElectionSnapshot): readonly ElectionWithCeremony[] {
   return heldExchanges(situation).filter(({ record }) => !isVoid(record))
 }
 
@@ -96,7 +96,7 @@ export function livingExchanges(situation: Situation): readonly ElectionWithCere
  * Returns the records whose rolls are built from the enrolment servers' evidence files. These are the records
  * of the exchanges in use. If there are no exchanges, returns the record of the election itself.
  */
-export function enrolledIn(situation: Situation): readonly ElectionRecord[] {
+export function enrolledIn(situation: ElectionSnapshot): readonly ElectionRecord[] {
   const held = heldExchanges(situation).map(({ record }) => record)
   return held.length > 0 ? held : recordsOf(situation)
 }
@@ -105,7 +105,7 @@ export function enrolledIn(situation: Situation): readonly ElectionRecord[] {
  * Maps the uuid of each record from {@link enrolledIn} to the hash of its accepted roll, in hexadecimal.
  * Skips records without an accepted roll.
  */
-export function acceptedRolls(situation: Situation): ReadonlyMap<string, string> {
+export function acceptedRolls(situation: ElectionSnapshot): ReadonlyMap<string, string> {
   return new Map(
     enrolledIn(situation).flatMap(({ draft, roll }) =>
       roll === undefined ? [] : [[draft.uuid, toHex(roll.hash)]],
@@ -115,8 +115,8 @@ export function acceptedRolls(situation: Situation): ReadonlyMap<string, string>
 
 /** Returns the task of signing the rolls of `elections`. */
 function signRolls(
-  id: Task['id'],
-  situation: Situation,
+  id: ClerkTask['id'],
+  situation: ElectionSnapshot,
   elections: readonly ElectionWithCeremony[],
 ): TaskStatus {
   const open = elections.map(({ record }) => record).filter(({ roll }) => roll === undefined)
@@ -125,7 +125,7 @@ function signRolls(
 }
 
 /** The task of signing the rolls that list the voters who have logged in and enrolled. */
-const enrolment: Rule = (situation) => {
+const enrolment: TaskRule = (situation) => {
   if (!logsIn(situation) || !isRegistrar(situation)) return undefined
   const { slowest, files } = situation
   if (slowest === undefined) return blocked('enrolment', 'not-published')
@@ -141,7 +141,7 @@ const enrolment: Rule = (situation) => {
 }
 
 /** The task of waiting while the enrolment servers and the trustees carry out the exchange. */
-const exchange: Rule = (situation) => {
+const exchange: TaskRule = (situation) => {
   if (heldExchanges(situation).length === 0) return undefined
   const living = livingExchanges(situation)
   if (living.length === 0) return blocked('exchange', 'exchange-abandoned')
@@ -155,7 +155,7 @@ const exchange: Rule = (situation) => {
 }
 
 /** The task of signing the roll that results from the exchanges. All registrars compute the same roll. */
-const exchanged: Rule = (situation) => {
+const exchanged: TaskRule = (situation) => {
   const held = heldExchanges(situation)
   if (held.length === 0 || !isRegistrar(situation)) return undefined
   if (situation.acceptedRoll !== undefined) return done('exchanged')
@@ -165,9 +165,9 @@ const exchanged: Rule = (situation) => {
   return signRolls('exchanged', situation, situation.members)
 }
 
-export const ENROLMENT: readonly Rule[] = [enrolment, exchange, exchanged]
+export const ENROLMENT: readonly TaskRule[] = [enrolment, exchange, exchanged]
 
 /** Restricts a rule to elections whose voters get voting codes. */
-export function onlyWithCodes(rule: Rule): Rule {
+export function onlyWithCodes(rule: TaskRule): TaskRule {
   return (situation) => (logsIn(situation) ? undefined : rule(situation))
 }

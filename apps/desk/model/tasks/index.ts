@@ -17,24 +17,24 @@ import { deleteCodes, passRegister, restore, SAFEKEEPING, saveCodes } from './sa
 import {
   blocked,
   isOwnKey,
-  type Rule,
+  type TaskRule,
   requestsIn,
-  type Situation,
+  type ElectionSnapshot,
   signing,
-  type Task,
+  type ClerkTask,
   type TaskId,
   todo,
 } from './task.ts'
 
 export {
-  foreignRolls,
+  othersRolls,
   hasCodesElsewhere,
-  hasSignedForeign,
+  hasSignedOthersRoll,
   isCosigned,
   mayMakeCodes,
   mayReplaceRoll,
 } from './before.ts'
-export type { DeskFiles, Obstacle, Situation, Task, TaskId } from './task.ts'
+export type { DeskFiles, TaskObstacle, ElectionSnapshot, ClerkTask, TaskId } from './task.ts'
 
 /** The tasks that interrupt the course of an election. */
 const URGENT: readonly TaskId[] = ['successor', 'requests', 'finish-move', 'finish-change', 'hold', 'too-few']
@@ -50,14 +50,14 @@ const AFTER_THE_END: readonly TaskId[] = [
 /** The tasks that remain for a registrar whose key is removed. */
 const WITHOUT_KEY: readonly TaskId[] = ['delete-codes', 'put-away', 'attendance']
 
-const meeting: Rule = (situation) => {
+const meeting: TaskRule = (situation) => {
   if (situation.acceptedRoll === undefined) return blocked('meeting', 'not-ready')
   const motions = requestsIn(situation, 'motion')
   return motions.length === 0 ? todo('meeting') : signing('meeting', motions, situation)
 }
 
 /** Returns all tasks, in the order of an election's course. */
-export function tasksOf(situation: Situation): readonly Task[] {
+export function tasksOf(situation: ElectionSnapshot): readonly ClerkTask[] {
   const isMeeting = situation.slowest !== undefined && isRoster(situation.slowest.record)
   const parts = {
     before: [...BEFORE, saveCodes, ...MAIL_BEFORE],
@@ -79,7 +79,7 @@ export function tasksOf(situation: Situation): readonly Task[] {
  * Picks the tasks that need action now. Those that interrupt the election's course come first, by their
  * deadlines. Then come the clerk's follow-ups, next step, and other signatures.
  */
-export function dueTasks(situation: Situation, tasks: readonly Task[] = tasksOf(situation)): readonly Task[] {
+export function dueTasks(situation: ElectionSnapshot, tasks: readonly ClerkTask[] = tasksOf(situation)): readonly ClerkTask[] {
   const standsIn = situation.vacancies?.some((one) => awaitsAdministrator(one, situation.administrator))
   const open = tasks
     .filter((one) => (one.state === 'todo' ? !one.isOptional : one.awaited && one.request))
@@ -87,7 +87,7 @@ export function dueTasks(situation: Situation, tasks: readonly Task[] = tasksOf(
   const followUps = open.filter(({ request }) => request?.missing === 0)
   if (isVoid(situation.slowest?.record))
     return open.filter((task) => followUps.includes(task) || AFTER_THE_END.includes(task.id))
-  const timeOf = (task: Task): number => deadlineOf(task, situation)?.at ?? 0
+  const timeOf = (task: ClerkTask): number => deadlineOf(task, situation)?.at ?? 0
   const urgent = open
     .filter(({ id }) => URGENT.includes(id) || (id === 'paper' && situation.files.paper?.step))
     .sort((a, b) => timeOf(a) - timeOf(b))
@@ -110,6 +110,6 @@ export function dueTasks(situation: Situation, tasks: readonly Task[] = tasksOf(
 }
 
 /** Returns the first task with this id; undefined if this desk has none. */
-export function findTask(situation: Situation, id: Task['id']): Task | undefined {
+export function findTask(situation: ElectionSnapshot, id: ClerkTask['id']): ClerkTask | undefined {
   return tasksOf(situation).find((task) => task.id === id)
 }

@@ -8,16 +8,16 @@ import { areBallotsFinal, isOtherThanMaker } from '../../../office/output/mail/c
 import { recordsOf } from '../members.ts'
 import { letters } from './before.ts'
 import { onlyWithCodes } from './enrolment.ts'
-import { blocked, done, type Rule, type Situation, todo } from './task.ts'
+import { blocked, done, type TaskRule, type ElectionSnapshot, todo } from './task.ts'
 
-const isOver = ({ slowest }: Situation): boolean => slowest !== undefined && !isBeforeClosing(slowest.record)
-const isOpen = ({ slowest }: Situation): boolean => takesBallots(slowest?.record)
+const isOver = ({ slowest }: ElectionSnapshot): boolean => slowest !== undefined && !isBeforeClosing(slowest.record)
+const isOpen = ({ slowest }: ElectionSnapshot): boolean => takesBallots(slowest?.record)
 
 /**
  * The task of sending e-mails to the voters. E-mails announce or contain the voting codes, so anything that
  * blocks the letters also blocks this task.
  */
-const mail: Rule = (situation) => {
+const mail: TaskRule = (situation) => {
   const letter = letters(situation)
   if (letter === undefined || (isOver(situation) && situation.files.mails?.isAnnounced !== true))
     return undefined
@@ -25,7 +25,7 @@ const mail: Rule = (situation) => {
   return { ...(letter.obstacle === undefined ? own : letter), id: 'mail', isOptional: true }
 }
 
-const remind: Rule = (situation) => {
+const remind: TaskRule = (situation) => {
   const { acceptedRoll, files } = situation
   if (!isOpen(situation) || acceptedRoll === undefined || acceptedRoll !== files.roll) return undefined
   return { ...(files.mails?.isReminded === true ? done('remind') : todo('remind')), isOptional: true }
@@ -36,7 +36,7 @@ const remind: Rule = (situation) => {
  * applies now.
  */
 const unreached =
-  (isDuring: boolean): Rule =>
+  (isDuring: boolean): TaskRule =>
   (situation) => {
     const count = situation.files.mails?.unreached ?? 0
     return count === 0 || isOver(situation) || isOpen(situation) !== isDuring ? undefined : todo('unreached')
@@ -46,7 +46,7 @@ const unreached =
  * The task of telling voters that a ballot counts in their name. It checks the maker of the codes, so it is a
  * task only at a desk that lacks the codes, and that has compared their roll with its own list.
  */
-export const cast: Rule = onlyWithCodes((situation) => {
+export const cast: TaskRule = onlyWithCodes((situation) => {
   const { kind, rolls, acceptedRoll, files, registrar } = situation
   const records = recordsOf(situation)
   if (kind === 'meeting' || !files.hasKeptRegister || acceptedRoll === files.roll) return undefined
@@ -57,5 +57,5 @@ export const cast: Rule = onlyWithCodes((situation) => {
   return { ...(files.mails?.isCastTold ? done('cast') : todo('cast')), isOptional: true }
 })
 
-export const MAIL_BEFORE: readonly Rule[] = [mail, unreached(false)]
-export const MAIL_DURING: readonly Rule[] = [remind, unreached(true)]
+export const MAIL_BEFORE: readonly TaskRule[] = [mail, unreached(false)]
+export const MAIL_DURING: readonly TaskRule[] = [remind, unreached(true)]

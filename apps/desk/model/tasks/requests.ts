@@ -8,10 +8,10 @@ import {
 import { type SignatureRequest, unfinishedMove } from '../../../office/reading/chain/requests.ts'
 import { requestId } from '../../../office/reading/chain/standing.ts'
 import { recordsOf } from '../members.ts'
-import { done, isRegistrar, requestsIn, type Situation, signing, type TaskStatus, todo } from './task.ts'
+import { done, isRegistrar, requestsIn, type ElectionSnapshot, signing, type TaskStatus, todo } from './task.ts'
 
 /** Returns one task for each change or follow-up, even if it concerns several ballot papers. */
-export function requestTasks(situation: Situation): readonly TaskStatus[] {
+export function requestTasks(situation: ElectionSnapshot): readonly TaskStatus[] {
   const tasks = new Map<string, TaskStatus>()
   for (const request of requestsIn(situation)) {
     const task = taskOf(request, situation)
@@ -28,7 +28,7 @@ export function requestTasks(situation: Situation): readonly TaskStatus[] {
 }
 
 /** Returns an id that the requests of one task share. One spare letter has a request on each ballot paper. */
-export function groupOf(request: SignatureRequest, situation: Situation): string {
+export function groupOf(request: SignatureRequest, situation: ElectionSnapshot): string {
   const { id, waiting } = request
   if (waiting?.whole !== undefined) return toHex(waiting.whole.id)
   return situation.files.spareLetters?.get(id)?.requests[0] ?? firstAlike(request, recordsOf(situation)) ?? id
@@ -49,7 +49,7 @@ function firstAlike(
   return first && requestId(first.request)
 }
 
-function taskOf(request: SignatureRequest, situation: Situation): TaskStatus | undefined {
+function taskOf(request: SignatureRequest, situation: ElectionSnapshot): TaskStatus | undefined {
   const { kind, id, record, missing, follows } = request
   const { files } = situation
   if (missing > 0)

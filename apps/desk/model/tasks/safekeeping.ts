@@ -4,12 +4,12 @@ import { isBeforeClosing } from '../../../../core/ledger/index.ts'
 import { recordsOf } from '../members.ts'
 import { hasCodesElsewhere } from './before.ts'
 import { onlyWithCodes } from './enrolment.ts'
-import { done, isRegistrar, type Rule, type TaskId, todo } from './task.ts'
+import { done, isRegistrar, type TaskRule, type TaskId, todo } from './task.ts'
 
 /** These tasks are due beside the clerk's next step, and hold up no other. */
 export const SAFEKEEPING: readonly TaskId[] = ['restore', 'save-codes', 'delete-codes']
 
-export const restore: Rule = onlyWithCodes((situation) => {
+export const restore: TaskRule = onlyWithCodes((situation) => {
   const { register, codes } = situation.files.safekeeping ?? {}
   if (!isRegistrar(situation)) return undefined
   // After the closing, each page that needs the register asks for it.
@@ -21,16 +21,16 @@ export const restore: Rule = onlyWithCodes((situation) => {
   return { ...todo('restore'), isOptional: register === 'absent' || !isNeeded }
 })
 
-export const saveCodes: Rule = ({ files: { safekeeping } }) => {
+export const saveCodes: TaskRule = ({ files: { safekeeping } }) => {
   if (safekeeping?.codes === 'saved') return done('save-codes')
   return safekeeping?.codes === 'unsaved' && safekeeping.areCodesNeeded ? todo('save-codes') : undefined
 }
 
-export const passRegister: Rule = ({ files }) =>
+export const passRegister: TaskRule = ({ files }) =>
   files.safekeeping?.register === 'held' ? { ...todo('register'), isOptional: true } : undefined
 
 /** It is due only when the count begins, because a correction without the codes needs new letters. */
-export const deleteCodes: Rule = ({ files: { safekeeping, isPrinted, mails } }) => {
+export const deleteCodes: TaskRule = ({ files: { safekeeping, isPrinted, mails } }) => {
   if (safekeeping === undefined || safekeeping.codes === 'none') return undefined
   if (safekeeping.codes === 'deleted') return done('delete-codes')
   if (safekeeping.areCodesNeeded && !isPrinted && !mails?.hasReplacedLetters) return undefined

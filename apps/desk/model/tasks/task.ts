@@ -1,5 +1,5 @@
 /**
- * Defines the types `Task` and `Situation`. The rules in this folder derive an election's tasks from its
+ * Defines the types `ClerkTask` and `ElectionSnapshot`. The rules in this folder derive an election's tasks from its
  * situation.
  */
 
@@ -7,18 +7,18 @@ import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import { type ElectionRecord, seatOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Family } from '../../../office/plans/changes/scope.ts'
+import type { ElectionFamily } from '../../../office/plans/changes/scope.ts'
 import type { VacantSeat } from '../../../office/plans/ending/succession.ts'
 import {
   awaits,
-  type RequestKind,
+  type SignatureRequestKind,
   requestsOf,
   type SignatureRequest,
 } from '../../../office/reading/chain/requests.ts'
 import type { MailsSent } from '../../store/mail.ts'
-import { type Members, recordsOf } from '../members.ts'
+import { type VoteMembers, recordsOf } from '../members.ts'
 import type { PaperStatus } from '../paper/status.ts'
-import type { Safekeeping } from '../safekeeping/status.ts'
+import type { SafekeepingStatus } from '../safekeeping/status.ts'
 import type { SpareLetter } from '../spares.ts'
 
 /** A summary of the files that this desk keeps for an election. */
@@ -47,7 +47,7 @@ export interface DeskFiles {
   readonly roll?: string | undefined
   /** Whether this desk has compared the accepted roll with its own list, and still has that register. */
   readonly hasKeptRegister?: boolean
-  readonly safekeeping?: Safekeeping | undefined
+  readonly safekeeping?: SafekeepingStatus | undefined
   /** The hashes of the other rolls for which this desk keeps codes. */
   readonly codeSets?: readonly string[]
   /** When voting begins according to this desk's draft. */
@@ -82,7 +82,7 @@ export interface DeskFiles {
   readonly attendance?: string | undefined
 }
 
-export interface Situation extends Members {
+export interface ElectionSnapshot extends VoteMembers {
   /** The current time, in milliseconds since 1970. */
   readonly now: number
   /** The certified records of the election's exchanges, if it has any. */
@@ -111,16 +111,16 @@ export interface Situation extends Members {
 export type TaskId = keyof Texts['elections']['tasks']
 
 /** Why a task cannot start yet. */
-export type Obstacle = keyof Texts['elections']['obstacles']
+export type TaskObstacle = keyof Texts['elections']['obstacles']
 
-export interface Task {
+export interface ClerkTask {
   readonly id: TaskId
   readonly part: 'before' | 'during' | 'after'
   /** `passed`: this desk has not done the task, and no longer needs to. */
   readonly state: 'todo' | 'done' | 'passed' | 'blocked' | 'awaited' | 'running'
   /** The act that this task signs or follows up. */
   readonly request?: SignatureRequest | undefined
-  readonly obstacle?: Obstacle
+  readonly obstacle?: TaskObstacle
   /** Whether the election can go on without this task. */
   readonly isOptional?: boolean
   /**
@@ -140,23 +140,23 @@ export interface Task {
 }
 
 /** A task before it is sorted into a part of the list. */
-export type TaskStatus = Omit<Task, 'part'>
+export type TaskStatus = Omit<ClerkTask, 'part'>
 
 /** Returns a task, or undefined if it does not concern this desk. */
-export type Rule = (situation: Situation) => TaskStatus | undefined
+export type TaskRule = (situation: ElectionSnapshot) => TaskStatus | undefined
 
-export const blocked = (id: TaskId, obstacle: Obstacle): TaskStatus => ({ id, state: 'blocked', obstacle })
+export const blocked = (id: TaskId, obstacle: TaskObstacle): TaskStatus => ({ id, state: 'blocked', obstacle })
 export const done = (id: TaskId): TaskStatus => ({ id, state: 'done' })
 export const passed = (id: TaskId): TaskStatus => ({ id, state: 'passed' })
 export const todo = (id: TaskId): TaskStatus => ({ id, state: 'todo' })
 
 /** Whether `key` is the public key of this desk's registrar. */
-export function isOwnKey({ registrar }: Situation, key: Uint8Array): boolean {
+export function isOwnKey({ registrar }: ElectionSnapshot, key: Uint8Array): boolean {
   return registrar !== undefined && equalBytes(key, registrar)
 }
 
 /** Whether this desk's registrar is among `keys`. */
-export function hasOwnKey(situation: Situation, keys: readonly Uint8Array[] = []): boolean {
+export function hasOwnKey(situation: ElectionSnapshot, keys: readonly Uint8Array[] = []): boolean {
   return keys.some((key) => isOwnKey(situation, key))
 }
 
@@ -164,20 +164,20 @@ export function hasOwnKey(situation: Situation, keys: readonly Uint8Array[] = []
  * Whether the clerk is one of the election's registrars. If the election is not published yet, it is enough
  * that the clerk has a registrar key.
  */
-export function isRegistrar({ slowest, registrar }: Situation): boolean {
+export function isRegistrar({ slowest, registrar }: ElectionSnapshot): boolean {
   if (registrar === undefined) return false
   return slowest === undefined || seatOf(slowest.record, registrar) >= 0
 }
 
 /** Returns the elections that are released and declared together, as this desk has last read them. */
-export function familyIn(situation: Members & Pick<Situation, 'motions' | 'electorates'>): Family {
+export function familyIn(situation: VoteMembers & Pick<ElectionSnapshot, 'motions' | 'electorates'>): ElectionFamily {
   const { electorates, motions = [] } = situation
   const all = electorates ?? [...recordsOf(situation), ...motions.map(({ record }) => record)]
   return { all, isPoll: electorates !== undefined }
 }
 
 /** Returns all requests, or those of one kind that lack signatures. */
-export function requestsIn(situation: Situation, kind?: RequestKind): readonly SignatureRequest[] {
+export function requestsIn(situation: ElectionSnapshot, kind?: SignatureRequestKind): readonly SignatureRequest[] {
   const motions = situation.motions?.map(({ record }) => record) ?? []
   const all = requestsOf([...motions, ...recordsOf(situation)], situation.now)
   return [...all, ...(situation.files.inherited ?? [])].filter(
@@ -186,14 +186,14 @@ export function requestsIn(situation: Situation, kind?: RequestKind): readonly S
 }
 
 /** Returns the task of signing `requests`. Once this clerk has signed them all, it waits for the others. */
-export function signing(id: TaskId, requests: readonly SignatureRequest[], situation: Situation): TaskStatus {
+export function signing(id: TaskId, requests: readonly SignatureRequest[], situation: ElectionSnapshot): TaskStatus {
   const own = requests.find((one) => !situation.isRemoved && awaits(one, situation.registrar))
   if (own !== undefined) return { ...todo(id), request: own }
   return requests[0] === undefined ? done(id) : waiting(id, requests[0], situation)
 }
 
 /** Returns the task of waiting for the other registrars to sign. */
-export function waiting(id: TaskId, request: SignatureRequest, situation: Situation): TaskStatus {
+export function waiting(id: TaskId, request: SignatureRequest, situation: ElectionSnapshot): TaskStatus {
   const names = request.awaited.filter((key) => !isOwnKey(situation, key)).map(situation.nameOf)
   const awaited = { names, needed: Math.min(names.length, request.missing), until: request.deadline ?? 0 }
   return { id, state: 'awaited', request, awaited }

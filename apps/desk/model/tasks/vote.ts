@@ -1,14 +1,14 @@
 /** Joins the tasks of all papers and corrections of a vote into its one list. */
 import { isVoid } from '../../../../core/ledger/index.ts'
 import {
-  type Correction,
+  type PendingCorrection,
   cancellationsOf,
   correctionStage,
   correctionTask,
   type VotePart,
 } from './correction.ts'
 import { dueTasks, tasksOf } from './index.ts'
-import { blocked, type Task, type TaskId } from './task.ts'
+import { blocked, type ClerkTask, type TaskId } from './task.ts'
 
 /** The desk's unit of work: a list of current ballot papers. A plain election is a list of one. */
 export interface DeskVote<P extends VotePart = VotePart> {
@@ -16,15 +16,15 @@ export interface DeskVote<P extends VotePart = VotePart> {
   readonly id: string
   /** The current papers. */
   readonly current: P
-  readonly corrections: readonly Correction<P>[]
+  readonly corrections: readonly PendingCorrection<P>[]
   /** The corrected papers that have other codes than the rest, and so letters of their own. */
   readonly reissued: readonly P[]
 }
 
-export interface VoteTask<P extends VotePart = VotePart> extends Task {
+export interface VoteTask<P extends VotePart = VotePart> extends ClerkTask {
   /** The election on whose page the clerk does the task. */
   readonly election: P
-  readonly correction?: Correction<P>
+  readonly correction?: PendingCorrection<P>
 }
 
 export interface VoteTasks<P extends VotePart> {
@@ -70,7 +70,7 @@ export function voteTasks<P extends VotePart>({ current, corrections, reissued }
   }
 }
 
-function split<P extends VotePart>(election: P, tasks: readonly Task[]): VoteTasks<P> {
+function split<P extends VotePart>(election: P, tasks: readonly ClerkTask[]): VoteTasks<P> {
   const due = dueTasks(election.situation, tasks)
   return {
     due: due.map((task) => ({ ...task, election })),

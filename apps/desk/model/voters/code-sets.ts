@@ -7,14 +7,14 @@
 
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { Turns } from '../../../../core/base/index.ts'
+import { Mutex } from '../../../../core/base/index.ts'
 import { moveDurably } from '../../../../node/file-system.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { readText } from '../../../office/files.ts'
 import { ROLL_BYTES_MAX } from '../../../office/limits.ts'
 import { tableOf } from '../../../office/register/codes/credentials.ts'
 import { isRollOf } from '../../../office/register/codes/roll-forms.ts'
-import type { ElectionFolder, Journal, StoredList } from '../../store/election.ts'
+import type { ElectionFolder, ElectionProgress, StoredList } from '../../store/election.ts'
 import { fileIn } from '../../store/files.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { rollHash } from '../../store/roll-hash.ts'
@@ -28,7 +28,7 @@ import { useAddresses, useMailAddresses } from './newer-addresses.ts'
 const NAME_DIGITS = 16
 
 /** Serialises all changes, because a page can call `settleCodes` while a roll is being replaced. */
-const turns = new Turns()
+const turns = new Mutex()
 
 /**
  * Makes `voters` the election's list of voters. Existing codes stay linked to the list from which they were
@@ -36,7 +36,7 @@ const turns = new Turns()
  * that waits for {@link settleCodes}, which runs before the settings of the letters are saved.
  */
 export function useList(folder: ElectionFolder, voters: StoredList): Promise<void> {
-  return turns.take(async () => {
+  return turns.runExclusive(async () => {
     const { voters: earlier } = await folder.journal.read()
     const hash = await hashInUse(folder)
     if (hash !== undefined && earlier !== undefined) await noteSet(folder, hash, earlier)
@@ -48,13 +48,13 @@ export function useList(folder: ElectionFolder, voters: StoredList): Promise<voi
 }
 
 /** Stores the codes in `directory` as a set that is not in use yet. `hash` is the hash of the codes' roll. */
-export function keepCodes(
+export function storeCodes(
   folder: ElectionFolder,
   directory: string,
   hash: string,
   voters: StoredList,
 ): Promise<void> {
-  return turns.take(async () => {
+  return turns.runExclusive(async () => {
     await noteSet(folder, hash, voters)
     await moveDurably(directory, directoryOf(folder, hash))
   })
@@ -62,15 +62,15 @@ export function keepCodes(
 
 /** Switches to the stored set of codes whose roll has this hash, and to that set's list of voters. */
 export function useCodes(folder: ElectionFolder, hash: string): Promise<void> {
-  return turns.take(() => switchTo(folder, hash))
+  return turns.runExclusive(() => switchTo(folder, hash))
 }
 
 /** Returns the folder with the accepted roll's codes, and the journal with that roll's list. Changes no file. */
 export function acceptedCodes(
   folder: ElectionFolder,
   acceptedHash: string,
-): Promise<{ readonly folder: ElectionFolder; readonly journal: Journal }> {
-  return turns.take(async () => {
+): Promise<{ readonly folder: ElectionFolder; readonly journal: ElectionProgress }> {
+  return turns.runExclusive(async () => {
     const set = await setOf(folder, acceptedHash)
     const journal = withAcceptedList(await folder.journal.read(), acceptedHash, set)
     return { folder: set === undefined ? folder : folder.withCodes(await placeOf(folder, set)), journal }
@@ -82,9 +82,9 @@ export function acceptedCodes(
  * nothing is deleted, because that roll may still contain credentials from one of the sets.
  */
 export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promise<void> {
-  return turns.take(async () => {
+  return turns.runExclusive(async () => {
     const set = await setOf(folder, acceptedHash)
-    const settle = (before: Journal): Journal => withAcceptedList(before, acceptedHash, set)
+    const settle = (before: ElectionProgress): ElectionProgress => withAcceptedList(before, acceptedHash, set)
     const stored = await folder.journal.read()
     const { newerVoters } = settle(stored) === stored ? stored : await folder.journal.change(settle)
     if (set === undefined) return
@@ -104,7 +104,7 @@ export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promi
  * Goes back to the list from which the accepted roll was made, or with which it was compared. A newer list could
  * give other numbers to people who share a name, and the wrong person would then be struck off.
  */
-function withAcceptedList(journal: Journal, acceptedHash: string, set: string | undefined): Journal {
+function withAcceptedList(journal: ElectionProgress, acceptedHash: string, set: string | undefined): ElectionProgress {
   const list = set === undefined ? journal.comparedLists?.[acceptedHash] : journal.codeSets?.[set]
   const { voters } = journal
   if (list === undefined || voters === undefined || versionOf(list) === versionOf(voters)) return journal

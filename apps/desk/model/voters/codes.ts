@@ -14,8 +14,8 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { createDirectory } from '../../../../node/file-system.ts'
 import { warn } from '../../../office/message.ts'
-import type { Session } from '../../../office/offices.ts'
-import type { ApprovedSession, Plan } from '../../../office/plan.ts'
+import type { SigningSession } from '../../../office/offices.ts'
+import type { ApprovedSession, ActPlan } from '../../../office/plan.ts'
 import { motionsText } from '../../../office/plans/meeting/rolls.ts'
 import { personKey } from '../../../office/reading/voters/directory.ts'
 import { listAtScale, requiredScale } from '../../../office/reading/voters/scale.ts'
@@ -23,7 +23,7 @@ import type { VotersFile } from '../../../office/reading/voters/voters-in.ts'
 import { copyCodes, correctedList, originalRegister } from '../../../office/register/codes/changes/copy.ts'
 import { generateCredentials, tableOf } from '../../../office/register/codes/credentials.ts'
 import { readRoll } from '../../../office/register/codes/roll.ts'
-import { withFindings } from '../../../office/register/rolls/findings.ts'
+import { withProblems } from '../../../office/register/rolls/findings.ts'
 import { generatePapers } from '../../../office/register/rolls/series/codes.ts'
 import { REGISTERS_FILE } from '../../../office/register/rolls/series/registers.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
@@ -34,7 +34,7 @@ import { type Desk, presentSettings } from '../desk.ts'
 import { noteRolls, ownRecord } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
 import { oldFilesOf } from '../spares.ts'
-import { keepCodes, useCodes } from './code-sets.ts'
+import { storeCodes, useCodes } from './code-sets.ts'
 import { votersOf } from './list.ts'
 import { inheritAddresses } from './newer-addresses.ts'
 import { signOwnRolls } from './rolls.ts'
@@ -52,8 +52,8 @@ export function planCodes(
   desk: Desk,
   election: DeskElection,
   voters: StoredList,
-): Promise<Pick<Plan, 'problems'> & { count: number; keepsCodes: boolean; people?: string }> {
-  return withFindings(desk.work.reporter, async (findings) => {
+): Promise<Pick<ActPlan, 'problems'> & { count: number; keepsCodes: boolean; people?: string }> {
+  return withProblems(desk.work.reporter, async (findings) => {
     const old = await oldFilesOf(desk, election)
     if (old === undefined) return { count: voters.voters, keepsCodes: false }
     const { client } = await desk.network!.connection()
@@ -97,7 +97,7 @@ async function publish(
     await createDirectory(directory, 'file-exists', (out) => generate(desk, election, voters, out, session))
     if (replaces) {
       const hash = toHex(await hashIn(directory))
-      await keepCodes(folder, directory, hash, voters)
+      await storeCodes(folder, directory, hash, voters)
       await useCodes(folder, hash)
     }
   }
@@ -120,7 +120,7 @@ async function generate(
   election: DeskElection,
   voters: StoredList,
   out: string,
-  { client, reporter, key, trust }: Session,
+  { client, reporter, key, trust }: SigningSession,
 ): Promise<unknown> {
   const { uuid, papers, members, folder } = election
   const { page } = await presentSettings(desk)
@@ -176,7 +176,7 @@ async function generate(
 /** Returns the folders of the elections that a copy corrects, directly or through other copies, oldest first. */
 async function originalsOf(
   desk: Desk,
-  client: Session['client'],
+  client: SigningSession['client'],
   copy: ElectionRecord,
 ): Promise<readonly ElectionFolder[]> {
   const { corrects } = companionOf(copy)

@@ -3,11 +3,11 @@ import { utf8 } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { isRoster } from '../../../../core/ledger/index.ts'
 import { readInput } from '../../../office/files.ts'
-import type { Parts } from '../../../office/handover.ts'
+import type { HandoverFiles } from '../../../office/handover.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { warn } from '../../../office/message.ts'
-import type { Session, SigningKey } from '../../../office/offices.ts'
-import { type Approved, coveredBy, type Plan } from '../../../office/plan.ts'
+import type { SigningSession, SigningKey } from '../../../office/offices.ts'
+import { type ApprovedPlan, coveredBy, type ActPlan } from '../../../office/plan.ts'
 import { MOTIONS_FILE, motionsText } from '../../../office/plans/meeting/rolls.ts'
 import { planRolls, type RollPlan, signRolls } from '../../../office/plans/rolls/roll-signing.ts'
 import { mayFixRegister } from '../../../office/register/codes/fixed-registers.ts'
@@ -18,12 +18,12 @@ import { keyPath } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
 import { noteRolls } from '../members.ts'
 import { holdsCodes } from '../safekeeping/editions.ts'
-import { keepParts, ON_PAPER, registerParts, withOffered } from '../safekeeping/registers.ts'
+import { storeParts, ON_PAPER, registerParts, withOffered } from '../safekeeping/registers.ts'
 import type { DeskElection } from '../situation.ts'
 import { oldFilesOf } from '../spares.ts'
 import { tasksOf } from '../tasks/index.ts'
-import type { Work } from '../work.ts'
-import { keepRegister, keptRegister, noteComparedList } from './kept-register.ts'
+import type { BackgroundWork } from '../work.ts'
+import { storeRegister, storedRegister, noteComparedList } from './kept-register.ts'
 import { votersOf } from './list.ts'
 
 export function readPart({ folder }: DeskElection, name: string): Promise<Uint8Array> {
@@ -31,7 +31,7 @@ export function readPart({ folder }: DeskElection, name: string): Promise<Uint8A
 }
 
 /** Returns all that a desk passes to the other registrars. */
-export async function partsOf(desk: Desk, election: DeskElection): Promise<Parts> {
+export async function partsOf(desk: Desk, election: DeskElection): Promise<HandoverFiles> {
   const parts = { ...(await registerParts(desk, election)) }
   if (election.situation.files.allowsPaper) parts[ON_PAPER] = new Uint8Array()
   const { record } = election.members[0]!
@@ -47,24 +47,24 @@ export async function comparingOf(election: DeskElection): Promise<'sign' | 'kee
   if (task?.state === 'todo') return 'sign'
   if (task === undefined || !election.acceptedRoll || !mayFixRegister(election.slowest!.record))
     return undefined
-  return (await keptRegister(election)) === undefined ? 'keep' : undefined
+  return (await storedRegister(election)) === undefined ? 'keep' : undefined
 }
 
 /** Rolls that match this desk's list, and wait for the clerk's signature. */
-export interface Compared {
+export interface ComparedRolls {
   readonly uuid: string
   readonly list: StoredList
   readonly plan: RollPlan
   /** Whether their registers replace those of an earlier comparison. */
   readonly replaces: boolean
-  readonly parts: Parts
+  readonly parts: HandoverFiles
 }
 
 /** A desk remembers only its last comparison, because signing one exchange's roll can spoil another's. */
-const last = new WeakMap<Work, Compared>()
+const last = new WeakMap<BackgroundWork, ComparedRolls>()
 
 /** Returns the last comparison, if it was made with this election's present list. */
-export function comparedIn({ work }: Desk, { uuid, journal }: DeskElection): Compared | undefined {
+export function comparedIn({ work }: Desk, { uuid, journal }: DeskElection): ComparedRolls | undefined {
   const compared = last.get(work)
   return compared?.uuid === uuid && versionOf(compared.list) === versionOf(journal.voters)
     ? compared
@@ -79,7 +79,7 @@ export async function compareParts(
     parts,
     unproven,
     key,
-  }: { readonly parts: Parts; readonly unproven: 'trust' | 'refuse'; readonly key: SigningKey },
+  }: { readonly parts: HandoverFiles; readonly unproven: 'trust' | 'refuse'; readonly key: SigningKey },
   reporter: Reporter,
 ): Promise<void> {
   const { uuid, folder, journal, papers, members } = election
@@ -112,9 +112,9 @@ export async function compareParts(
 export async function signCompared(
   { work }: Desk,
   election: DeskElection,
-  compared: Compared,
-  approved: Approved<Plan>,
-  session: Session,
+  compared: ComparedRolls,
+  approved: ApprovedPlan<ActPlan>,
+  session: SigningSession,
 ): Promise<void> {
   const plan = coveredBy(approved, compared.plan)
   last.delete(work)
@@ -124,7 +124,7 @@ export async function signCompared(
 
 async function keep(
   election: DeskElection,
-  { plan: { all, rolls }, list, replaces, parts }: Compared,
+  { plan: { all, rolls }, list, replaces, parts }: ComparedRolls,
 ): Promise<void> {
   const { folder, papers } = election
   if (papers)
@@ -134,7 +134,7 @@ async function keep(
       new Map(rolls.map(({ record, roll }) => [record.draft.uuid, roll.hash])),
     )
   for (const { roll, lines } of new Set([...rolls, all]))
-    await keepRegister(folder, roll.hash, lines, replaces)
+    await storeRegister(folder, roll.hash, lines, replaces)
   await noteComparedList(folder, all.roll.hash, list, replaces)
-  await keepParts(election, all.roll, parts, replaces)
+  await storeParts(election, all.roll, parts, replaces)
 }

@@ -1,7 +1,7 @@
 /** Carries the list of voters over from an earlier election. */
 
 import { join } from 'node:path'
-import { Turns, utf8 } from '../../../../core/base/index.ts'
+import { Mutex, utf8 } from '../../../../core/base/index.ts'
 import type { Membership } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { readInput } from '../../../office/files.ts'
@@ -10,18 +10,18 @@ import { ownVotes } from '../../../office/reading/voters/scale.ts'
 import { readVoterList, type VoterOptions } from '../../../office/reading/voters/voter-list.ts'
 import { tableOf } from '../../../office/register/codes/credentials.ts'
 import { allot } from '../../../office/register/rolls/series/allot.ts'
-import type { ElectionFolder, Journal, StoredList } from '../../store/election.ts'
+import type { ElectionFolder, ElectionProgress, StoredList } from '../../store/election.ts'
 import { differencesOf, storeList } from './list.ts'
 
 /** Two windows can open a corrected copy at the same time. */
-const turns = new Turns()
+const turns = new Mutex()
 
 /** Returns an earlier election's list and its settings of the letters. A ballot paper's list is a part of its series' list. */
 export async function inheritedVoters(
   earlier: ElectionFolder,
-  { voters: stored, letters }: Journal,
+  { voters: stored, letters }: ElectionProgress,
   paper?: Membership,
-): Promise<(Pick<Journal, 'letters'> & { readonly voters: ListFile }) | undefined> {
+): Promise<(Pick<ElectionProgress, 'letters'> & { readonly voters: ListFile }) | undefined> {
   // The clerk may have deleted the list.
   if (stored === undefined || !(await exists(join(earlier.path, stored.file)))) return undefined
   const whole = { ...stored, bytes: await readInput(join(earlier.path, stored.file), VOTERS_BYTES_MAX) }
@@ -35,7 +35,7 @@ export function copyVoters(
   election: ElectionFolder,
   paper?: Membership,
 ): Promise<void> {
-  return turns.take(async () => {
+  return turns.runExclusive(async () => {
     if ((await election.journal.read()).voters !== undefined) return
     const inherited = await inheritedVoters(earlier, await earlier.journal.read(), paper)
     if (inherited === undefined) return
@@ -56,7 +56,7 @@ function partOf(whole: ListFile, { series, number }: Membership): ListFile | und
   const read = readVoterList(whole.bytes, { ...whole.options, isInUse: true })
   if (!read.ok || series.kind !== 'papers') return undefined
   const { voters, headings, isWeighted, otherColumns } = tableOf(read.value)
-  const own = allot(series, read.value).places[number]?.map((place) => voters[place]!) ?? []
+  const own = allot(series, read.value).places[number]?.map((index) => voters[index]!) ?? []
   const head = ['name', headings.id, headings.email, isWeighted ? 'weight' : undefined, ...otherColumns]
   const written = head.filter((heading) => heading !== undefined)
   const ownRoles = ['name', 'id', 'email', 'weight'].filter((_, i) => head[i] !== undefined)

@@ -10,13 +10,13 @@ import { moveDurably } from '../../../../node/file-system.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { OfficeError } from '../../../office/error.ts'
 import { readingsOf } from '../../../office/reading/voters/directory.ts'
-import type { Voter } from '../../../office/reading/voters/voter-list.ts'
+import type { ListedVoter } from '../../../office/reading/voters/voter-list.ts'
 import { type ComparedVoter, finderOf, labelOf, quotedNames } from '../../../office/register/codes/compare.ts'
-import { type Registered, readRegister } from '../../../office/register/codes/register.ts'
+import { type RegisterEntry, readRegister } from '../../../office/register/codes/register.ts'
 import { writeTable } from '../../../office/spreadsheet.ts'
-import { type ElectionFolder, keptPath, type StoredList } from '../../store/election.ts'
+import { type ElectionFolder, storedRegisterPath, type StoredList } from '../../store/election.ts'
 import { fileIn } from '../../store/files.ts'
-import type { Published } from '../members.ts'
+import type { PublishedElection } from '../members.ts'
 
 type KeptLine = Pick<ComparedVoter, 'name' | 'id' | 'email' | 'earlier' | 'credential'>
 
@@ -24,13 +24,13 @@ type KeptLine = Pick<ComparedVoter, 'name' | 'id' | 'email' | 'earlier' | 'crede
  * Stores the register of a roll. If one is already stored, it is overwritten only if `replaces` is set.
  * Without `replaces`, the new register is refused if it gives any voter a different credential.
  */
-export async function keepRegister(
+export async function storeRegister(
   folder: ElectionFolder,
   rollHash: Uint8Array,
   voters: readonly KeptLine[],
   replaces = false,
 ): Promise<void> {
-  const path = keptPath(folder, rollHash)
+  const path = storedRegisterPath(folder, rollHash)
   if (!replaces && (await exists(path))) return requireSame(path, voters)
   const draft = fileIn(folder.path, 'register-new.csv')
   await rm(draft, { force: true })
@@ -56,8 +56,8 @@ async function requireSame(path: string, voters: readonly KeptLine[]): Promise<v
 }
 
 /** Returns the path of the accepted roll's stored register, or undefined if there is none. */
-export async function keptRegister({ folder, acceptedRoll }: Published): Promise<string | undefined> {
-  const path = acceptedRoll && keptPath(folder, fromHex(acceptedRoll)!)
+export async function storedRegister({ folder, acceptedRoll }: PublishedElection): Promise<string | undefined> {
+  const path = acceptedRoll && storedRegisterPath(folder, fromHex(acceptedRoll)!)
   return path !== undefined && (await exists(path)) ? path : undefined
 }
 
@@ -68,15 +68,15 @@ export async function keptRegister({ folder, acceptedRoll }: Published): Promise
  * pass off a false list as a correction.
  */
 export async function adoptIfFitting(
-  election: Published,
+  election: PublishedElection,
   list: StoredList,
-  voters: readonly Voter[],
+  voters: readonly ListedVoter[],
 ): Promise<void> {
-  const register = await keptRegister(election)
+  const register = await storedRegister(election)
   if (register === undefined) return
   const find = finderOf(voters)
   const people = await readRegister(election.folder.uuid, register)
-  const isOnList = (person: Registered): boolean => {
+  const isOnList = (person: RegisterEntry): boolean => {
     const voter = find(person)
     return voter !== undefined && readingsOf(voter).some((one) => marksOf(one) === marksOf(person))
   }
@@ -84,7 +84,7 @@ export async function adoptIfFitting(
     await noteComparedList(election.folder, fromHex(election.acceptedRoll!)!, list, true)
 }
 
-function marksOf({ id = '', email = '' }: Pick<Voter, 'id' | 'email'>): string {
+function marksOf({ id = '', email = '' }: Pick<ListedVoter, 'id' | 'email'>): string {
   return JSON.stringify([id, email.toLowerCase()])
 }
 

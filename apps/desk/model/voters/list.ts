@@ -8,28 +8,28 @@ import { exists } from '../../../../node/home/home.ts'
 import { DOUBLE_BYTE_PAGES, SINGLE_BYTE_PAGES } from '../../../office/encodings/code-pages.ts'
 import { ofFile } from '../../../office/error.ts'
 import { makePrivateDirectory, readInput, writeNewFile } from '../../../office/files.ts'
-import { lastRead } from '../../../office/last-read.ts'
+import { createReadCache } from '../../../office/last-read.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { readList } from '../../../office/reading/tables/read.ts'
-import type { Layout } from '../../../office/reading/voters/layout.ts'
+import type { VoterListLayout } from '../../../office/reading/voters/layout.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import { haveSameVotes } from '../../../office/reading/voters/scale.ts'
 import {
   mapVoters,
   readVoterList,
-  type Voter,
+  type ListedVoter,
   type VoterList,
   type VoterOptions,
-  type VoterRefusal,
+  type VoterListRejection,
 } from '../../../office/reading/voters/voter-list.ts'
 import { readVoters, type VotersFile } from '../../../office/reading/voters/voters-in.ts'
-import type { ElectionFolder, Journal, OfferedList, StoredList } from '../../store/election.ts'
+import type { ElectionFolder, ElectionProgress, OfferedList, StoredList } from '../../store/election.ts'
 import type { ListKind } from '../../store/known-columns.ts'
 
 export interface ListView {
-  readonly list: Result<VoterList, VoterRefusal>
+  readonly list: Result<VoterList, VoterListRejection>
   /** The rows and columns, also of a list that is refused. Undefined if the file gives no table. */
-  readonly layout: Layout | undefined
+  readonly layout: VoterListLayout | undefined
 }
 
 /** The sheets and encodings that the clerk can choose. */
@@ -60,7 +60,7 @@ export async function storeList(
 }
 
 /** Caches the last list, because a long one takes seconds to read. */
-const last = lastRead<ListView>()
+const last = createReadCache<ListView>()
 
 export async function viewList(
   { path }: ElectionFolder,
@@ -90,7 +90,7 @@ function viewOf(bytes: Uint8Array, options: VoterOptions): ListView {
   return { list, layout: layout.ok ? layout.value : undefined }
 }
 
-const lastChoices = lastRead<FileChoices>()
+const lastChoices = createReadCache<FileChoices>()
 
 export function fileChoicesOf({ path }: ElectionFolder, { file }: OfferedList): Promise<FileChoices> {
   return lastChoices.read([join(path, file)], async () => {
@@ -124,7 +124,7 @@ function spellingsOf(bytes: Uint8Array): FileChoices['spellings'] {
 }
 
 /** The differences between two lists. */
-export interface Differences {
+export interface ListDifferences {
   readonly added: readonly string[]
   readonly removed: readonly string[]
   /** The names of the voters whose weight has changed. */
@@ -135,10 +135,10 @@ export interface Differences {
  * Compares two lists. Two entries are the same person if their names match and their voter numbers match. For
  * an entry without a voter number, the e-mail address is used instead.
  */
-export function differencesOf(before: readonly Voter[], after: readonly Voter[]): Differences {
-  const keyOf = ({ name, id, email }: Voter): string => `${nameKey(name)}\n${nameKey(id ?? email ?? '')}`
+export function differencesOf(before: readonly ListedVoter[], after: readonly ListedVoter[]): ListDifferences {
+  const keyOf = ({ name, id, email }: ListedVoter): string => `${nameKey(name)}\n${nameKey(id ?? email ?? '')}`
   const [old, now] = [before, after].map((list) => new Map(list.map((voter) => [keyOf(voter), voter])))
-  const names = (list: readonly Voter[]): readonly string[] => list.map(({ name }) => name)
+  const names = (list: readonly ListedVoter[]): readonly string[] => list.map(({ name }) => name)
   return {
     added: names(after.filter((voter) => !old!.has(keyOf(voter)))),
     removed: names(before.filter((voter) => !now!.has(keyOf(voter)))),
@@ -165,7 +165,7 @@ export async function digestOf(
 /** Reads the list that the clerk has accepted; undefined if there is none, or its file is deleted. */
 export async function acceptedList(
   folder: ElectionFolder,
-  { voters }: Journal,
+  { voters }: ElectionProgress,
 ): Promise<VoterList | undefined> {
   if (voters === undefined || !(await hasList(folder, voters))) return undefined
   const { list } = await viewList(folder, voters)

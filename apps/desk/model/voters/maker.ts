@@ -2,15 +2,15 @@
 import { equalBytes } from '../../../../core/base/index.ts'
 import { presentDraft, printerOf, provisionsOf } from '../../../../core/ledger/index.ts'
 import type { SignedRoll } from '../members.ts'
-import { isOwnKey, type Situation } from '../tasks/task.ts'
+import { isOwnKey, type ElectionSnapshot } from '../tasks/task.ts'
 
 /** Whether the published draft names the maker, so that the ledger takes no other registrar's roll. */
-export function namesMaker({ slowest }: Situation): boolean {
+export function namesMaker({ slowest }: ElectionSnapshot): boolean {
   return slowest !== undefined && provisionsOf(slowest.record).maker === true
 }
 
 /** Returns the only registrar that can make the codes; undefined if any registrar can. */
-function fixedMakerOf({ slowest }: Situation): Uint8Array | undefined {
+function fixedMakerOf({ slowest }: ElectionSnapshot): Uint8Array | undefined {
   if (slowest === undefined) return undefined
   // Only the first registrar can publish the return key, whose secret lies with the codes.
   const { maker, returnCodes } = provisionsOf(slowest.record)
@@ -18,7 +18,7 @@ function fixedMakerOf({ slowest }: Situation): Uint8Array | undefined {
 }
 
 /** Whether another registrar must make the codes, and this desk cannot take over. */
-export function hasOtherMaker(situation: Situation): boolean {
+export function hasOtherMaker(situation: ElectionSnapshot): boolean {
   const maker = fixedMakerOf(situation)
   return maker !== undefined && !isOwnKey(situation, maker)
 }
@@ -28,7 +28,7 @@ export function hasOtherMaker(situation: Situation): boolean {
  * draft's first registrar, unless another one may publish a roll and has done so, or has the codes that a
  * copy keeps.
  */
-export function makerOf(situation: Situation): Uint8Array | undefined {
+export function makerOf(situation: ElectionSnapshot): Uint8Array | undefined {
   const { slowest, rolls, originalMaker } = situation
   if (slowest === undefined) return undefined
   const first = printerOf(presentDraft(slowest.record))
@@ -36,7 +36,7 @@ export function makerOf(situation: Situation): Uint8Array | undefined {
 }
 
 /** Whether other registrars can compare a roll. A named maker must have signed it, and still hold office. */
-export function isOffered(situation: Situation, { isComplete, signers, publisher }: SignedRoll): boolean {
+export function isOffered(situation: ElectionSnapshot, { isComplete, signers, publisher }: SignedRoll): boolean {
   if (!namesMaker(situation) || situation.acceptedRoll !== undefined) return isComplete
   const hasLeft = situation.vacancies?.some(
     ({ office, leaving }) => office === 'registrar' && equalBytes(leaving, publisher),

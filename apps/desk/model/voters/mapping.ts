@@ -3,9 +3,9 @@
  * examines the rows that the clerk has not decided on, because a sum may show only once the votes have a column.
  */
 import { present } from '../../../../core/base/index.ts'
-import { headingsOf, type Roles } from '../../../office/reading/tables/mapping.ts'
-import type { Row } from '../../../office/reading/tables/table.ts'
-import type { Layout } from '../../../office/reading/voters/layout.ts'
+import { headingsOf, type RoleColumns } from '../../../office/reading/tables/mapping.ts'
+import type { TableRow } from '../../../office/reading/tables/table.ts'
+import type { VoterListLayout } from '../../../office/reading/voters/layout.ts'
 import type { VoterRole } from '../../../office/reading/voters/mapping.ts'
 import type { VoterOptions } from '../../../office/reading/voters/voter-list.ts'
 import { HEADING_ROWS_MAX, KNOWN_LISTS_MAX } from '../../limits.ts'
@@ -22,7 +22,7 @@ export function fileOptionsOf({ sheet, encoding, separator, hiddenRows }: VoterO
 }
 
 /** States the role of every column. */
-export function withRoles(options: VoterOptions, roles: Roles<VoterRole>): VoterOptions {
+export function withRoles(options: VoterOptions, roles: RoleColumns<VoterRole>): VoterOptions {
   const { headingRow, skipRows, keepRows, only } = options
   const columns = Object.entries(roles)
     .filter(([, own]) => own.length > 0)
@@ -37,7 +37,7 @@ export function withRoles(options: VoterOptions, roles: Roles<VoterRole>): Voter
 /** Leaves out these rows and keeps the others. A doubtful row stays undecided, because it needs its own answer. */
 export function withRows(
   options: VoterOptions,
-  { mapping, doubts }: Layout,
+  { mapping, doubts }: VoterListLayout,
   skipped: ReadonlySet<number>,
 ): VoterOptions {
   const doubtful = new Set(doubts.flatMap(({ lines = [] }) => lines))
@@ -49,16 +49,16 @@ export function withRows(
   }
 }
 
-function keyOf(kind: ListKind, heading: Row): string {
+function keyOf(kind: ListKind, heading: TableRow): string {
   return versionOf([kind, heading.cells])
 }
 
-function knownOf(kind: ListKind, layout: Layout | undefined): readonly KnownColumns[] {
+function knownOf(kind: ListKind, layout: VoterListLayout | undefined): readonly KnownColumns[] {
   return layout?.heading === undefined ? [] : [{ key: keyOf(kind, layout.heading), roles: layout.roles }]
 }
 
 /** Remembers the roles of a list's columns for the next file with the same headings. */
-export async function rememberColumns(desk: DeskFolder, kind: ListKind, layout: Layout): Promise<void> {
+export async function rememberColumns(desk: DeskFolder, kind: ListKind, layout: VoterListLayout): Promise<void> {
   for (const known of knownOf(kind, layout))
     await knownColumnsFile(desk).change((before) => ({
       ...before,

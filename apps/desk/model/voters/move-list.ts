@@ -4,7 +4,7 @@
  */
 import { deletePrivate } from '../../../office/register/codes/forget.ts'
 import type { ElectionFolder } from '../../store/election.ts'
-import { PLACES } from '../../store/places.ts'
+import { FILE_GROUPS } from '../../store/places.ts'
 import { copyVoters } from './copy-voters.ts'
 
 /** Moves the accepted list, unless `to` has one, and deletes all lists of `from`. */
@@ -15,7 +15,7 @@ export async function moveVoters(from: ElectionFolder, to: ElectionFolder): Prom
 
 /** Deletes the lists in a folder that has no voting codes. */
 export async function deleteLists(folder: ElectionFolder): Promise<void> {
-  const paths = await PLACES.lists.find(folder.path)
+  const paths = await FILE_GROUPS.lists.find(folder.path)
   if (paths.length === 0 || (await folder.roll()) !== undefined) return
   await folder.journal.change((journal) => ({ ...journal, voters: undefined, offered: undefined }))
   await deletePrivate(paths)

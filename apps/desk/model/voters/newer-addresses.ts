@@ -8,20 +8,20 @@ import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
 import { addressOfCodes, saveAddress } from '../../../office/output/letters/address-file.ts'
 import { readRecipients } from '../../../office/output/mail/recipients.ts'
 import { kindOf } from '../../../office/reading/tables/headings.ts'
-import { type Cells, headingsOf, isDeliverable } from '../../../office/reading/voters/addresses/address.ts'
-import { ADDRESS_ROLES, type Address } from '../../../office/reading/voters/addresses/address-roles.ts'
+import { type CellsByHeading, headingsOf, isDeliverable } from '../../../office/reading/voters/addresses/address.ts'
+import { ADDRESS_ROLES, type AddressColumns } from '../../../office/reading/voters/addresses/address-roles.ts'
 import { personKey } from '../../../office/reading/voters/directory.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
-import type { Voter } from '../../../office/reading/voters/voter-list.ts'
+import type { ListedVoter } from '../../../office/reading/voters/voter-list.ts'
 import { tableOf, type VoterTable } from '../../../office/register/codes/credentials.ts'
 import { readHolders } from '../../../office/register/codes/credentials-file.ts'
 import { readRegister } from '../../../office/register/codes/register.ts'
 import { writeTable } from '../../../office/spreadsheet.ts'
 import type { ElectionFolder } from '../../store/election.ts'
-import { bookOf } from '../../store/mail.ts'
+import { mailLogOf } from '../../store/mail.ts'
 import { votersOf } from './list.ts'
 
-type Named = Pick<Voter, 'name'>
+type Named = Pick<ListedVoter, 'name'>
 
 /**
  * Updates the voters' addresses in `directory` from `table`. Postal addresses go into `credentials.csv`.
@@ -54,7 +54,7 @@ async function rewrite(
   from: string,
   to: string,
   table: VoterTable,
-): Promise<Address | undefined> {
+): Promise<AddressColumns | undefined> {
   if (!(await exists(from))) return undefined
   // The name of this temporary file is chosen so that it is encrypted, and deleted with the codes.
   const draft = `${folder.credentials}.new-${basename(to)}`
@@ -71,16 +71,16 @@ async function rewrite(
 export async function inheritAddresses(
   folder: ElectionFolder,
   directory: string,
-  list: readonly Voter[],
+  list: readonly ListedVoter[],
   originals: readonly ElectionFolder[],
 ): Promise<void> {
-  const lineOf = (voter: Voter): string => JSON.stringify([personKey(voter), voter.others ?? []])
+  const lineOf = (voter: ListedVoter): string => JSON.stringify([personKey(voter), voter.others ?? []])
   // The list can still have a removed voter, whose name may now belong to an added one.
   const holders = new Set((await readRegister(folder.uuid, join(directory, 'register.csv'))).map(personKey))
   const lines = new Set(list.filter((voter) => holders.has(personKey(voter))).map(lineOf))
-  const isDue = (before: Voter, after: Voter): boolean =>
+  const isDue = (before: ListedVoter, after: ListedVoter): boolean =>
     lines.has(lineOf(before)) && lineOf({ ...after, id: before.id ?? '' }) !== lineOf(before)
-  const moved = new Map<string, Voter>()
+  const moved = new Map<string, ListedVoter>()
   for (const original of originals) {
     const { voters, newerVoters } = await original.journal.read()
     if (!voters || !newerVoters || !(await exists(join(original.path, newerVoters.file)))) continue
@@ -93,13 +93,13 @@ export async function inheritAddresses(
     await useMailAddresses(folder, directory, { ...newer, voters: [...moved.values()] })
   }
   const last = originals.at(-1)!
-  const { addresses } = await bookOf(last).read()
+  const { addresses } = await mailLogOf(last).read()
   if (addresses.size === 0) return
   const former = await readRecipients(last.credentials)
   const corrected = new Map(former.map((one) => [personKey(one), addresses.get(one.voter)]))
   for (const one of await readRecipients(directory)) {
     const address = corrected.get(personKey(one))
-    if (address !== undefined) await bookOf(folder).note({ what: 'address', voter: one.voter, address })
+    if (address !== undefined) await mailLogOf(folder).note({ what: 'address', voter: one.voter, address })
   }
 }
 
@@ -109,7 +109,7 @@ export async function inheritAddresses(
  * columns that both lists share. If `table` has no postal addresses, all people keep their old ones.
  * Returns the roles of the address columns of `out`.
  */
-async function writeMerged(path: string, table: VoterTable, out: string): Promise<Address> {
+async function writeMerged(path: string, table: VoterTable, out: string): Promise<AddressColumns> {
   const holders = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readHolders)
   const columns = Object.keys(holders[0]?.columns ?? {})
   const [before, after] = [await addressOfCodes(dirname(path), columns), table.address ?? {}]
@@ -125,7 +125,7 @@ async function writeMerged(path: string, table: VoterTable, out: string): Promis
   const others = [...new Set([...newer, ...sources.keys()])].filter((one) => !kept.includes(one))
   const moved = new Set(sources.values())
   // A cell that moves to another heading must not be printed twice.
-  const oldCell = (cells: Cells, heading: string): string | undefined =>
+  const oldCell = (cells: CellsByHeading, heading: string): string | undefined =>
     moved.has(heading) && !sources.has(heading) ? '' : cells[sources.get(heading) ?? heading]
   const matches = matchesOf(holders, table.voters)
   const rows = holders.map((holder) => {
@@ -148,7 +148,7 @@ async function writeMerged(path: string, table: VoterTable, out: string): Promis
 }
 
 /** Whether all people keep their old postal address, because only the older list has columns for one. */
-export function keepsOldAddresses(older: Address, newer: Address): boolean {
+export function keepsOldAddresses(older: AddressColumns, newer: AddressColumns): boolean {
   return isDeliverable(older) && !isDeliverable(newer)
 }
 
@@ -157,11 +157,11 @@ export function keepsOldAddresses(older: Address, newer: Address): boolean {
  * has fewer columns for a role, the old ones stay, under headings that are not `taken`.
  */
 function mergedAddress(
-  older: Address,
-  newer: Address,
+  older: AddressColumns,
+  newer: AddressColumns,
   taken: readonly string[],
-): { readonly address: Address; readonly sources: ReadonlyMap<string, string> } {
-  const address: Address = {}
+): { readonly address: AddressColumns; readonly sources: ReadonlyMap<string, string> } {
+  const address: AddressColumns = {}
   const sources = new Map<string, string>()
   for (const role of ADDRESS_ROLES) {
     const headings = [...(newer[role] ?? [])]
@@ -180,9 +180,9 @@ function mergedAddress(
  */
 export function matchesOf<T extends Named>(
   before: readonly T[],
-  after: readonly Voter[],
-): ReadonlyMap<T, Voter> {
-  const matches = new Map<T, Voter>()
+  after: readonly ListedVoter[],
+): ReadonlyMap<T, ListedVoter> {
+  const matches = new Map<T, ListedVoter>()
   const newer = byUniqueName(after)
   for (const [name, person] of byUniqueName(before)) {
     const voter = newer.get(name)

@@ -2,13 +2,13 @@
 
 import { join } from 'node:path'
 import { deletePrivate } from '../../../office/register/codes/forget.ts'
-import type { Journal } from '../../store/election.ts'
+import type { ElectionProgress } from '../../store/election.ts'
 import type { DeskElection } from '../situation.ts'
 
 /** Replaces the offered list. Deletes the file of the rejected one, because it holds people's data. */
-export async function offer(
+export async function offerList(
   { folder, journal }: Pick<DeskElection, 'folder' | 'journal'>,
-  offered: Journal['offered'],
+  offered: ElectionProgress['offered'],
 ): Promise<undefined> {
   const { voters } = await folder.journal.change((before) => ({ ...before, offered }))
   const rejected = journal.offered?.file

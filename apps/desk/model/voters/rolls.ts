@@ -6,7 +6,7 @@ import { custodyOf } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import { OfficeError } from '../../../office/error.ts'
 import { warn } from '../../../office/message.ts'
-import { type ApprovedSession, coveredBy, type Plan } from '../../../office/plan.ts'
+import { type ApprovedSession, coveredBy, type ActPlan } from '../../../office/plan.ts'
 import { custodyProblems } from '../../../office/plans/drafts/custody.ts'
 import { planRolls, type RollInput, signRolls } from '../../../office/plans/rolls/roll-signing.ts'
 import { keyPath } from '../../store/keys.ts'
@@ -18,8 +18,8 @@ export async function planFrom<Source>(
   { network }: Desk,
   { members }: DeskElection,
   source: Source,
-  problems: Plan['problems'] = [],
-): Promise<Plan<{ readonly source: Source; readonly changes: unknown }>> {
+  problems: ActPlan['problems'] = [],
+): Promise<ActPlan<{ readonly source: Source; readonly changes: unknown }>> {
   const offices = (await network!.offices()).value
   const custody = offices ? custodyProblems(custodyOf(members[0]!, offices)) : []
   return {

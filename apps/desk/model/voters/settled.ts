@@ -4,20 +4,20 @@
  */
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { companionOf, isDraft, membershipOf, registrarsOf } from '../../../../core/ledger/index.ts'
-import { ElectionFolder, type Journal } from '../../store/election.ts'
+import { ElectionFolder, type ElectionProgress } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
-import { ownRecord, type Published } from '../members.ts'
+import { ownRecord, type PublishedElection } from '../members.ts'
 import { acceptedCodes, settleCodes } from './code-sets.ts'
 import { copyVoters, inheritedVoters } from './copy-voters.ts'
 
 interface Settled {
   readonly folder: ElectionFolder
-  readonly journal: Journal
+  readonly journal: ElectionProgress
   readonly originalMaker?: Uint8Array | undefined
 }
 
 /** Returns an election's folder and journal as the record implies them. Changes files only if it `writes`. */
-export async function settledFiles(desk: Desk, election: Published, writes: boolean): Promise<Settled> {
+export async function settledFiles(desk: Desk, election: PublishedElection, writes: boolean): Promise<Settled> {
   const { folder: stored, acceptedRoll } = election
   const record = ownRecord(election)
   const own = await forRoll(stored, acceptedRoll, writes)

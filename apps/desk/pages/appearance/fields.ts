@@ -5,20 +5,20 @@
 
 import { parse } from 'node:path'
 import { plainProse } from '../../../../client/drawing/index.ts'
-import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
 import { MAX_DOCUMENT_BYTES } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import type { DraftFiles } from '../../../office/reading/drafts/appearance/load.ts'
 import { type FileRole, prepareFile } from '../../../office/reading/drafts/appearance/prepare.ts'
-import { type DraftAnswer, type DraftContent, type Presentation, profileOf } from '../../store/draft.ts'
-import { keepFile } from '../../store/draft-files.ts'
-import type { Amended } from '../draft/paste.ts'
-import { type Place, shownNumber } from '../draft/problems.ts'
-import { type Form, type Upload, withFields } from '../forms.ts'
+import { type DraftAnswer, type DraftContent, type DraftPresentation, profileOf } from '../../store/draft.ts'
+import { storeFile } from '../../store/draft-files.ts'
+import type { AmendedForm } from '../draft/paste.ts'
+import { type FieldPosition, shownNumber } from '../draft/problems.ts'
+import { type SubmittedForm, type UploadedFile, withFields } from '../forms.ts'
 import { actions, link, quiet, stack } from '../frame/components.ts'
 import { button, checkbox, field, foldedFields, hidden, rowButton } from '../frame/fields.ts'
-import { problemText } from '../frame/problem.ts'
+import { errorText } from '../frame/problem.ts'
 import type { FieldErrors } from '../page.ts'
 import { PICTURE_FILE, pictureHtml, pictureIn } from './parts.ts'
 import { draftDocumentLink } from './shown.ts'
@@ -32,7 +32,7 @@ export interface FilesView {
 /** Draws the statement and the picture of an answer, folded to one line. */
 export function profileFields(
   texts: Texts,
-  place: Place,
+  place: FieldPosition,
   answer: DraftAnswer,
   { errors, files }: FilesView,
 ): Html {
@@ -98,7 +98,7 @@ function documentFields(texts: Texts, i: number, { draft, errors }: FilesView): 
 }
 
 /** Reads these fields and the answers. `rows` has the numbers that the answers have in the form. */
-export function presentationFrom(form: Form, number: number, rows: readonly number[]): Presentation {
+export function presentationFrom(form: SubmittedForm, number: number, rows: readonly number[]): DraftPresentation {
   const file = pathIn(form, `document-${number}`)
   return {
     answers: answersFrom(form, `${number}`, rows),
@@ -108,7 +108,7 @@ export function presentationFrom(form: Form, number: number, rows: readonly numb
 }
 
 /** Reads the answers of a question (`1`), or the candidates of a party list (`1-2`). */
-export function answersFrom(form: Form, parent: string, rows: readonly number[]): readonly DraftAnswer[] {
+export function answersFrom(form: SubmittedForm, parent: string, rows: readonly number[]): readonly DraftAnswer[] {
   return rows.map((row): DraftAnswer => {
     const name = form.text(`answer-${parent}-${row}`)
     const statement = form.text(`statement-${parent}-${row}`)
@@ -119,12 +119,12 @@ export function answersFrom(form: Form, parent: string, rows: readonly number[])
   })
 }
 
-function pathIn(form: Form, name: string): string {
+function pathIn(form: SubmittedForm, name: string): string {
   return form.text('does') === `drop-${name}` ? '' : form.text(name)
 }
 
 /** Stores the chosen files, and puts their paths into the form. A refused file replaces nothing. */
-export async function withUploads(form: Form, texts: Texts, directory: string): Promise<Amended> {
+export async function withUploads(form: SubmittedForm, texts: Texts, directory: string): Promise<AmendedForm> {
   const fields: Record<string, string> = {}
   const errors: Record<string, string> = {}
   for (const name of form.names.filter((one) => one.endsWith('-file'))) {
@@ -132,7 +132,7 @@ export async function withUploads(form: Form, texts: Texts, directory: string): 
     if (upload === undefined) continue
     const stored = name.replace(/-file$/, '')
     const role = name.startsWith('document') ? 'document' : 'picture'
-    const path = await keepUpload(texts, directory, role, upload)
+    const path = await storeUpload(texts, directory, role, upload)
     if (path.ok) fields[stored] = path.value
     else errors[name] = path.error.detail
     if (path.ok && role === 'document') fields[`${stored}-name`] = parse(upload.name).name
@@ -142,21 +142,21 @@ export async function withUploads(form: Form, texts: Texts, directory: string): 
 }
 
 /** Prepares and stores an upload. Returns its path from `directory`, or a message that names the file. */
-export async function keepUpload(
+export async function storeUpload(
   texts: Texts,
   directory: string,
   role: FileRole,
-  { name, bytes }: Upload,
-): Promise<Result<string, Refusal>> {
-  const refused = (reason: string): Result<never, Refusal> => refuse('file-refused', `${name}: ${reason}`)
+  { name, bytes }: UploadedFile,
+): Promise<Result<string, CodedError>> {
+  const refused = (reason: string): Result<never, CodedError> => refuse('file-refused', `${name}: ${reason}`)
   try {
     const file = await prepareFile(role, bytes)
-    if (file.ok) return ok(await keepFile(directory, file.value.bytes, `.${file.value.extension}`))
+    if (file.ok) return ok(await storeFile(directory, file.value.bytes, `.${file.value.extension}`))
     const { code } = file.error
     return refused(
       texts.look.refusals[code === 'picture-heic' || code === 'picture-svg' ? 'not-a-picture' : code],
     )
   } catch (error) {
-    return refused(problemText(texts, error))
+    return refused(errorText(texts, error))
   }
 }

@@ -16,17 +16,17 @@ import {
 } from '../../store/draft.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { numbersIn } from '../draft/order.ts'
-import type { Form, Upload } from '../forms.ts'
-import { type FieldErrors, linkTo, type PageRequest } from '../page.ts'
-import { keepUpload } from './fields.ts'
+import type { SubmittedForm, UploadedFile } from '../forms.ts'
+import { type FieldErrors, linkTo, type DeskPageRequest } from '../page.ts'
+import { storeUpload } from './fields.ts'
 
 /** A file for one of the answers of a question, which counts from 0. */
-export type LoosePicture = Upload & { readonly question: number }
+export type LoosePicture = UploadedFile & { readonly question: number }
 
 /** The refusals of each draft's last pictures, by the draft's path. They stay until the next button. */
 export const refusedPictures: Map<string, FieldErrors> = new Map()
 
-export async function loosePictures(form: Form): Promise<readonly LoosePicture[]> {
+export async function loosePictures(form: SubmittedForm): Promise<readonly LoosePicture[]> {
   const all = numbersIn(form, 'pictures').map(async (number) =>
     (await form.files(`pictures-${number}`)).map((file) => ({ ...file, question: number - 1 })),
   )
@@ -48,7 +48,7 @@ export function answersOfFiles(
 
 /** Starts the work. Each picture is saved in the draft as soon as it is ready. */
 export function addPictures(
-  { texts, work }: PageRequest,
+  { texts, work }: DeskPageRequest,
   folder: ElectionFolder,
   pictures: readonly LoosePicture[],
 ): Promise<void> {
@@ -66,7 +66,7 @@ export function addPictures(
         const answer = owners[n]
         if (answer === undefined || reporter.signal().aborted) continue
         reporter.progress(picture.name, pictures.indexOf(picture) / pictures.length)
-        const path = await keepUpload(texts, folder.path, 'picture', picture)
+        const path = await storeUpload(texts, folder.path, 'picture', picture)
         if (path.ok) await folder.draft.change((draft) => withPicture(draft, i, answer, path.value))
         else errors[`picture-${i + 1}-${rowsOf(question)[answers.indexOf(answer)]}-file`] = path.error.detail
       }

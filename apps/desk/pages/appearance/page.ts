@@ -17,18 +17,18 @@ import { organiserFile } from '../../store/profile.ts'
 import { townFields } from '../draft/more-fields.ts'
 import { fieldErrors } from '../draft/problems.ts'
 import { electionPage } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, paragraph, sheet } from '../frame/components.ts'
 import { button, checkbox, field, hidden, postForm } from '../frame/fields.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
-import { keepUpload } from './fields.ts'
+import { storeUpload } from './fields.ts'
 import { organiserHtml, PICTURE_FILE, pictureIn, swatch, uploading } from './parts.ts'
 
 interface LookView {
@@ -41,7 +41,7 @@ interface LookView {
   readonly errors?: FieldErrors
 }
 
-export const lookPage: Page = {
+export const appearancePage: DeskPage = {
   path: 'look',
   show: async (request) =>
     screenOf(request, {
@@ -51,7 +51,7 @@ export const lookPage: Page = {
   submit: (request, form) => submit(request, form),
 }
 
-export const draftLookPage: Page = electionPage({
+export const draftAppearancePage: DeskPage = electionPage({
   path: 'draft-look',
   show: async (request, election) => {
     const content = await election.folder.draft.read()
@@ -66,12 +66,12 @@ export const draftLookPage: Page = electionPage({
 })
 
 async function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   { organiser, draft, town, isForAll = false, errors = {} }: LookView,
-): Promise<Screen> {
+): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.look
-  const back: Screen['back'] = draft
+  const back: DeskScreen['back'] = draft
     ? [linkTo('draft', { election: draft.uuid }), texts.draft.title]
     : ['elections', texts.elections.title]
   const hasRules = await takesRules(request)
@@ -106,11 +106,11 @@ async function screenOf(
   return { title: draft ? t.title : t.town, back, errors, body }
 }
 
-async function submit(request: PageRequest, form: Form, draft?: ElectionFolder): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, form: SubmittedForm, draft?: ElectionFolder): Promise<PageResponse> {
   const { texts, folder: desk } = request
   const { path } = draft ?? desk
   const [upload] = await form.files('newLogo')
-  const logo = upload && (await keepUpload(texts, path, 'logo', upload))
+  const logo = upload && (await storeUpload(texts, path, 'logo', upload))
   const organiser = organiserFrom(form, logo?.ok ? logo.value : form.text('logo'))
   const [telephone, timeZone] = ['telephone', 'zone'].map((name) => form.text(name) || undefined)
   const town = draft
@@ -144,7 +144,7 @@ async function submit(request: PageRequest, form: Form, draft?: ElectionFolder):
 }
 
 /** Reads the form; undefined if it is empty. */
-function organiserFrom(form: Form, logo: string): DraftOrganiser | undefined {
+function organiserFrom(form: SubmittedForm, logo: string): DraftOrganiser | undefined {
   const typed = form
     .text('colour')
     .toLowerCase()

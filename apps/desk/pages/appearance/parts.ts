@@ -1,16 +1,16 @@
 /** Draws pictures, an organiser's letterhead, and the fields for files. */
 import { accentsOf } from '../../../../client/drawing/index.ts'
 import { decodePicture, type Picture, pictureUrl } from '../../../../core/election/files/index.ts'
-import type { Organiser } from '../../../../core/election/rules/index.ts'
+import type { ElectionOrganiser } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
-import { type Attributes, paragraph } from '../frame/components.ts'
+import { type TagAttributes, paragraph } from '../frame/components.ts'
 
 export const PICTURE_FILE = { type: 'file', more: { accept: 'image/jpeg,image/png,image/webp' } } as const
 
 /** The attributes of a form that is sent as soon as the clerk chooses a file (see `upload.ts`). */
-export function uploading({ look: t }: Texts): Attributes {
+export function uploading({ look: t }: Texts): TagAttributes {
   return {
     enctype: 'multipart/form-data',
     'data-uploads': VOTERS_BYTES_MAX,
@@ -35,7 +35,7 @@ export function swatch(colour: string): Html {
 }
 
 export function organiserHtml(
-  organiser: Omit<Organiser, 'logo'> | undefined,
+  organiser: Omit<ElectionOrganiser, 'logo'> | undefined,
   logo: Picture | undefined,
 ): Html | undefined {
   if (organiser === undefined) return undefined

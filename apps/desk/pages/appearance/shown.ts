@@ -1,22 +1,22 @@
 /** Collects the appearance and the files that the desk shows with an election's questions. */
 import { setTimeout as wait } from 'node:timers/promises'
-import { RecentMap } from '../../../../core/base/index.ts'
+import { LruMap } from '../../../../core/base/index.ts'
 import { type Booklet, fileAmong, type Picture } from '../../../../core/election/files/index.ts'
 import { type Appearance, filesOf } from '../../../../core/election/rules/index.ts'
 import { type AccompaniedDraft, companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import { documentName, fetchPublished } from '../../../office/reading/drafts/appearance/published.ts'
 import { bookletIn } from '../../../office/reading/drafts/appearance/text.ts'
 import { splitAppearance } from '../../../office/reading/drafts/appearance/written.ts'
-import { LOOKS_KEPT_MAX, READING_WAIT_MS, SILENT_WAIT_MS } from '../../limits.ts'
+import { CACHED_APPEARANCES_MAX, READING_WAIT_MS, SILENT_WAIT_MS } from '../../limits.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import type { DraftContent } from '../../store/draft.ts'
 import { filesForForm } from '../../store/draft-files.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { savedFile } from '../frame/downloads.ts'
-import { type Download, linkTo, type Page } from '../page.ts'
+import { type DownloadResponse, linkTo, type DeskPage } from '../page.ts'
 import { pictureIn } from './parts.ts'
 
-export interface Look {
+export interface DeskAppearance {
   readonly appearance?: Appearance | undefined
   readonly logo?: Picture | undefined
   readonly booklet?: Booklet | undefined
@@ -31,10 +31,10 @@ export function draftDocumentLink(election: string, question: number): string {
 }
 
 /** Reads the appearance and the files of an unfinished draft. It has neither while they are wrong. */
-export async function draftLook(
+export async function draftAppearance(
   { path }: ElectionFolder,
   { organiser, questions }: DraftContent,
-): Promise<Look & { readonly files: readonly Uint8Array[] }> {
+): Promise<DeskAppearance & { readonly files: readonly Uint8Array[] }> {
   const written = { organiser, questions }
   const split = splitAppearance(written, await filesForForm(written, path))
   if (!split.ok) return { files: [] }
@@ -43,22 +43,22 @@ export async function draftLook(
 }
 
 /** Returns the look of a draft from the very bytes that will be sent. */
-export function plannedLook(draft: AccompaniedDraft): Look {
+export function plannedAppearance(draft: AccompaniedDraft): DeskAppearance {
   const { appearance } = companionOf({ ...draft, draft })
   const logo = pictureIn(fileAmong(draft.files ?? [], appearance?.organiser?.logo))
   return { appearance, logo, booklet: bookletIn(draft) }
 }
 
-const fetched = new RecentMap<Promise<Look>>(LOOKS_KEPT_MAX)
+const fetched = new LruMap<Promise<DeskAppearance>>(CACHED_APPEARANCES_MAX)
 
 /** Fetches the look of a published election. If that takes long, it goes on for a later page. */
-export async function publishedLook(network: NetworkCache, record: ElectionRecord): Promise<Look> {
+export async function publishedAppearance(network: NetworkCache, record: ElectionRecord): Promise<DeskAppearance> {
   const { appearance } = companionOf(record)
   const documentAt = (question: number): string =>
     linkTo('document', { election: record.draft.uuid, question })
   if (filesOf(appearance).length === 0) return { appearance, documentAt }
   const key = JSON.stringify([record.draft.uuid, appearance])
-  const missing: Look = { isIncomplete: true }
+  const missing: DeskAppearance = { isIncomplete: true }
   const files =
     fetched.get(key) ??
     fetchLook(network, record).catch(() => {
@@ -70,7 +70,7 @@ export async function publishedLook(network: NetworkCache, record: ElectionRecor
   return { appearance, documentAt, ...(await Promise.race([files, wait(patience, missing, { ref: false })])) }
 }
 
-async function fetchLook(network: NetworkCache, record: ElectionRecord): Promise<Look> {
+async function fetchLook(network: NetworkCache, record: ElectionRecord): Promise<DeskAppearance> {
   const { client } = await network.connection()
   // The documents are checked, but are too large to keep.
   const { logo, booklet } = await fetchPublished(client, record)
@@ -78,7 +78,7 @@ async function fetchLook(network: NetworkCache, record: ElectionRecord): Promise
 }
 
 /** Serves the document of a published question, as the network has it. */
-export const documentPage: Page = {
+export const documentPage: DeskPage = {
   path: 'document',
   show: async ({ network, query: { election = '', question } }) => {
     const { client } = await network!.connection()
@@ -89,6 +89,6 @@ export const documentPage: Page = {
 }
 
 /** Offers a document only as a download, so that nothing in it runs with the rights of the desk's pages. */
-export function documentDownload(content: Uint8Array, question: number): Download {
+export function documentDownload(content: Uint8Array, question: number): DownloadResponse {
   return savedFile(documentName(question), content, 'pdf')
 }

@@ -6,39 +6,39 @@ import { isFailure } from '../../../office/error.ts'
 import { userText } from '../../../office/html.ts'
 import { fieldTime } from '../../../office/local-time.ts'
 import { type ChangePlan, planChange, planDraftWithdrawal } from '../../../office/plans/changes/plan.ts'
-import { faultOfReason } from '../../../office/plans/changes/requests.ts'
-import type { Candidate, Intent } from '../../../office/plans/changes/scope.ts'
+import { reasonError } from '../../../office/plans/changes/requests.ts'
+import type { WithdrawableCandidate, ChangeIntent } from '../../../office/plans/changes/scope.ts'
 import { readTime } from '../../../office/reading/tables/times.ts'
 import {
   ACTS,
-  type Act,
+  type ChangeAct,
   closingRange,
   endingOf,
   scopeAt,
-  standingCandidates,
+  remainingCandidates,
   subjectsOf,
 } from '../../model/changes/acts.ts'
 import { announcing, announcingNothing } from '../../model/changes/reason.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { electionPage } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
-import { actions, type Content, details, link, list, paragraph } from '../frame/components.ts'
+import type { SubmittedForm } from '../forms.ts'
+import { actions, type PageContent, details, link, list, paragraph } from '../frame/components.ts'
 import { button, choices, electionForm, field, hidden, hiddenFields } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 import { lettersOfCopyHtml } from './copy.ts'
 import { zoneOf } from './parts.ts'
 import { changeSigningPage } from './signing.ts'
 
-export const askPage: Page = electionPage({
+export const newRequestPage: DeskPage = electionPage({
   path: 'change',
   show: answer,
   submit: answer,
@@ -47,21 +47,21 @@ export const askPage: Page = electionPage({
 })
 
 interface Asking {
-  readonly request: PageRequest
-  readonly act: Act
+  readonly request: DeskPageRequest
+  readonly act: ChangeAct
   readonly records: readonly ElectionRecord[]
-  readonly candidates: readonly Candidate[]
+  readonly candidates: readonly WithdrawableCandidate[]
 }
 
 /** The fields that the signing page passes on. */
 const TYPED = ['act', 'reason', 'end-date', 'end-time', 'candidate']
 
-async function answer(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+async function answer(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
   const { texts, query, now } = request
   const { uuid, situation } = election
   const t = texts.plans
   const back = [linkTo('changes', { election: uuid }), t.title] as const
-  const act = (form?.text('act') ?? query.act) as Act
+  const act = (form?.text('act') ?? query.act) as ChangeAct
   const scope = await scopeAt(request, election)
   const records = Object.hasOwn(ACTS, act) ? subjectsOf(act, scope, situation) : []
   if (records.length === 0) return { title: t.title, back, body: paragraph(t.refused) }
@@ -71,8 +71,8 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   )
   const papers = scope.own.length > 1 && list(links, 'tasks')
   if (papers && (act === 'correct' || act === 'void')) return { ...frame, body: papers }
-  const asking = { request, act, records, candidates: standingCandidates(records, scope.isPoll, now) }
-  const writing = (errors: FieldErrors): Screen => ({
+  const asking = { request, act, records, candidates: remainingCandidates(records, scope.isPoll, now) }
+  const writing = (errors: FieldErrors): DeskScreen => ({
     ...frame,
     errors,
     body: electionForm('change', uuid, [
@@ -88,7 +88,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   const typed = form.text('reason')
   const plain = ACTS[act] === 'cancel' ? announcingNothing(typed) : typed
   const reason = act === 'correct' && typed !== '' ? announcing(typed, texts.correction.outcome) : plain
-  const [intent, fault] = [intentIn(asking, form), faultOfReason(reason)]
+  const [intent, fault] = [intentIn(asking, form), reasonError(reason)]
   if ('errors' in intent || fault)
     return writing({ ...('errors' in intent && intent.errors), ...(fault && { reason: t[fault] }) })
   const isWithdrawal = act === 'draft' || (act === 'correct' && endingOf(scope, situation) === 'draft')
@@ -110,7 +110,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   return changeSigningPage(request, election, { plan, path: 'change', fields, more }, form)
 }
 
-function fieldsOf(asking: Asking, errors: FieldErrors, form?: Form): Content {
+function fieldsOf(asking: Asking, errors: FieldErrors, form?: SubmittedForm): PageContent {
   const { request, act, records, candidates } = asking
   const { texts } = request
   const t = texts.plans
@@ -137,7 +137,7 @@ function rangeText({ request: { texts, now }, act, records }: Asking): string {
   return texts.plans.range({ from: at(from), to: at(to) })
 }
 
-function intentIn(asking: Asking, form: Form): Intent | { readonly errors: FieldErrors } {
+function intentIn(asking: Asking, form: SubmittedForm): ChangeIntent | { readonly errors: FieldErrors } {
   const { request, act, records, candidates } = asking
   const kind = ACTS[act]
   if (kind === 'withdraw') {

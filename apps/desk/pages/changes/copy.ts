@@ -24,29 +24,29 @@ import { withReachableOpening } from '../../model/changes/correction.ts'
 import { decisionsOf } from '../../model/ending.ts'
 import { ownRecord } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { asIfCancelled, surroundingsOf } from '../../model/surroundings.ts'
+import { asIfCancelled, draftContextOf } from '../../model/surroundings.ts'
 import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
-import type { Situation } from '../../model/tasks/task.ts'
+import type { ElectionSnapshot } from '../../model/tasks/task.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { draftLinks } from '../draft/links.ts'
-import { draftOf, pollDraftOf, type Source, sourceOf } from '../draft/source.ts'
+import { draftOf, pollDraftOf, type CopySource, sourceOf } from '../draft/source.ts'
 import { stepLink } from '../draft/steps.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { newId, OFFICERS } from '../elections/new.ts'
-import { actions, type Content, link, linkButton, paragraph, stack } from '../frame/components.ts'
+import { actions, type PageContent, link, linkButton, paragraph, stack } from '../frame/components.ts'
 import { button, checkbox, electionForm, hidden, postForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
-import { linkTo, type Page, type PageRequest } from '../page.ts'
-import { changeWords } from './parts.ts'
+import { linkTo, type DeskPage, type DeskPageRequest } from '../page.ts'
+import { loadChangeLocale } from './parts.ts'
 
 const NETWORKS_TRUSTEES = { trustees: undefined, trusteeThreshold: undefined, mandatoryTrustees: undefined }
 /** The fields of a draft that are outdated once the registrars have moved the closing. */
 const CLOSING = ['closesAt', 'earliestClosing', 'leastVoters', 'latestClosing', 'reopenWithin'] as const
 
-export const copyPage: Page = electionPage({
+export const copyPage: DeskPage = electionPage({
   path: 'copy',
   show: (_, { uuid }) => ({ goTo: linkTo('election', { election: uuid }) }),
   submit: async (request, election, form) => {
@@ -86,9 +86,9 @@ export function isRedrafted({ papers, members, situation }: DeskElection): boole
 }
 
 async function redraftOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-): Promise<Source['copyInto'] | undefined> {
+): Promise<CopySource['copyInto'] | undefined> {
   const source = isRedrafted(election) ? await sourceOf(request, election.uuid) : undefined
   if (source === undefined) return undefined
   const officers = await officersOf(request, election.members[0]!.record)
@@ -100,10 +100,10 @@ async function redraftOf(
 
 /** Returns what makes a copy; undefined if this clerk cannot publish one, or the form cannot show it. */
 async function correctionOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   { situation }: DeskElection,
   record: ElectionRecord,
-): Promise<Source['copyInto'] | undefined> {
+): Promise<CopySource['copyInto'] | undefined> {
   const { uuid, closesAt } = record.draft
   if (!record.safeguards || !isAdministratorOf(record, situation) || !isCorrectable(record, request.now))
     return undefined
@@ -127,15 +127,15 @@ async function correctionOf(
 }
 
 /** The desk's own draft leaves the officers to the network's defaults, which can have changed since. */
-async function officersOf(request: PageRequest, record: ElectionRecord): Promise<object> {
-  const copy = copyOf(record, (await surroundingsOf(request)).genesis)
+async function officersOf(request: DeskPageRequest, record: ElectionRecord): Promise<object> {
+  const copy = copyOf(record, (await draftContextOf(request)).genesis)
   // The copy's first registrar holds the maker's seat now, whichever key the desk's own draft names.
   const maker = provisionsOf(record).maker && { maker: true, printer: undefined }
   return { ...Object.fromEntries(OFFICERS.map((key) => [key, copy[key]])), ...maker }
 }
 
 /** Draws a button that opens an election's ballot for editing. */
-export function editForm(uuid: string, submit: Content): Html {
+export function editForm(uuid: string, submit: PageContent): Html {
   return electionForm('copy', uuid, [newId('copy'), hidden('step', 'ballot'), submit])
 }
 
@@ -149,10 +149,10 @@ export function editLinks({ correction: t }: LocalTexts, uuid: string): Html {
 
 /** Offers to correct one of the vote's papers, or else all. A registrar alone can only name the mistake. */
 export function correctButton(
-  { texts, now }: PageRequest,
+  { texts, now }: DeskPageRequest,
   election: DeskElection,
   paper?: ElectionRecord,
-): Content {
+): PageContent {
   const { situation, kind } = election
   const label = texts.plans.acts.correct
   if (isRedrafted(election))
@@ -172,8 +172,8 @@ export async function withdrawnHtml(
   texts: LocalTexts,
   record: ElectionRecord,
   copy: ElectionDraft = record.draft,
-): Promise<Content> {
-  const words = await changeWords(texts, record)
+): Promise<PageContent> {
+  const words = await loadChangeLocale(texts, record)
   const isBack = (one: Withdrawal): boolean => {
     const name = [record.draft.questions[one.question]!.answers[one.answer]!].flat()[
       (one.candidate ?? -1) + 1
@@ -191,10 +191,10 @@ export async function withdrawnHtml(
 
 /** Offers a copy of an election or ballot paper that is cancelled, abandoned or failed. */
 export async function copyOffer(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   record: ElectionRecord,
-): Promise<Content> {
+): Promise<PageContent> {
   const { texts, network } = request
   if ((await correctionOf(request, election, record)) === undefined) return false
   const version = (await decisionsOf(network!))?.version ?? 0
@@ -218,7 +218,7 @@ export async function copyOffer(
 
 /** Draws the ways on from a vote that has ended without a result. */
 export async function copyHtml(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   record: ElectionRecord,
 ): Promise<Html> {
@@ -245,7 +245,7 @@ export async function copyHtml(
 /** Says whether the letters stay valid in a copy. The desk keeps only the codes of an accepted roll. */
 export function lettersOfCopyHtml(
   texts: LocalTexts,
-  situation: Situation,
+  situation: ElectionSnapshot,
   { roll }: ElectionRecord,
 ): Html | false {
   const { copyStory } = hasDigits(situation) ? texts.digits : texts.plans

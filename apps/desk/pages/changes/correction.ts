@@ -18,18 +18,18 @@ import { isSent } from '../../model/draft-editing.ts'
 import { originalsOf, recordsOf, resolveElection } from '../../model/members.ts'
 import { planDraft } from '../../model/publication.ts'
 import { type DeskElection, loadElection } from '../../model/situation.ts'
-import { surroundingsOf } from '../../model/surroundings.ts'
+import { draftContextOf } from '../../model/surroundings.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { acceptedList } from '../../model/voters/list.ts'
 import { accessOf } from '../../store/draft.ts'
 import { ElectionFolder } from '../../store/election.ts'
-import { planHtml, refusalHtml } from '../draft/publish.ts'
+import { planHtml, rejectionHtml } from '../draft/publish.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { rulesLink } from '../elections/terms.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import {
-  type Content,
+  type PageContent,
   details,
   facts,
   heading,
@@ -39,29 +39,29 @@ import {
   remark,
 } from '../frame/components.ts'
 import type { LocalTexts } from '../frame/format.ts'
-import { type Signing, signingPage } from '../frame/signing.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { type SigningView, signingPage } from '../frame/signing.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
-import { earlierPaperQuestion } from '../voters/earlier-paper.ts'
+import { earlierPaperPrompt } from '../voters/earlier-paper.ts'
 import { editLinks, withdrawnHtml } from './copy.ts'
 import { type DifferenceRow, differenceRows, differencesHtml } from './differences.ts'
 
 const PATH = 'correction'
 
-export const correctionPage: Page = electionPage({
+export const correctionPage: DeskPage = electionPage({
   path: PATH,
   show: review,
   submit: review,
   readsAnew: true,
 })
 
-async function review(request: PageRequest, edit: DeskElection, form?: Form): Promise<PageResponse> {
+async function review(request: DeskPageRequest, edit: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
   const { texts, now, network } = request
   const { uuid, folder, situation } = edit
   const corrects = await correctedBy(folder)
   if (corrects === undefined || edit.members.length > 0 || edit.poll) return onward(request, edit)
   const title = texts.plans.acts.correct
-  const refusal = (content: Content): PageResponse => ({ title, body: [content, editLinks(texts, uuid)] })
+  const refusal = (content: PageContent): PageResponse => ({ title, body: [content, editLinks(texts, uuid)] })
   const originals = recordsOf(await resolveElection(network!, new ElectionFolder(request.folder, corrects)))
   if (originals.length === 0) return refusal(paragraph(texts.errors['no-peer']))
   if (!situation.administrator) return refusal(paragraph(texts.elections.obstacles['not-administrator']))
@@ -70,9 +70,9 @@ async function review(request: PageRequest, edit: DeskElection, form?: Form): Pr
   const stored = await folder.draft.read()
   const timely = isSent(edit, stored, now) ? stored : withReachableOpening(stored, now, form?.text('opening'))
   const { draft, plan: publication } = await planDraft(request, edit, timely)
-  if (draftProblems(draft, now, (await surroundingsOf(request)).genesis).length > 0)
+  if (draftProblems(draft, now, (await draftContextOf(request)).genesis).length > 0)
     return { goTo: linkTo('draft', { election: uuid, check: 'yes' }) }
-  if (!publication.ok) return refusal(refusalHtml(texts, publication.error))
+  if (!publication.ok) return refusal(rejectionHtml(texts, publication.error))
   const series = publication.value.papers?.series
   const voters = series && (await acceptedList(folder, edit.journal))
   const allotment = series && voters && allot(series, voters)
@@ -90,12 +90,12 @@ async function review(request: PageRequest, edit: DeskElection, form?: Form): Pr
   const frame = { title, path: PATH, fields: { election: uuid, opening: draft.opensAt } }
   const onPaper = await paperVotersIn(request, plan)
   const carry = form?.text('carry') ?? ''
-  if (onPaper > 0 && carry !== 'yes' && carry !== 'no') return earlierPaperQuestion(request, frame, onPaper)
+  if (onPaper > 0 && carry !== 'yes' && carry !== 'no') return earlierPaperPrompt(request, frame, onPaper)
   const isCarried = onPaper > 0 ? carry === 'yes' : undefined
   const whole = await planHtml(request, edit, draft, plan.publication)
   const isPlain = rows.every((row) => row.isPlain) && accessOf(draft) === 'letters'
   const signatures = plan.ending?.act === 'change' ? signaturesUnder(plan.ending.requests, now) : undefined
-  const signing: Signing<CorrectionPlan> = {
+  const signing: SigningView<CorrectionPlan> = {
     ...frame,
     plan,
     fields: { ...frame.fields, carry },
@@ -116,7 +116,7 @@ async function review(request: PageRequest, edit: DeskElection, form?: Form): Pr
 }
 
 /** Leads to this clerk's next step. After a failure the page stays, because its frame shows the error. */
-async function onward(request: PageRequest, edit: DeskElection): Promise<PageResponse> {
+async function onward(request: DeskPageRequest, edit: DeskElection): Promise<PageResponse> {
   const { texts, work } = request
   const { uuid, situation, acceptedRoll, slowest } =
     (edit.poll && (await loadElection(request, edit.poll))) || edit
@@ -164,7 +164,7 @@ function reasonOf(texts: LocalTexts, { draft }: ElectionRecord, rows: readonly D
 
 /** Counts the earlier paper voters, if this signature covers the copy's roll. */
 async function paperVotersIn(
-  { network }: PageRequest,
+  { network }: DeskPageRequest,
   { content, publication, originals }: CorrectionPlan,
 ): Promise<number> {
   if (content.list === undefined) return 0
@@ -175,7 +175,7 @@ async function paperVotersIn(
   ])
 }
 
-function effectsHtml({ texts }: PageRequest, plan: CorrectionPlan, isCarried: boolean | undefined): Content {
+function effectsHtml({ texts }: DeskPageRequest, plan: CorrectionPlan, isCarried: boolean | undefined): PageContent {
   const t = texts.correction
   const { ending, content, originals, draft, publication } = plan
   const original = originals[0]!

@@ -1,7 +1,7 @@
 /** Words the differences between a corrected copy and its original. Each certified difference is in a row. */
 import { provisionLines } from '../../../../client/changes/index.ts'
 import { tieRules } from '../../../../client/counting/index.ts'
-import { quorumLines, ruleLines, wordsFor } from '../../../../client/rules/index.ts'
+import { quorumLines, ruleLines, localeForRules } from '../../../../client/rules/index.ts'
 import {
   allTrustees,
   companionOf,
@@ -10,11 +10,11 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { html, userText } from '../../../office/html.ts'
 import { briefTime } from '../../../office/local-time.ts'
-import { type Difference, differencesOf, TIME_PATH } from '../../../office/reading/drafts/differences.ts'
-import { type DraftWords, draftWords, ruleOf } from '../draft/preview.ts'
-import { type Content, type Fact, facts, heading } from '../frame/components.ts'
+import { type DraftDifference, differencesOf, TIME_PATH } from '../../../office/reading/drafts/differences.ts'
+import { type DraftLocale, loadDraftLocale, ruleOf } from '../draft/preview.ts'
+import { type PageContent, type LabelledValue, facts, heading } from '../frame/components.ts'
 import { type LocalTexts, previewFormatOf } from '../frame/format.ts'
-import { changeWords, zoneOf } from './parts.ts'
+import { loadChangeLocale, zoneOf } from './parts.ts'
 
 export interface DifferenceRow {
   readonly label: string
@@ -38,8 +38,8 @@ export async function differenceRows(
   original: ElectionRecord,
   copy: WithCompanion,
 ): Promise<readonly DifferenceRow[]> {
-  const words = { ...(await draftWords(texts)), name: String }
-  const changes = await changeWords(texts, copy)
+  const words = { ...(await loadDraftLocale(texts)), name: String }
+  const changes = await loadChangeLocale(texts, copy)
   const provisions: Topic = { label: texts.provisions.title, describe: (one) => provisionLines(one, changes) }
   const rows: DifferenceRow[] = []
   const topics = new Map<string, Topic>()
@@ -70,9 +70,9 @@ export async function differenceRows(
   return rows
 }
 
-export function differencesHtml(texts: LocalTexts, rows: readonly DifferenceRow[]): Content {
+export function differencesHtml(texts: LocalTexts, rows: readonly DifferenceRow[]): PageContent {
   const drawn = rows.map(
-    ({ label, before, after }): Fact => [
+    ({ label, before, after }): LabelledValue => [
       label,
       before + after === ''
         ? texts.correction.changed
@@ -83,7 +83,7 @@ export function differencesHtml(texts: LocalTexts, rows: readonly DifferenceRow[
 }
 
 /** Names a field whose value people can read as it is. */
-function valueLabel(texts: LocalTexts, path: Difference['path']): string | undefined {
+function valueLabel(texts: LocalTexts, path: DraftDifference['path']): string | undefined {
   const { draft, publish, correction } = texts
   if (path[0] === 'questions' && (path[2] === 'question' || path[2] === 'answers'))
     return draft.questionOf({ number: Number(path[1]) + 1 })
@@ -109,7 +109,7 @@ function valueLabel(texts: LocalTexts, path: Difference['path']): string | undef
   return labels[path.join('.')]
 }
 
-function valueText(texts: LocalTexts, path: Difference['path'], value: unknown): string {
+function valueText(texts: LocalTexts, path: DraftDifference['path'], value: unknown): string {
   if (value === undefined || value === null) return ''
   if (typeof value === 'boolean') return texts.draft.yesNo[value ? 0 : 1]!
   if (typeof value === 'object')
@@ -119,7 +119,7 @@ function valueText(texts: LocalTexts, path: Difference['path'], value: unknown):
   return TIME_PATH.test(path.join('.')) ? previewFormatOf(texts).time(Number(value)) : String(value)
 }
 
-function topicOf(words: DraftWords, path: Difference['path']): Topic {
+function topicOf(words: DraftLocale, path: DraftDifference['path']): Topic {
   const { texts, format } = words
   const t = texts.correction.topics
   const [field, index] = path[0] === 'rules' ? path.slice(1) : path
@@ -143,13 +143,13 @@ function topicOf(words: DraftWords, path: Difference['path']): Topic {
   }
 }
 
-function questionLines(words: DraftWords, election: WithCompanion, index: number): readonly string[] {
+function questionLines(words: DraftLocale, election: WithCompanion, index: number): readonly string[] {
   const question = election.draft.questions[index]
   if (question === undefined) return []
   const { rules } = companionOf(election)
   return [
     ruleOf(words, question),
-    ...ruleLines(question, rules?.questions[index], wordsFor(rules, words)),
+    ...ruleLines(question, rules?.questions[index], localeForRules(rules, words)),
     ...tieRules(question, { ...words.format, texts: words.counting, name: words.name }),
   ]
 }

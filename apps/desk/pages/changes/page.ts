@@ -1,6 +1,6 @@
 /** The page "Change plans": the waiting requests, the changes that are possible, and those that were made. */
 
-import { type ChangeWords, madeText, standstillLines } from '../../../../client/changes/index.ts'
+import { type ChangeLocale, madeText, standstillLines } from '../../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { groupBy, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isVoid, madeChanges } from '../../../../core/ledger/index.ts'
@@ -11,28 +11,28 @@ import { reopeningProblems } from '../../../office/plans/ending/release.ts'
 import { takesVoterChanges } from '../../../office/plans/voters/code-change.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { registrarNames } from '../../../office/reading/chain/standing.ts'
-import { ACTS, type Act, endingOf, scopeAt, subjectsOf } from '../../model/changes/acts.ts'
+import { ACTS, type ChangeAct, endingOf, scopeAt, subjectsOf } from '../../model/changes/acts.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { awaitsTotals, hasTooFewBallots } from '../../model/tasks/ending.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { papersHtml } from '../elections/papers.ts'
 import { details, heading, link, list, paragraph, withDetailBelow } from '../frame/components.ts'
-import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type DeskScreen } from '../page.ts'
 import { copyHtml, correctButton } from './copy.ts'
-import { changeWords, courseHtml } from './parts.ts'
+import { loadChangeLocale, courseHtml } from './parts.ts'
 import { requestHtml, requestsIn } from './request.ts'
 
-export const changesPage: Page = electionPage({ path: 'changes', show })
+export const changesPage: DeskPage = electionPage({ path: 'changes', show })
 
-async function show(request: PageRequest, election: DeskElection): Promise<Screen> {
+async function show(request: DeskPageRequest, election: DeskElection): Promise<DeskScreen> {
   const { texts, now } = request
   const { uuid, situation } = election
   const t = texts.plans
   const { record } = election.slowest ?? {}
   if (record === undefined) return { title: t.title, body: paragraph(whyNoRecord(request, election)) }
   const scope = await scopeAt(request, election)
-  const words = await changeWords(texts, record)
+  const words = await loadChangeLocale(texts, record)
   // A change of one voter has another id on each ballot paper.
   const wholes = groupBy([...requestsIn(scope, now)], ([id, [first]]) =>
     first!.whole ? toHex(first!.whole.id) : id,
@@ -46,7 +46,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<Scree
     ),
   )
   const needless = endingOf(scope, situation) === 'draft' ? 'cancel' : 'draft'
-  const offers = (Object.keys(ACTS) as Act[])
+  const offers = (Object.keys(ACTS) as ChangeAct[])
     .filter((act) => act !== needless && act !== 'correct' && subjectsOf(act, scope, situation).length > 0)
     .map((act) => link(linkTo('change', { election: uuid, act }), t.acts[act]))
   if (isRegistrar(situation) && scope.own.some(takesVoterChanges))
@@ -82,10 +82,10 @@ async function show(request: PageRequest, election: DeskElection): Promise<Scree
 }
 
 function historyHtml(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   offices: CertifiedGenesis,
   record: ElectionRecord,
-  words: ChangeWords,
+  words: ChangeLocale,
 ): Html {
   const rows = madeChanges(record).map((made) => {
     const names = words.format.names(registrarNames(record, made.signers, offices, made.time))

@@ -1,5 +1,5 @@
 /** Prepares the texts about an election's changes. */
-import type { ChangeWords } from '../../../../client/changes/index.ts'
+import type { ChangeLocale } from '../../../../client/changes/index.ts'
 import { courseLines } from '../../../../client/changes/index.ts'
 import { companionOf, type ElectionRecord, type WithCompanion } from '../../../../core/ledger/index.ts'
 import { loadTexts } from '../../../locales/compiled/changes.ts'
@@ -10,7 +10,7 @@ import { lineHtml } from '../../../office/output/report/custody.ts'
 import { isolated } from '../../../office/output/report/words.ts'
 import { paragraph, stack } from '../frame/components.ts'
 import { previewFormatOf } from '../frame/format.ts'
-import type { PageRequest } from '../page.ts'
+import type { DeskPageRequest } from '../page.ts'
 
 /** Returns the zone in which the desk shows and reads an election's changed times. */
 export function zoneOf(election: WithCompanion): string {
@@ -18,7 +18,7 @@ export function zoneOf(election: WithCompanion): string {
   return timeZone !== undefined && canShowTimesIn(timeZone) ? timeZone : machineTimeZone()
 }
 
-export async function changeWords(texts: Texts, election: WithCompanion): Promise<ChangeWords> {
+export async function loadChangeLocale(texts: Texts, election: WithCompanion): Promise<ChangeLocale> {
   return {
     changes: await loadTexts(texts.tag),
     format: previewFormatOf(texts),
@@ -29,10 +29,10 @@ export async function changeWords(texts: Texts, election: WithCompanion): Promis
 
 /** Says whether an election is cancelled, has failed, has another closing, or why its count waits. */
 export async function courseHtml(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   record: ElectionRecord,
   papers?: readonly ElectionRecord[],
 ): Promise<Html> {
-  const lines = courseLines(record, await changeWords(texts, record), papers)
+  const lines = courseLines(record, await loadChangeLocale(texts, record), papers)
   return stack(lines.map((line) => paragraph(lineHtml(line))))
 }

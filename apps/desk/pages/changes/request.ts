@@ -1,6 +1,6 @@
 /** The requests that lack signatures, and the page on which a registrar signs one or retracts. */
 
-import { type ChangeWords, changeText } from '../../../../client/changes/index.ts'
+import { type ChangeLocale, changeText } from '../../../../client/changes/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
 import { isPlanChange, isSameAct, isVoterChange, registrarsOf } from '../../../../core/ledger/index.ts'
 import { isFailure } from '../../../office/error.ts'
@@ -8,7 +8,7 @@ import { type Html, html, listed } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { type AnyPlan, planCosigning, planRetraction } from '../../../office/plans/changes/plan.ts'
 import { registrarIndex } from '../../../office/plans/changes/requests.ts'
-import type { Family } from '../../../office/plans/changes/scope.ts'
+import type { ElectionFamily } from '../../../office/plans/changes/scope.ts'
 import {
   type AnyStatus,
   awaitedBy,
@@ -21,15 +21,15 @@ import { familyAt } from '../../model/ending.ts'
 import { missedIn } from '../../model/paper/carried.ts'
 import { type DeskElection, loadElection } from '../../model/situation.ts'
 import { votersHomeOf } from '../../model/spares.ts'
-import type { Situation } from '../../model/tasks/task.ts'
+import type { ElectionSnapshot } from '../../model/tasks/task.ts'
 import { electionPage } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { details, linkButton, paragraph, remark, sheet, subheading } from '../frame/components.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { problemHtml } from '../frame/problem.ts'
+import { errorHtml } from '../frame/problem.ts'
 import { toMeeting } from '../meeting/entries.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { changeSigningPage } from './signing.ts'
 
 /** The acts whose figures only a page of their own can show. */
@@ -40,7 +40,7 @@ const PAGE_OF_ACT = {
   succeed: 'successor',
 } as const
 
-export const requestPage: Page = electionPage({
+export const requestPage: DeskPage = electionPage({
   path: 'request',
   show: answer,
   submit: answer,
@@ -49,7 +49,7 @@ export const requestPage: Page = electionPage({
 })
 
 /** Returns each signed request by its id, with its state in every election that has it. */
-export function requestsIn({ all }: Family, now: number): ReadonlyMap<string, readonly AnyStatus[]> {
+export function requestsIn({ all }: ElectionFamily, now: number): ReadonlyMap<string, readonly AnyStatus[]> {
   return groupBy([...waitingActs(all, now), ...dormantRequests(all)], idOf)
 }
 
@@ -57,7 +57,7 @@ export function requestsIn({ all }: Family, now: number): ReadonlyMap<string, re
 function openTo(
   does: 'sign' | 'retract',
   outcomes: readonly AnyStatus[],
-  { registrar }: Situation,
+  { registrar }: ElectionSnapshot,
 ): readonly AnyStatus[] {
   return outcomes.filter((one) => {
     const own = registrar === undefined ? -1 : registrarIndex(one.record, { publicKey: registrar })
@@ -67,9 +67,9 @@ function openTo(
 
 /** Draws a request with its signers, and with what this clerk can do about it. */
 export function requestHtml(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   { uuid, name, situation }: DeskElection,
-  words: ChangeWords,
+  words: ChangeLocale,
   outcomes: readonly AnyStatus[],
 ): Html {
   const t = texts.plans
@@ -96,7 +96,7 @@ export function requestHtml(
   ])
 }
 
-async function answer(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+async function answer(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
   const { texts, query, now } = request
   const { uuid, situation } = election
   const t = texts.plans
@@ -136,7 +136,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
       publicKey: situation.registrar!,
     })
   } catch (error) {
-    if (isFailure(error, 'change-invalid')) return { ...common, body: problemHtml(texts, error) }
+    if (isFailure(error, 'change-invalid')) return { ...common, body: errorHtml(texts, error) }
     throw error
   }
   const signing = { plan, path: 'request', fields: { request: id, does } }

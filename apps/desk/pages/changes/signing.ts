@@ -9,23 +9,23 @@ import { isChangeable } from '../../../office/plans/changes/scope.ts'
 import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
 import { actOf, scopeAt } from '../../model/changes/acts.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import type { Form } from '../forms.ts'
-import { type Content, facts, lead, paragraph } from '../frame/components.ts'
-import { type Signing, signingPage } from '../frame/signing.ts'
-import { linkTo, type PageRequest, type PageResponse } from '../page.ts'
-import { changeWords } from './parts.ts'
+import type { SubmittedForm } from '../forms.ts'
+import { type PageContent, facts, lead, paragraph } from '../frame/components.ts'
+import { type SigningView, signingPage } from '../frame/signing.ts'
+import { linkTo, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { loadChangeLocale } from './parts.ts'
 
-type ChangeSigning = Pick<Signing<AnyPlan>, 'plan' | 'path' | 'fields' | 'more'> & {
+type ChangeSigning = Pick<SigningView<AnyPlan>, 'plan' | 'path' | 'fields' | 'more'> & {
   /** Stands in for the public name of the change. */
-  readonly about?: Content
-  readonly note?: Content
+  readonly about?: PageContent
+  readonly note?: PageContent
 }
 
 export async function changeSigningPage(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   signing: ChangeSigning,
-  form?: Form,
+  form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts, now } = request
   const { plan, path, fields, about, note } = signing
@@ -33,7 +33,7 @@ export async function changeSigningPage(
   const isRetraction = plan.act === 'retraction'
   const first = plan.requests[0]!
   const act = plan.act === 'draft-withdrawal' ? 'draft' : isRetraction ? undefined : actOf(first)
-  const words = await changeWords(texts, first.record)
+  const words = await loadChangeLocale(texts, first.record)
   const names = plan.requests.map(({ record, request }) => changeText(request.change, record.draft, words))
   const records = plan.requests.map(({ record }) => record)
   const live = (await scopeAt(request, election)).all.filter((record) => isChangeable(record, now))
@@ -41,16 +41,16 @@ export async function changeSigningPage(
   const turnouts = records.map(({ draft, voted }) =>
     records.length > 1 ? `${draft.name}: ${words.format.number(voted)}` : words.format.number(voted),
   )
-  const place = linkTo(path === 'spares' ? path : 'changes', { election: election.uuid })
+  const pageUrl = linkTo(path === 'spares' ? path : 'changes', { election: election.uuid })
   // The task list has the next step of a correction, and the ways on from a cancelled ballot paper.
   const isOfPaper = isSeriesId(election.voteId) && election.papers === undefined
-  const next = act === 'correct' || isOfPaper ? linkTo('election', { election: election.voteId }) : place
+  const next = act === 'correct' || isOfPaper ? linkTo('election', { election: election.voteId }) : pageUrl
   const button = isRetraction ? t.retract : t.sign
   const isOfVoting = act !== 'draft' && act !== 'void'
-  const page: Signing<AnyPlan> = {
+  const page: SigningView<AnyPlan> = {
     ...signing,
     title: act === undefined ? button : t.acts[act],
-    back: [place, path === 'spares' ? texts.spares.title : t.title],
+    back: [pageUrl, path === 'spares' ? texts.spares.title : t.title],
     summary: [
       about ?? (isOfVoting && act !== 'correct' && [...new Set(names)].map((name) => lead(lineHtml(name)))),
       act && paragraph(t.effects[act === 'shorten' ? 'move' : act]),

@@ -5,9 +5,9 @@ import { readAsset } from '../../assets.ts'
 import { languageOf } from '../../languages.ts'
 import { actions, linkButton, paragraph } from '../frame/components.ts'
 import { button, postForm } from '../frame/fields.ts'
-import type { Page, PageRequest, PageResponse } from '../page.ts'
+import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
 
-export const closePage: Page = {
+export const closePage: DeskPage = {
   path: 'close',
   needsNoNetwork: true,
   show: async (request) => ({
@@ -38,7 +38,7 @@ export const closePage: Page = {
  * Returns the page that stays in the browser after the desk has closed. Its style is inline, because the
  * server stops after this response.
  */
-async function lastPage({ texts }: PageRequest): Promise<PageResponse> {
+async function lastPage({ texts }: DeskPageRequest): Promise<PageResponse> {
   const { content } = await readAsset('style.css')
   return {
     content: html`<!DOCTYPE html>

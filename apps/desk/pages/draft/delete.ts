@@ -6,15 +6,15 @@ import { deleteDraft, isSent } from '../../model/draft-editing.ts'
 import { sentGroups } from '../../model/groups.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { ElectionFolder } from '../../store/election.ts'
-import { PLACES } from '../../store/places.ts'
+import { FILE_GROUPS } from '../../store/places.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { actions, countedLines, facts, linkButton, paragraph } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
-import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type DeskScreen } from '../page.ts'
 
 const QUESTIONS_SHOWN = 10
 
-export const deleteDraftPage: Page = electionPage({
+export const deleteDraftPage: DeskPage = electionPage({
   path: 'delete-draft',
   readsAnew: true,
   show,
@@ -27,7 +27,7 @@ export const deleteDraftPage: Page = electionPage({
 
 /** Whether the draft is certainly unpublished. The folder of a published election has its voting codes. */
 async function isDeletable(
-  { now, work, network, folder: desk }: PageRequest,
+  { now, work, network, folder: desk }: DeskPageRequest,
   election: DeskElection,
 ): Promise<boolean> {
   const { uuid, folder, journal, situation } = election
@@ -43,7 +43,7 @@ async function isDeletable(
   return true
 }
 
-async function show(request: PageRequest, election: DeskElection): Promise<Screen> {
+async function show(request: DeskPageRequest, election: DeskElection): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.editor.delete
   if (!(await isDeletable(request, election))) return { title: t.title, body: paragraph(t.refused) }
@@ -55,7 +55,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<Scree
       facts([
         [texts.draft.name, userText(name || texts.elections.unnamed)],
         [t.questions, countedLines(questions, QUESTIONS_SHOWN)],
-        [t.lists, (await PLACES.lists.find(folder.path)).length],
+        [t.lists, (await FILE_GROUPS.lists.find(folder.path)).length],
         journal.voters !== undefined && [texts.voters.count, journal.voters.voters],
       ]),
       paragraph(t.story),

@@ -18,8 +18,8 @@ import {
   templatesFor,
 } from '../../store/draft.ts'
 import { organiserHtml, pictureIn, uploading } from '../appearance/parts.ts'
-import type { Form } from '../forms.ts'
-import { actions, block, type Content, facts, heading, paragraph, remark } from '../frame/components.ts'
+import type { SubmittedForm } from '../forms.ts'
+import { actions, block, type PageContent, facts, heading, paragraph, remark } from '../frame/components.ts'
 import { button, electionForm, field, hidden, selectField } from '../frame/fields.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import { paperHeadFrom } from '../series/draft.ts'
@@ -34,12 +34,12 @@ import type { FormStep } from './steps.ts'
 import { DROP_TRANSLATIONS, translationFields, translationsFrom, translationsHtml } from './translations.ts'
 
 /** A step, or the translation of the ballot `into` a language. */
-export interface FormPlace {
+export interface FormLocation {
   readonly step?: FormStep | undefined
   readonly into?: Language | undefined
 }
 
-export interface DraftView extends ProvisionsView, FormPlace {
+export interface DraftView extends ProvisionsView, FormLocation {
   /** The version (`versionOf`) of the stored draft when the form was drawn. */
   readonly version: string
 }
@@ -47,8 +47,8 @@ export interface DraftView extends ProvisionsView, FormPlace {
 type Context = Pick<DraftView, 'hasRules' | 'voters'> & { readonly texts: Texts }
 
 interface StepForm {
-  readonly draw: (texts: Texts, view: DraftView) => Content
-  readonly read: (form: Form, draft: DraftContent, context: Context) => Partial<DraftContent>
+  readonly draw: (texts: Texts, view: DraftView) => PageContent
+  readonly read: (form: SubmittedForm, draft: DraftContent, context: Context) => Partial<DraftContent>
 }
 
 const FORMS: Readonly<Record<FormStep, StepForm>> = {
@@ -59,7 +59,7 @@ const FORMS: Readonly<Record<FormStep, StepForm>> = {
 }
 
 /** Reads the place that an address or a form names. */
-export function placeOf(step = '', into = ''): FormPlace {
+export function formLocationOf(step = '', into = ''): FormLocation {
   if (Object.hasOwn(LANGUAGES, into)) return { step: 'ballot', into: into as Language }
   return Object.hasOwn(FORMS, step) ? { step: step as FormStep } : {}
 }
@@ -89,8 +89,8 @@ function defaultButton(texts: Texts): Html {
 }
 
 /** Reads the form of one step into the draft. A form that names no step has the fields of all steps. */
-export function draftFrom(form: Form, before: DraftContent, context: Context): DraftContent {
-  const { step, into } = placeOf(form.text('step'), form.text('into'))
+export function draftFrom(form: SubmittedForm, before: DraftContent, context: Context): DraftContent {
+  const { step, into } = formLocationOf(form.text('step'), form.text('into'))
   let draft = before
   if (into) draft = { ...draft, translations: translationsFrom(form, draft, into) }
   else
@@ -107,7 +107,7 @@ export function draftFrom(form: Form, before: DraftContent, context: Context): D
   return draftContent.parse(present(draft))
 }
 
-function detailFields(texts: Texts, { draft, errors, hasRules, files }: DraftView): Content {
+function detailFields(texts: Texts, { draft, errors, hasRules, files }: DraftView): PageContent {
   const t = texts.draft
   const hint = texts.look.markdownHint
   return [
@@ -124,7 +124,7 @@ function detailFields(texts: Texts, { draft, errors, hasRules, files }: DraftVie
   ]
 }
 
-function detailsFrom(form: Form, draft: DraftContent, { hasRules }: Context): Partial<DraftContent> {
+function detailsFrom(form: SubmittedForm, draft: DraftContent, { hasRules }: Context): Partial<DraftContent> {
   return {
     name: form.text('name').replace(/\s+/g, ' '),
     description: form.text('description'),
@@ -136,7 +136,7 @@ function detailsFrom(form: Form, draft: DraftContent, { hasRules }: Context): Pa
   }
 }
 
-function ballotFields(texts: Texts, view: DraftView): Content {
+function ballotFields(texts: Texts, view: DraftView): PageContent {
   const { draft, hasRules } = view
   const options = templatesFor(hasRules).map((value) => ({
     value,
@@ -153,7 +153,7 @@ function ballotFields(texts: Texts, view: DraftView): Content {
 }
 
 /** Reads the ballot. Adds, removes or moves a question or an answer at the press of a button. */
-function ballotFrom(form: Form, _draft: DraftContent, { texts, hasRules }: Context): Partial<DraftContent> {
+function ballotFrom(form: SubmittedForm, _draft: DraftContent, { texts, hasRules }: Context): Partial<DraftContent> {
   const papers = questionOrder(form)
   const questions = papers
     .flatMap((paper) => paper.questions)
@@ -167,7 +167,7 @@ function ballotFrom(form: Form, _draft: DraftContent, { texts, hasRules }: Conte
   return { questions, paperHeads: questions.map((_, i) => heads[i] ?? NEW_HEAD) }
 }
 
-function electorateFields(texts: Texts, { draft, errors, hasRules, voters }: DraftView): Content {
+function electorateFields(texts: Texts, { draft, errors, hasRules, voters }: DraftView): PageContent {
   const list =
     voters === undefined
       ? [paragraph(texts.draft.importNow), listFields(texts, errors)]
@@ -182,7 +182,7 @@ function electorateFields(texts: Texts, { draft, errors, hasRules, voters }: Dra
   ]
 }
 
-function electorateFrom(form: Form, draft: DraftContent): Partial<DraftContent> {
+function electorateFrom(form: SubmittedForm, draft: DraftContent): Partial<DraftContent> {
   return {
     ...quorumFrom(form),
     exchange: exchangeFrom(form, draft),

@@ -14,7 +14,7 @@ import {
   NEW_HEAD,
 } from '../../store/draft.ts'
 import type { DeskSettings } from '../../store/folder.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { block, details, paragraph, stack } from '../frame/components.ts'
 import { choices, field, foldedFields, hidden, labelFor, select } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
@@ -51,14 +51,14 @@ export function votersFields(
 }
 
 /** Reads whether there are several ballot papers, and returns a head for each question if so. */
-export function papersFrom(form: Form, draft: DraftContent): DraftContent['paperHeads'] {
+export function papersFrom(form: SubmittedForm, draft: DraftContent): DraftContent['paperHeads'] {
   if (form.text('lists') !== 'papers') return undefined
   const shown = draftContent.safeParse({ uuid: '', paperHeads: unicodeJson(utf8(form.text('heads'))) }).data
   return draft.paperHeads ?? draft.questions.map((_, i) => shown?.paperHeads?.[i] ?? NEW_HEAD)
 }
 
 /** Reads the names of the groups. If the draft's file has further settings for a group, they are kept. */
-export function groupsFrom(form: Form, { electorates = [] }: DraftContent): DraftContent['electorates'] {
+export function groupsFrom(form: SubmittedForm, { electorates = [] }: DraftContent): DraftContent['electorates'] {
   if (form.text('lists') !== 'several') return undefined
   return linesOf(form.text('groups'))
     .map((line) => line.replace(/\s+/g, ' '))
@@ -112,7 +112,7 @@ export function accessField(texts: Texts, draft: DraftContent, errors: FieldErro
  * Reads the form field that says how voters get onto the roll. If the draft already has times for its
  * exchange, they are kept, because they can only be set in the draft's file.
  */
-export function exchangeFrom(form: Form, { exchange }: DraftContent): DraftContent['exchange'] {
+export function exchangeFrom(form: SubmittedForm, { exchange }: DraftContent): DraftContent['exchange'] {
   const access = form.text('access')
   if (access === 'log-in') return false
   if (access !== 'hidden') return undefined

@@ -4,16 +4,16 @@
  */
 
 import { answersOf, type DraftContent, profileOf } from '../../store/draft.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 
 /** Returns the numbers of the form's fields that are named `prefix-1`, `prefix-2` and so on. */
-export function numbersIn({ names }: Form, prefix: string): readonly number[] {
+export function numbersIn({ names }: SubmittedForm, prefix: string): readonly number[] {
   const pattern = new RegExp(`^${prefix}-(\\d+)$`)
   return names.flatMap((name) => pattern.exec(name)?.[1] ?? []).map(Number)
 }
 
 /** The pressed button, such as `up-answer-1-3`: what it does, and to which of the items named `prefix`. */
-function pressed(form: Form, prefix: string): { verb: string; item: number; step: number } {
+function pressed(form: SubmittedForm, prefix: string): { verb: string; item: number; step: number } {
   const [, verb = '', item] = new RegExp(`^(up|down|remove)-${prefix}-(\\d+)$`).exec(form.text('does')) ?? []
   return { verb, item: Number(item), step: verb === 'up' ? -1 : 1 }
 }
@@ -29,7 +29,7 @@ function swapped<T>(items: readonly T[], at: number, step: number): readonly T[]
  * Returns the numbers of answers in their new order. `parent` is a question, such as `1`, or one of its party
  * lists, such as `1-2`. A new answer has no fields in the form.
  */
-export function answerOrder(form: Form, parent: string, language: string): readonly number[] {
+export function answerOrder(form: SubmittedForm, parent: string, language: string): readonly number[] {
   const prefix = `answer-${parent}`
   const rows = numbersIn(form, prefix)
   if (form.text('does') === `add-${prefix}`) return [...rows, rows.length + 1]
@@ -53,7 +53,7 @@ export interface PaperOrder {
  * Returns the numbers of the questions in their new order, paper by paper. A question never leaves its paper,
  * because it would get other voters. At the edge of a paper, the whole paper moves.
  */
-export function questionOrder(form: Form): readonly PaperOrder[] {
+export function questionOrder(form: SubmittedForm): readonly PaperOrder[] {
   const papers = papersIn(form)
   const { verb, item, step } = pressed(form, 'question')
   const at = papers.findIndex(({ questions }) => questions.includes(item))
@@ -65,7 +65,7 @@ export function questionOrder(form: Form): readonly PaperOrder[] {
   return swapped(papers, at, step) ?? papers
 }
 
-function papersIn(form: Form): readonly PaperOrder[] {
+function papersIn(form: SubmittedForm): readonly PaperOrder[] {
   const papers: { head: number; questions: number[] }[] = []
   for (const number of numbersIn(form, 'question')) {
     if (papers.length === 0 || (form.text(`joins-${number}`) === '' && form.text('lists') === 'papers'))
@@ -79,7 +79,7 @@ function papersIn(form: Form): readonly PaperOrder[] {
  * Returns the id of the element that gets the focus after a button. A button that moves something keeps the
  * focus, so that the Enter key moves it further.
  */
-export function focusAfter(form: Form, { questions }: DraftContent): string | undefined {
+export function focusAfter(form: SubmittedForm, { questions }: DraftContent): string | undefined {
   const does = form.text('does')
   if (does === 'add-question') return `question-${questions.length}`
   if (/^(upload|drop)-(picture|document)/.test(does)) return `${does.replace(/^\w+-/, '')}-file`

@@ -9,9 +9,9 @@ import { isChangeable } from '../../../office/plans/changes/scope.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { isSent, saveDraft } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { surroundingsOf, takesEndings, takesLots, takesRules } from '../../model/surroundings.ts'
+import { draftContextOf, takesEndings, takesLots, takesRules } from '../../model/surroundings.ts'
 import { acceptedList } from '../../model/voters/list.ts'
-import { offer } from '../../model/voters/offer.ts'
+import { offerList } from '../../model/voters/offer.ts'
 import { wardColumns } from '../../model/voters/wards.ts'
 import { proofreaderOf } from '../../store/checks.ts'
 import type { DraftContent } from '../../store/draft.ts'
@@ -22,29 +22,29 @@ import { withUploads } from '../appearance/fields.ts'
 import { addPictures, loosePictures, refusedPictures } from '../appearance/many-pictures.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { electionSummary } from '../elections/summary.ts'
-import { type Form, withFields } from '../forms.ts'
+import { type SubmittedForm, withFields } from '../forms.ts'
 import { block, linkButton, paragraph } from '../frame/components.ts'
-import { quietAnswer } from '../frame/downloads.ts'
-import { problemText } from '../frame/problem.ts'
+import { autosaveResponse } from '../frame/downloads.ts'
+import { errorText } from '../frame/problem.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 import { markedDraft } from '../practice/mark.ts'
 import { previewFrame } from '../trial/voters-page.ts'
 import { uploadedList } from '../voters/mapping/steps.ts'
-import { type DraftView, draftForm, draftFrom, placeOf } from './form.ts'
+import { type DraftView, draftForm, draftFrom, formLocationOf } from './form.ts'
 import { focusAfter } from './order.ts'
-import { type Amended, withPasted } from './paste.ts'
+import { type AmendedForm, withPasted } from './paste.ts'
 import { fieldErrors, stepOf } from './problems.ts'
 import { printersOf } from './provision-fields.ts'
-import { STEPS, type Step, stepLink, stepsHtml } from './steps.ts'
+import { STEPS, type DraftStep, stepLink, stepsHtml } from './steps.ts'
 
-export const draftPage: Page = electionPage({
+export const draftPage: DeskPage = electionPage({
   path: 'draft',
   show: async (request, election) => {
     if (election.poll !== undefined) return { goTo: linkTo('election', { election: election.poll }) }
@@ -58,12 +58,12 @@ export const draftPage: Page = electionPage({
       }
     const faulty = check === undefined ? undefined : await firstFaulty(request, draft)
     const errors = (step === 'ballot' && refusedPictures.get(election.folder.path)) || {}
-    return writing(request, election, { draft, ...(faulty ?? { ...placeOf(step, into), errors }) })
+    return writing(request, election, { draft, ...(faulty ?? { ...formLocationOf(step, into), errors }) })
   },
   submit,
 })
 
-async function fixed(request: PageRequest, election: DeskElection): Promise<Screen> {
+async function fixed(request: DeskPageRequest, election: DeskElection): Promise<DeskScreen> {
   const { texts, now } = request
   const { uuid, name, slowest, folder } = election
   const t = texts.draft
@@ -87,10 +87,10 @@ async function fixed(request: PageRequest, election: DeskElection): Promise<Scre
 }
 
 async function writing(
-  request: PageRequest,
+  request: DeskPageRequest,
   { uuid, folder, journal }: DeskElection,
   shown: Pick<DraftView, 'draft' | 'errors'> & Partial<DraftView>,
-): Promise<Screen> {
+): Promise<DeskScreen> {
   const { texts } = request
   const { draft, errors, step = 'details', into } = shown
   const list = step === 'ballot' && draft.paperHeads ? await acceptedList(folder, journal) : undefined
@@ -118,25 +118,25 @@ async function writing(
 
 /** Finds the first of these steps that has problems. */
 async function firstFaulty(
-  request: PageRequest,
+  request: DeskPageRequest,
   draft: DraftContent,
-  steps: readonly Step[] = STEPS,
+  steps: readonly DraftStep[] = STEPS,
 ): Promise<Pick<DraftView, 'step' | 'errors'> | undefined> {
-  const all = draftProblems(draft, request.now, (await surroundingsOf(request)).genesis)
+  const all = draftProblems(draft, request.now, (await draftContextOf(request)).genesis)
   const problems = steps
     .map((step) => all.filter((one) => stepOf(one) === step))
     .find((own) => own.length > 0)
   return problems && { step: stepOf(problems[0]!), errors: fieldErrors(request.texts, problems, draft) }
 }
 
-async function submit(request: PageRequest, election: DeskElection, posted: Form): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, election: DeskElection, posted: SubmittedForm): Promise<PageResponse> {
   const { texts, now } = request
   const { draft: file } = election.folder
   const isQuiet = posted.text('does') === 'quietly'
-  const { step = 'ballot', into } = placeOf(posted.text('step'), posted.text('into'))
+  const { step = 'ballot', into } = formLocationOf(posted.text('step'), posted.text('into'))
   const address = linkTo('draft', { election: election.uuid, step, ...(into && { into }) })
   const before = await file.read()
-  if (isSent(election, before, now)) return isQuiet ? quietAnswer() : { goTo: address }
+  if (isSent(election, before, now)) return isQuiet ? autosaveResponse() : { goTo: address }
   const { form: filled, errors } = isQuiet
     ? { form: posted, errors: {} }
     : await amended(request, election.folder, posted)
@@ -146,7 +146,7 @@ async function submit(request: PageRequest, election: DeskElection, posted: Form
     Object.keys(errors).length + pictures.length > 0 ? withFields(filled, { does: 'save' }) : filled
   const context = { texts, hasRules: await takesRules(request), voters: election.journal.voters?.voters }
   const edit = (draft: DraftContent): DraftContent => markedDraft(request, draftFrom(form, draft, context))
-  const again = (draft: DraftContent, found: FieldErrors, version = versionOf(draft)): Promise<Screen> =>
+  const again = (draft: DraftContent, found: FieldErrors, version = versionOf(draft)): Promise<DeskScreen> =>
     writing(request, election, { step, into, form, draft, errors: found, version })
   const seen = form.text('version')
   let saved: DraftContent | undefined
@@ -154,9 +154,9 @@ async function submit(request: PageRequest, election: DeskElection, posted: Form
     saved = await saveDraft(file, { window: form.text('window'), seen, isQuiet }, edit)
   } catch (error) {
     // Saving failed, perhaps because the disk is full. The form keeps the text that the clerk typed.
-    return isQuiet ? quietAnswer() : again(edit(before), { '': problemText(texts, error) }, seen)
+    return isQuiet ? autosaveResponse() : again(edit(before), { '': errorText(texts, error) }, seen)
   }
-  if (isQuiet) return quietAnswer(saved && versionOf(saved))
+  if (isQuiet) return autosaveResponse(saved && versionOf(saved))
   if (saved === undefined) {
     const current = await file.read()
     return again(edit(current), { '': texts.changedElsewhere }, versionOf(current))
@@ -169,20 +169,20 @@ async function submit(request: PageRequest, election: DeskElection, posted: Form
 
 /** Answers a button that leaves the form; undefined for all other buttons. */
 async function onward(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  form: Form,
+  form: SubmittedForm,
   draft: DraftContent,
 ): Promise<PageResponse | undefined> {
   const { uuid } = election
   const [does, language = ''] = form.text('does').split('-')
   if (does === 'look') return { goTo: linkTo('draft-look', { election: uuid }) }
   const offered = draft.electorates ? undefined : await uploadedList(request, election, 'voters', form)
-  if (offered) await offer(election, offered)
+  if (offered) await offerList(election, offered)
   if (offered || does === 'voters') return { goTo: linkTo('voters', { election: uuid }) }
   if (does === 'translate') return { goTo: linkTo('draft', { election: uuid, into: language }) }
   if (does !== 'check') return undefined
-  const { step = 'letters', into } = placeOf(form.text('step'), form.text('into'))
+  const { step = 'letters', into } = formLocationOf(form.text('step'), form.text('into'))
   if (into) return { goTo: stepLink(uuid, step) }
   // A correction is complete from the start.
   const next = (draft.corrects ?? election.journal.replaces) ? 'review' : STEPS[STEPS.indexOf(step) + 1]!
@@ -195,7 +195,7 @@ async function onward(
 }
 
 /** Takes in pasted answers and chosen files. */
-async function amended({ texts }: PageRequest, { path }: ElectionFolder, posted: Form): Promise<Amended> {
+async function amended({ texts }: DeskPageRequest, { path }: ElectionFolder, posted: SubmittedForm): Promise<AmendedForm> {
   refusedPictures.delete(path)
   const uploaded = await withUploads(posted, texts, path)
   const { form, errors } = withPasted(uploaded.form, texts)

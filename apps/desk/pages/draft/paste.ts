@@ -7,7 +7,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { readDelimited } from '../../../office/reading/tables/delimited.ts'
-import { type Form, withFields } from '../forms.ts'
+import { type SubmittedForm, withFields } from '../forms.ts'
 import { actions, details } from '../frame/components.ts'
 import { button, field, selectField } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
@@ -22,8 +22,8 @@ type Messages = Texts['editor']['paste']
 const SOFT_BREAKS = /[\v\f\u0085\u2028\u2029]/g
 
 /** A form with the fields that the desk has filled in, and the mistakes that kept it from filling others. */
-export interface Amended {
-  readonly form: Form
+export interface AmendedForm {
+  readonly form: SubmittedForm
   readonly errors: FieldErrors
 }
 
@@ -32,7 +32,7 @@ export function pasteFields(
   { editor: { paste: t } }: Texts,
   number: string,
   meanings: readonly SecondColumn[],
-  { form, errors }: Partial<Amended>,
+  { form, errors }: Partial<AmendedForm>,
 ): Html {
   const [name, column] = [`paste-${number}`, `second-${number}`]
   const value = form?.exact(name) ?? ''
@@ -46,7 +46,7 @@ export function pasteFields(
 }
 
 /** Moves the pasted answers into the fields after each question's last answer. */
-export function withPasted(form: Form, { tag, editor: { paste: t } }: Texts): Amended {
+export function withPasted(form: SubmittedForm, { tag, editor: { paste: t } }: Texts): AmendedForm {
   const fields: Record<string, string> = {}
   const errors: Record<string, string> = {}
   for (const box of form.names.filter((name) => /^paste(-\d+)+$/.test(name))) {

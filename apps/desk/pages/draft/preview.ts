@@ -6,14 +6,14 @@ import {
   costText,
   impliedLines,
   quorumLines,
-  type RuleWords,
+  type RuleLocale,
   ruleLines,
-  wordsFor,
+  localeForRules,
 } from '../../../../client/rules/index.ts'
 import type { Profile } from '../../../../core/election/files/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
-import type { QuestionRule, Rules } from '../../../../core/election/rules/index.ts'
+import type { QuestionRule, ElectionRules } from '../../../../core/election/rules/index.ts'
 import { loadTexts as loadCounting } from '../../../locales/compiled/counting.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults, type Texts as ResultTexts } from '../../../locales/compiled/results.ts'
@@ -24,7 +24,7 @@ import { lineHtml } from '../../../office/output/report/custody.ts'
 import { proseHtml } from '../../../office/output/report/drawing.ts'
 import { isolated } from '../../../office/output/report/words.ts'
 import { organiserHtml, pictureHtml } from '../appearance/parts.ts'
-import type { Look } from '../appearance/shown.ts'
+import type { DeskAppearance } from '../appearance/shown.ts'
 import {
   block,
   details,
@@ -41,14 +41,14 @@ import { formatOf } from '../frame/format.ts'
 import type { DraftWarning } from './warnings.ts'
 
 /** The desk's texts together with the texts of rules. */
-export interface DraftWords extends RuleWords {
+export interface DraftLocale extends RuleLocale {
   readonly texts: Texts
   readonly choiceRule: ResultTexts['rule']
   readonly counting: CountTexts
 }
 
 /** Loads the texts of rules in the desk's language. */
-export async function draftWords(texts: Texts): Promise<DraftWords> {
+export async function loadDraftLocale(texts: Texts): Promise<DraftLocale> {
   const { rule: choiceRule } = await loadResults(texts.tag)
   return {
     texts,
@@ -61,7 +61,7 @@ export async function draftWords(texts: Texts): Promise<DraftWords> {
 }
 
 /** Draws what voters read before the questions. */
-export function titleHtml(name: string, description: string, { appearance, logo }: Look): Html {
+export function titleHtml(name: string, description: string, { appearance, logo }: DeskAppearance): Html {
   return stack([
     organiserHtml(appearance?.organiser, logo),
     heading(userText(name)),
@@ -71,10 +71,10 @@ export function titleHtml(name: string, description: string, { appearance, logo 
 
 /** Returns the questions and rules as voters will read them. */
 export function questionsHtml(
-  words: DraftWords,
+  words: DraftLocale,
   questions: readonly AnyQuestion[],
-  rules: Rules | undefined,
-  look: Look = {},
+  rules: ElectionRules | undefined,
+  look: DeskAppearance = {},
 ): Html {
   const { texts } = words
   const t = texts.draft
@@ -91,7 +91,7 @@ export function questionsHtml(
         answersHtml(words, question, rules?.questions[i], look.booklet?.profiles[i]),
         sentences([
           ...statedSeats(words, question),
-          ...ruleLines(question, rules?.questions[i], wordsFor(rules, words)),
+          ...ruleLines(question, rules?.questions[i], localeForRules(rules, words)),
           ...tieRules(question, { ...words.format, texts: words.counting, name: words.name }),
         ]),
         sentences(impliedLines(question, rules?.questions[i], words)),
@@ -102,7 +102,7 @@ export function questionsHtml(
 }
 
 /** Says how many seats a question with rankings or grades fills, if they are several. */
-function statedSeats({ rules }: RuleWords, question: AnyQuestion): readonly string[] {
+function statedSeats({ rules }: RuleLocale, question: AnyQuestion): readonly string[] {
   const count = (isNumbers(question) && statedMethod(question)?.settings.seats) || 1
   return count > 1 ? [rules.seats({ count })] : []
 }
@@ -112,7 +112,7 @@ function sentences(lines: readonly string[]): Html | undefined {
 }
 
 /** Says how voters answer a question: by choosing, ranking or grading. */
-export function ruleOf({ texts, choiceRule }: DraftWords, question: AnyQuestion): string {
+export function ruleOf({ texts, choiceRule }: DraftLocale, question: AnyQuestion): string {
   const t = texts.draft
   if (isLists(question)) return t.counted.listsRule
   if (!isNumbers(question))
@@ -142,7 +142,7 @@ function blankHtml({ draft }: Texts, question: AnyQuestion): Html | undefined {
 }
 
 /** Links to the document of question `i`, and says if its answers come in a random order. */
-function notesHtml({ look: t }: Texts, { appearance, documentAt }: Look, i: number): Html {
+function notesHtml({ look: t }: Texts, { appearance, documentAt }: DeskAppearance, i: number): Html {
   const { document, randomOrder } = appearance?.questions?.[i] ?? {}
   return stack([
     document && documentAt && paragraph(link(documentAt(i), html`${userText(document.name)} (PDF)`)),
@@ -151,7 +151,7 @@ function notesHtml({ look: t }: Texts, { appearance, documentAt }: Look, i: numb
 }
 
 function answersHtml(
-  words: RuleWords,
+  words: RuleLocale,
   question: AnyQuestion,
   rule: QuestionRule | undefined,
   profiles: readonly Profile[] = [],

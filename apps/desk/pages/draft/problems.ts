@@ -9,7 +9,7 @@ import type { FieldErrors } from '../page.ts'
 import type { FormStep } from './steps.ts'
 
 /** The numbers of a question, of its answer or party list, and of that list's candidate. They count from 1. */
-export type Place = readonly [number, ...number[]]
+export type FieldPosition = readonly [number, ...number[]]
 
 /** Returns the number of an answer within its question, such as "2", or "2.3" for a candidate. */
 export const shownNumber = (place: readonly number[]): string => place.slice(1).join('.')

@@ -6,15 +6,15 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
 import { CONTACT_LENGTH_MAX } from '../../../office/limits.ts'
 import { partyCalled } from '../../../office/reading/drafts/draft-trustees.ts'
-import { isYes, LEAST_VOTERS, makerNameOf } from '../../../office/reading/drafts/provisions.ts'
+import { isYes, DEFAULT_MIN_VOTERS, makerNameOf } from '../../../office/reading/drafts/provisions.ts'
 import { isVacancy } from '../../../office/reading/drafts/vacancy.ts'
-import { leastBallotsOf } from '../../model/draft.ts'
+import { minBallotsOf } from '../../model/draft.ts'
 import { suggestedFor } from '../../model/draft-editing.ts'
-import { surroundingsOf } from '../../model/surroundings.ts'
-import { type DraftContent, paperAnswer, storedNumber, textIn } from '../../store/draft.ts'
+import { draftContextOf } from '../../model/surroundings.ts'
+import { type DraftContent, paperSetting, storedNumber, textIn } from '../../store/draft.ts'
 import { heldKey } from '../../store/keys.ts'
-import type { Form } from '../forms.ts'
-import { block, type Content, heading, list, paragraph, remark } from '../frame/components.ts'
+import type { SubmittedForm } from '../forms.ts'
+import { block, type PageContent, heading, list, paragraph, remark } from '../frame/components.ts'
 import {
   COUNT,
   checkbox,
@@ -22,12 +22,12 @@ import {
   errorAt,
   field,
   foldedFields,
-  type Select,
+  type SelectField,
   selectField,
 } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
-import type { PageRequest } from '../page.ts'
+import type { DeskPageRequest } from '../page.ts'
 import type { QuestionsView } from './question.ts'
 
 const HOUR_MS = 3_600_000
@@ -39,19 +39,19 @@ export interface ProvisionsView extends QuestionsView {
   /** Whether the network keeps a minimum of ballots, and lets a draft name its maker. */
   readonly hasEndings?: boolean
   /** The registrars who could make the codes and print the letters. */
-  readonly printers: Pick<Select, 'chosen' | 'options'>
+  readonly printers: Pick<SelectField, 'chosen' | 'options'>
 }
 
-export function provisionFields(texts: Texts, view: ProvisionsView): Content {
+export function provisionFields(texts: Texts, view: ProvisionsView): PageContent {
   const { draft, errors, hasRules, voters, printers } = view
   const [t, digits] = [texts.provisions, texts.digits.draft]
-  const tick = (name: string, label: string, isOn: boolean, more?: Content): Html =>
+  const tick = (name: string, label: string, isOn: boolean, more?: PageContent): Html =>
     block({ class: 'option', id: name }, [
       errorAt(name, errors),
       checkbox(name, label, isOn),
       more !== undefined && block({ class: 'if-ticked' }, more),
     ])
-  const option = (name: keyof typeof t.options, value: unknown, more?: Content): Html =>
+  const option = (name: keyof typeof t.options, value: unknown, more?: PageContent): Html =>
     tick(`has-${name}`, t.options[name], value !== undefined && value !== false, more)
   const time = (name: 'latest' | 'earliest'): Html =>
     timeFields(texts, { name, ...t[name], value: textIn(draft[`${name}Closing`]) }, errors)
@@ -64,7 +64,7 @@ export function provisionFields(texts: Texts, view: ProvisionsView): Content {
   if (!hasRules) return [paper, printer]
   const rare = [
     reopenField(texts, draft),
-    option('earliest', draft.earliestClosing, [time('earliest'), count('leastVoters', LEAST_VOTERS)]),
+    option('earliest', draft.earliestClosing, [time('earliest'), count('leastVoters', DEFAULT_MIN_VOTERS)]),
     option('withdrawals', draft.withdrawals),
     option('oneBallot', draft.oneBallot, remark(t.oneBallotHint)),
     view.hasEndings === true && leastBallotsField(texts, view),
@@ -90,7 +90,7 @@ export function provisionFields(texts: Texts, view: ProvisionsView): Content {
 /** Asks about paper. No answer is chosen at first, because "no" is final once the election is published. */
 function paperField(texts: Texts, { draft, errors }: ProvisionsView): Html {
   const t = texts.ending.paper
-  const answer = paperAnswer(draft)
+  const answer = paperSetting(draft)
   const value = answer === undefined ? '' : answer ? 'yes' : 'no'
   const options = (['no', 'yes'] as const).map((one) => ({ value: one, text: t[one] }))
   return block({ class: 'option' }, [
@@ -106,7 +106,7 @@ export function paperPlaceField({ draft: t }: Texts, value: string): Html {
 
 function leastBallotsField(texts: Texts, { draft, errors }: ProvisionsView): Html {
   const words = { label: texts.publish.leastBallots, hint: texts.provisions.leastVoters.hint }
-  return field({ name: 'leastBallots', ...words, value: textIn(leastBallotsOf(draft)), ...COUNT }, errors)
+  return field({ name: 'leastBallots', ...words, value: textIn(minBallotsOf(draft)), ...COUNT }, errors)
 }
 
 function reopenField(texts: Texts, { reopenWithin }: DraftContent): Html {
@@ -123,10 +123,10 @@ function reopenField(texts: Texts, { reopenWithin }: DraftContent): Html {
 
 /** Lists the draft's registrars. Unless the draft names another printer, this desk's registrar is chosen. */
 export async function printersOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   draft: DraftContent,
 ): Promise<ProvisionsView['printers']> {
-  const all = (await surroundingsOf(request)).genesis.registrars.filter((one) => !isVacancy(one))
+  const all = (await draftContextOf(request)).genesis.registrars.filter((one) => !isVacancy(one))
   const registrars = draft.registrars?.flatMap((name) => partyCalled(name, all) ?? []) ?? all
   const own = await heldKey(request.folder, 'registrar')
   const chosen =
@@ -140,29 +140,29 @@ export async function printersOf(
 }
 
 /** Reads the step. An option that is off is undefined, and an empty field gets its suggested value. */
-export function provisionsFrom(form: Form, draft: DraftContent, voters?: number): Partial<DraftContent> {
+export function provisionsFrom(form: SubmittedForm, draft: DraftContent, voters?: number): Partial<DraftContent> {
   const ifTicked = <T>(name: string, value: T): T | undefined =>
     form.text(name) === 'yes' ? value : undefined
   const { latestClosing, earliestClosing, spares } = suggestedFor(draft, voters)
   const least = form.text('leastBallots')
-  const paper = form.text('paper') === '' ? paperAnswer(draft) : form.text('paper') === 'yes'
+  const paper = form.text('paper') === '' ? paperSetting(draft) : form.text('paper') === 'yes'
   return {
     latestClosing: ifTicked('has-latest', timeFrom(form, 'latest') || latestClosing),
     reopenWithin: ifTicked('has-latest', form.text('reopenWithin') || undefined),
     earliestClosing: ifTicked('has-earliest', timeFrom(form, 'earliest') || earliestClosing),
-    leastVoters: ifTicked('has-earliest', storedNumber(form.text('leastVoters') || `${LEAST_VOTERS}`)),
+    leastVoters: ifTicked('has-earliest', storedNumber(form.text('leastVoters') || `${DEFAULT_MIN_VOTERS}`)),
     spares: ifTicked('has-spares', storedNumber(form.text('spares') || textIn(spares))),
     withdrawals: ifTicked('has-withdrawals', true),
     oneBallot: ifTicked('has-oneBallot', true),
     maker: ifTicked('has-maker', true),
     returnCodes: ifTicked('returnCodes', true),
-    ...(least !== '' && least !== textIn(leastBallotsOf(draft)) && { leastBallots: storedNumber(least) }),
+    ...(least !== '' && least !== textIn(minBallotsOf(draft)) && { leastBallots: storedNumber(least) }),
     paper,
     votingOnPaper: undefined,
     paperPlace: paper ? form.text('paperPlace') || undefined : undefined,
     // These terms of a copied election came with its paper ballots.
     ...(paper === false &&
-      paperAnswer(draft) && { release: undefined, reconcile: undefined, releaseWithin: undefined }),
+      paperSetting(draft) && { release: undefined, reconcile: undefined, releaseWithin: undefined }),
     printer: form.text('printer') || draft.printer,
   }
 }

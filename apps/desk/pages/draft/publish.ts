@@ -6,61 +6,61 @@ import { listed, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { nameOf } from '../../../office/names.ts'
 import type { PublicationPlan } from '../../../office/plans/drafts/plan.ts'
-import type { PlanRefusal } from '../../../office/reading/drafts/exchange-plan.ts'
+import type { ExchangePlanRejection } from '../../../office/reading/drafts/exchange-plan.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import { allot } from '../../../office/register/rolls/series/allot.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
 import { draftProblems, lacksEligible } from '../../model/draft.ts'
 import { planDraft, sendDraft } from '../../model/publication.ts'
 import { type DeskElection, loadElection } from '../../model/situation.ts'
-import { surroundingsOf } from '../../model/surroundings.ts'
+import { draftContextOf } from '../../model/surroundings.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { acceptedList } from '../../model/voters/list.ts'
-import { keepProofreader, proofreaderOf } from '../../store/checks.ts'
+import { saveProofreader, proofreaderOf } from '../../store/checks.ts'
 import { accessOf, type DraftContent, groupNames, profilesOf } from '../../store/draft.ts'
-import { draftDocumentLink, plannedLook } from '../appearance/shown.ts'
+import { draftDocumentLink, plannedAppearance } from '../appearance/shown.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { ballotsHtml, rulesLink, termsHtml } from '../elections/terms.ts'
-import type { Form } from '../forms.ts'
-import { actions, type Content, details, link, list, paragraph } from '../frame/components.ts'
+import type { SubmittedForm } from '../forms.ts'
+import { actions, type PageContent, details, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 import { reasonHtml } from '../frame/reason.ts'
-import { type Signing, signingPage } from '../frame/signing.ts'
+import { type SigningView, signingPage } from '../frame/signing.ts'
 import {
-  type DeskNotice,
+  type ScreenNotice,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Redirect,
+  type RedirectResponse,
 } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
-import { draftWords, warningsHtml } from './preview.ts'
+import { loadDraftLocale, warningsHtml } from './preview.ts'
 import { stepLink, stepsHtml } from './steps.ts'
 import { warningsOf } from './warnings.ts'
 
-export const publishPage: Page = electionPage({ path: 'publish', show: review, submit: review })
+export const publishPage: DeskPage = electionPage({ path: 'publish', show: review, submit: review })
 
-async function review(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+async function review(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
   const { texts, now } = request
   const t = texts.publish
   const { uuid, folder, journal, situation } = election
   if (election.poll !== undefined) return onward((await loadElection(request, election.poll)) ?? election)
   if (election.members.length > 0) return onward(election)
   if (await correctedBy(folder)) return { goTo: linkTo('correction', { election: uuid }) }
-  if (form?.names.includes('proofreader')) await keepProofreader(folder, form.text('proofreader'))
+  if (form?.names.includes('proofreader')) await saveProofreader(folder, form.text('proofreader'))
   const { draft, plan } = await planDraft(request, election)
   // An interrupted publication must go on with the same draft, even if an earlier desk checked less.
-  const problems = draftProblems(draft, now, (await surroundingsOf(request)).genesis)
+  const problems = draftProblems(draft, now, (await draftContextOf(request)).genesis)
   if (problems.some(({ code }) => !['paper-missing', 'group-alone'].includes(code) || !journal.isPublishing))
     return { goTo: linkTo('draft', { election: uuid, check: 'yes' }) }
   const title = texts.draft.steps.review
   const steps = stepsHtml(texts, uuid, 'review')
   if (lacksEligible(draft) && !journal.isPublishing)
     return { title, body: [steps, paragraph(textOf((all) => all.draft['eligible-missing'], texts.tag))] }
-  if (!plan.ok) return { title, body: [steps, refusalHtml(texts, plan.error)] }
+  if (!plan.ok) return { title, body: [steps, rejectionHtml(texts, plan.error)] }
   const next = stepLink(uuid, 'review')
   const series = plan.value.papers?.series
   const voters = series && !journal.isPublishing ? await acceptedList(folder, journal) : undefined
@@ -75,7 +75,7 @@ async function review(request: PageRequest, election: DeskElection, form?: Form)
       body: [summary, paragraph(texts.elections.obstacles['not-administrator']), rulesLink(texts, uuid)],
     }
   const { poll } = plan.value
-  const signing: Signing<PublicationPlan> = {
+  const signing: SigningView<PublicationPlan> = {
     title,
     plan: { ...plan.value, warnings: [...doubts, ...(plan.value.warnings ?? [])] },
     summary,
@@ -92,17 +92,17 @@ async function review(request: PageRequest, election: DeskElection, form?: Form)
   return { ...page, notices: [...(page.notices ?? []), await namesakesNotice(request, draft)] }
 }
 
-export function refusalHtml(
+export function rejectionHtml(
   texts: Texts,
-  { obstacle, detail }: Pick<PlanRefusal, 'obstacle' | 'detail'>,
-): Content {
+  { obstacle, detail }: Pick<ExchangePlanRejection, 'obstacle' | 'detail'>,
+): PageContent {
   const reason = paragraph(texts.reasons.draft[obstacle ?? 'other'])
   const exact = paragraph(detail, { lang: 'en', dir: 'ltr', class: 'exact' })
   return [paragraph(texts.publish.refused), reasonHtml(texts, reason, exact)]
 }
 
 /** Leads to the files that are still missing, or else to the codes if this desk can make them now. */
-function onward({ uuid, journal, situation }: DeskElection): Redirect {
+function onward({ uuid, journal, situation }: DeskElection): RedirectResponse {
   const makesCodes =
     journal.voters && tasksOf(situation).some(({ id, state }) => id === 'codes' && state === 'todo')
   return {
@@ -111,21 +111,21 @@ function onward({ uuid, journal, situation }: DeskElection): Redirect {
 }
 
 export async function planHtml(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   content: DraftContent,
   plan: PublicationPlan,
-): Promise<Content> {
+): Promise<PageContent> {
   const { texts, now } = request
   const { uuid } = election
   const { papers, poll } = plan
   const draft = plan.content.drafts[0]!
   const first = { ...draft, draft }
-  const words = await draftWords(texts)
+  const words = await loadDraftLocale(texts)
   const ballots = (papers?.drafts ?? [{ ...draft, name: content.name }]).map((one, paper, all) => {
     const before = all.slice(0, paper).flatMap(({ questions }) => questions).length
     const documentAt = (question: number): string => draftDocumentLink(uuid, before + question)
-    return { election: { ...one, draft: one }, look: { ...plannedLook(one), documentAt } }
+    return { election: { ...one, draft: one }, look: { ...plannedAppearance(one), documentAt } }
   })
   const offices = await request.network!.knownOffices()
   const makers = plan.content.drafts
@@ -148,7 +148,7 @@ export async function planHtml(
 }
 
 /** Says that voters log in, and lists the steps before the opening with their deadlines. */
-function accessHtml(texts: LocalTexts, content: DraftContent, plan: PublicationPlan): Content {
+function accessHtml(texts: LocalTexts, content: DraftContent, plan: PublicationPlan): PageContent {
   const t = texts.enrolment
   const access = accessOf(content)
   if (access === 'letters') return undefined
@@ -168,7 +168,7 @@ function accessHtml(texts: LocalTexts, content: DraftContent, plan: PublicationP
   ]
 }
 
-async function moreHtml(texts: Texts, { uuid, folder, situation }: DeskElection): Promise<Content> {
+async function moreHtml(texts: Texts, { uuid, folder, situation }: DeskElection): Promise<PageContent> {
   const value = await proofreaderOf(folder)
   const name = field({ name: 'proofreader', label: texts.draft.wasProofRead, value })
   const form = electionForm('publish', uuid, [name, actions(button(texts.save, undefined, 'secondary'))])
@@ -181,7 +181,7 @@ async function moreHtml(texts: Texts, { uuid, folder, situation }: DeskElection)
 }
 
 /** Warns of coming or open elections with the draft's name, because voters could not tell them apart. */
-async function namesakesNotice({ texts, network }: PageRequest, draft: DraftContent): Promise<DeskNotice> {
+async function namesakesNotice({ texts, network }: DeskPageRequest, draft: DraftContent): Promise<ScreenNotice> {
   const groups = groupNames(draft).map((group) => `${draft.name}: ${group}`)
   const papers = (draft.paperHeads ?? []).map(({ name }) => name)
   const names = new Set([draft.name, ...groups, ...papers].map(nameKey))

@@ -24,14 +24,14 @@ import {
   presentationFrom,
   profileFields,
 } from '../appearance/fields.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, block, heading, remark, stack } from '../frame/components.ts'
 import { button, checkbox, field, fieldGroup, foldedFields, hidden, rowButton } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 import { type PaperFieldsView, paperFields } from '../series/draft.ts'
 import { answerOrder } from './order.ts'
 import { pasteFields } from './paste.ts'
-import { type Place, shownNumber } from './problems.ts'
+import { type FieldPosition, shownNumber } from './problems.ts'
 import {
   abstainButton,
   cannotWinField,
@@ -40,8 +40,8 @@ import {
   countedTiesFrom,
   decisionFields,
   decisionFrom,
-  mistakesField,
-  mistakesFrom,
+  irregularMarksField,
+  irregularMarksFrom,
   rareDecisionFields,
 } from './rule-fields.ts'
 
@@ -51,7 +51,7 @@ export interface QuestionsView extends FilesView, Pick<PaperFieldsView, 'wards'>
   /** Whether a lot can decide the ties of rankings and grades. */
   readonly hasLots?: boolean
   /** The submitted form, if the page answers one. */
-  readonly form?: Form
+  readonly form?: SubmittedForm
 }
 
 /**
@@ -102,7 +102,7 @@ export function questionPart(texts: Texts, i: number, view: QuestionsView): Html
       !hasLists && !isCounted(asked) && checkbox(`blank-${number}`, t.blank, asked.blank),
       ruled && rareDecisionFields(ruled),
       hasRules && [
-        isCounted(asked) && mistakesField(texts, asked, number),
+        isCounted(asked) && irregularMarksField(texts, asked, number),
         presentationFields(texts, i, view),
       ],
     ]),
@@ -117,7 +117,7 @@ export function questionPart(texts: Texts, i: number, view: QuestionsView): Html
 /** Draws the row of an answer, a list or a candidate. `count` includes its neighbours. */
 function answerRow(
   texts: Texts,
-  place: Place,
+  place: FieldPosition,
   answer: DraftAnswer,
   count: number,
   errors: FieldErrors,
@@ -141,7 +141,7 @@ function answerRow(
 
 function candidatesPart(
   texts: Texts,
-  list: Place,
+  list: FieldPosition,
   answer: DraftAnswer,
   view: QuestionsView,
 ): Html | undefined {
@@ -183,7 +183,7 @@ function ruleField({ draft: t }: Texts, question: BareQuestion, number: number, 
 }
 
 /** Reads one question. `language` says how its answers are sorted, if the clerk has asked for that. */
-export function questionFrom(form: Form, number: number, language: string): DraftQuestion {
+export function questionFrom(form: SubmittedForm, number: number, language: string): DraftQuestion {
   const rows = answerOrder(form, `${number}`, language)
   const wording = { question: form.text(`question-${number}`), ...presentationFrom(form, number, rows) }
   const has = (name: string): boolean => form.names.includes(`${name}-${number}`)
@@ -205,7 +205,7 @@ export function questionFrom(form: Form, number: number, language: string): Draf
     const blank = form.text(`blank-${number}`) === 'yes'
     return { ...wording, blank, min, max, ...decisionFrom(form, number, rows) }
   }
-  const counted = { ...wording, ...countedTiesFrom(form, number), ...mistakesFrom(form, number) }
+  const counted = { ...wording, ...countedTiesFrom(form, number), ...irregularMarksFrom(form, number) }
   if (has('grades'))
     return {
       method: 'majority-judgment',

@@ -9,16 +9,16 @@ import { planContext } from '../../model/surroundings.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { organiserFile } from '../../store/profile.ts'
 import { electionPage } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { paragraph } from '../frame/components.ts'
 import { signingPage } from '../frame/signing.ts'
 import { workReport } from '../frame/working.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { pollDraftOf } from './source.ts'
 
-export const resumePage: Page = electionPage({ path: 'publish-files', show: resume, submit: resume })
+export const resumePage: DeskPage = electionPage({ path: 'publish-files', show: resume, submit: resume })
 
-async function resume(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+async function resume(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
   const { texts } = request
   const fields = { election: election.uuid }
   if (!lacksFiles(election.situation)) return { goTo: linkTo('election', fields) }
@@ -36,7 +36,7 @@ async function resume(request: PageRequest, election: DeskElection, form?: Form)
 
 /** Returns the plan that was interrupted; undefined if this desk does not have its files. */
 async function planAgain(
-  request: PageRequest,
+  request: DeskPageRequest,
   { uuid, members }: DeskElection,
 ): Promise<PublicationPlan | undefined> {
   const { record } = members[0]!

@@ -15,8 +15,8 @@ import {
   storedNumber,
   textIn,
 } from '../../store/draft.ts'
-import { type Form, withFields } from '../forms.ts'
-import { block, type Content, remark } from '../frame/components.ts'
+import { type SubmittedForm, withFields } from '../forms.ts'
+import { block, type PageContent, remark } from '../frame/components.ts'
 import { button, checkbox, errorAt, field, selectField } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 import { numbersIn } from './order.ts'
@@ -30,7 +30,7 @@ const MONEY = { class: 'amount', inputmode: 'decimal' }
 const CONTESTS: readonly Decision[] = ['seats', 'lists', 'budget']
 
 /** A question in the form. `number` counts from 1, and is part of its fields' names. */
-export interface QuestionView {
+export interface QuestionFormView {
   readonly texts: Texts
   readonly question: PlainQuestion
   readonly number: number
@@ -58,19 +58,19 @@ function sidesIn({ answers, motion }: PlainQuestion): readonly [number, number] 
   return [indexOf(sides.for), indexOf(sides.against)]
 }
 
-function onlyFor(kinds: readonly Decision[], content: Content): Html {
+function onlyFor(kinds: readonly Decision[], content: PageContent): Html {
   return block({ 'data-for': kinds.join(' ') }, content)
 }
 
 /** Draws the field for the cost of answer `k`. */
-export function costField({ texts, question, number, errors }: QuestionView, k: number): Html {
+export function costField({ texts, question, number, errors }: QuestionFormView, k: number): Html {
   const label = texts.decision.cost({ number: k + 1 })
   const value = costsIn(question)[k] ?? ''
   return onlyFor(['budget'], field({ name: `cost-${number}-${k + 1}`, label, value, more: MONEY }, errors))
 }
 
 /** Draws the box that keeps answer `k` from winning, once the question has such an answer. */
-export function cannotWinField({ texts, question, number }: QuestionView, k: number): Content {
+export function cannotWinField({ texts, question, number }: QuestionFormView, k: number): PageContent {
   if (question.cannotWin === undefined) return undefined
   const isTicked = [question.cannotWin].flat().some((one) => one === k || one === question.answers[k])
   const label = texts.decision.cannotWin({ number: k + 1 })
@@ -78,13 +78,13 @@ export function cannotWinField({ texts, question, number }: QuestionView, k: num
 }
 
 /** Draws the button that adds "Abstain", unless the question has an answer that cannot win. */
-export function abstainButton({ texts, question, number }: QuestionView): Content {
+export function abstainButton({ texts, question, number }: QuestionFormView): PageContent {
   const label = texts.decision.addAbstain({ name: texts.meeting.abstain })
   return question.cannotWin === undefined && onlyFor(CONTESTS, button(label, `abstain-${number}`, 'plain'))
 }
 
 /** Adds the fields of the answer "Abstain" to a form, if the clerk has pressed that button. */
-export function withAbstention(form: Form, { meeting: { abstain } }: Texts): Form {
+export function withAbstention(form: SubmittedForm, { meeting: { abstain } }: Texts): SubmittedForm {
   const [, number] = /^abstain-(\d+)$/.exec(form.text('does')) ?? []
   if (number === undefined) return form
   const rows = numbersIn(form, `answer-${number}`)
@@ -99,7 +99,7 @@ export function withAbstention(form: Form, { meeting: { abstain } }: Texts): For
 }
 
 /** Draws the fields that each rule needs. */
-export function decisionFields(view: QuestionView): Content {
+export function decisionFields(view: QuestionFormView): PageContent {
   const { texts, question, number, errors } = view
   const t = texts.decision
   const seats = { name: `places-${number}`, label: texts.draft.counted.seats, more: AMOUNT }
@@ -113,7 +113,7 @@ export function decisionFields(view: QuestionView): Content {
 }
 
 /** Draws the choice of another rule, and the fields that most clerks leave unchanged. */
-export function rareDecisionFields(view: QuestionView): Content {
+export function rareDecisionFields(view: QuestionFormView): PageContent {
   const { texts, question, number, errors, hasLists } = view
   const t = texts.decision
   const decision = decisionOf(question)
@@ -150,7 +150,7 @@ function choiceOf<V extends string>(
   return selectField({ name, label, chosen: textIn(chosen), options })
 }
 
-function candidateFields({ texts, question, number }: QuestionView): Content {
+function candidateFields({ texts, question, number }: QuestionFormView): PageContent {
   const t = texts.editor.parties
   return [
     choiceOf(
@@ -164,7 +164,7 @@ function candidateFields({ texts, question, number }: QuestionView): Content {
   ]
 }
 
-function sideFields({ texts, question, number, errors }: QuestionView): Content {
+function sideFields({ texts, question, number, errors }: QuestionFormView): PageContent {
   const t = texts.decision
   const answers = question.answers.map((_, k) => ({
     value: `${k + 1}`,
@@ -181,7 +181,7 @@ function sideFields({ texts, question, number, errors }: QuestionView): Content 
   return block({ class: 'sides' }, [block({}, side('for', yes)), block({}, side('against', no))])
 }
 
-function majorityFields({ texts, question, number, errors }: QuestionView): readonly Html[] {
+function majorityFields({ texts, question, number, errors }: QuestionFormView): readonly Html[] {
   const t = texts.decision
   const [first, second, ...more] = 'motion' in question ? [question.majority].flat() : []
   return [first, second, ...more].map((written, k) => {
@@ -191,7 +191,7 @@ function majorityFields({ texts, question, number, errors }: QuestionView): read
   })
 }
 
-function budgetField(view: QuestionView, key: 'budget' | 'currency' | 'minimumVotes'): Html {
+function budgetField(view: QuestionFormView, key: 'budget' | 'currency' | 'minimumVotes'): Html {
   const { texts, question, number, errors } = view
   const t = texts.decision
   const more = { currency: { class: 'amount' }, budget: MONEY, minimumVotes: AMOUNT }[key]
@@ -201,7 +201,7 @@ function budgetField(view: QuestionView, key: 'budget' | 'currency' | 'minimumVo
 }
 
 function tieFields(
-  { texts, question, errors }: QuestionView,
+  { texts, question, errors }: QuestionFormView,
   name: string,
   more: readonly 'cheaper-first'[],
 ): Html {
@@ -216,7 +216,7 @@ function tieFields(
 
 /** Draws the rule for ties in a ranking or in grades. `isByLot` is undefined if the network has no lots. */
 export function countedTieFields(
-  { texts, number, errors }: Pick<QuestionView, 'texts' | 'number' | 'errors'>,
+  { texts, number, errors }: Pick<QuestionFormView, 'texts' | 'number' | 'errors'>,
   { tieOrder }: CountedQuestion,
   isByLot: boolean | undefined,
 ): Html {
@@ -231,7 +231,7 @@ export function countedTieFields(
 }
 
 /** Reads the fields that `countedTieFields` draws. */
-export function countedTiesFrom(form: Form, number: number): Pick<CountedQuestion, 'lot' | 'tieOrder'> {
+export function countedTiesFrom(form: SubmittedForm, number: number): Pick<CountedQuestion, 'lot' | 'tieOrder'> {
   const name = `ties-${number}`
   const chosen = form.text(name)
   if (chosen === 'lot' || chosen === 'answer-order') return { lot: chosen === 'lot' }
@@ -246,31 +246,31 @@ function tieOrderField({ decision: t }: Texts, name: string, order: unknown, err
 }
 
 /** Reads that field, without the answer that the clerk is removing from question `number`. */
-function tieOrderFrom(form: Form, name: string, number: number): readonly string[] {
+function tieOrderFrom(form: SubmittedForm, name: string, number: number): readonly string[] {
   const [, removed = ''] = new RegExp(`^remove-(answer-${number}-\\d+)$`).exec(form.text('does')) ?? []
   return linesOf(form.text(`${name}-order`)).filter((answer) => answer !== form.text(removed))
 }
 
 /** Draws the rule for rankings with a mistake. Only methods with rounds have one. */
-export function mistakesField(texts: Texts, question: CountedQuestion, number: number): Html | undefined {
+export function irregularMarksField(texts: Texts, question: CountedQuestion, number: number): Html | undefined {
   const t = texts.decision
   if (!['instant-runoff', 'stv', 'scottish-stv'].includes(question.method)) return undefined
   return choiceOf(`mistakes-${number}`, t.ranking, ['usual', ...MISTAKES], t.rankings, question.mistakes)
 }
 
-/** Reads the field that `mistakesField` draws. */
-export function mistakesFrom(form: Form, number: number): Pick<CountedQuestion, 'mistakes'> {
+/** Reads the field that `irregularMarksField` draws. */
+export function irregularMarksFrom(form: SubmittedForm, number: number): Pick<CountedQuestion, 'mistakes'> {
   const mistakes = MISTAKES.find((one) => one === form.text(`mistakes-${number}`))
   return mistakes === undefined ? {} : { mistakes }
 }
 
 /** Reads the rule of a question. `rows` has the numbers that the question's answers have in the form. */
-export function decisionFrom(form: Form, number: number, rows: readonly number[]): RuleFields {
+export function decisionFrom(form: SubmittedForm, number: number, rows: readonly number[]): RuleFields {
   const fields = Object.entries(chosenFields(form, number, rows))
   return Object.fromEntries(fields.filter(([, value]) => value !== undefined))
 }
 
-function chosenFields(form: Form, number: number, rows: readonly number[]): RuleFields {
+function chosenFields(form: SubmittedForm, number: number, rows: readonly number[]): RuleFields {
   const text = (name: string): string => form.text(`${name}-${number}`)
   const answers = rows.map((row) => form.text(`answer-${number}-${row}`))
   const answerAt = (row: number): string | number | null => {
@@ -316,7 +316,7 @@ function chosenFields(form: Form, number: number, rows: readonly number[]): Rule
   }
 }
 
-function tiesFrom(form: Form, name: string, number: number): RuleFields {
+function tiesFrom(form: SubmittedForm, name: string, number: number): RuleFields {
   const ties = form.text(name)
   if (ties === 'typed') return { tieOrder: tieOrderFrom(form, name, number) }
   return ties === 'open' || ties === '' ? {} : { ties }

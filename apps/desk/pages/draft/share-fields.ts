@@ -10,7 +10,7 @@ import {
   wholeIn,
 } from '../../../office/reading/drafts/shares.ts'
 import { type DraftContent, fieldsIn, storedNumber, textIn } from '../../store/draft.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { block } from '../frame/components.ts'
 import { COUNT, checkbox, field, foldedFields, selectField } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
@@ -92,7 +92,7 @@ function chosenIn({ kind, written }: ShareField): { readonly option: Option; rea
 }
 
 /** Reads the fields of a share as the phrase for the draft. Returns undefined if the clerk wants none. */
-export function shareFrom(form: Form, name: string): string | undefined {
+export function shareFrom(form: SubmittedForm, name: string): string | undefined {
   const [option, words] = Object.entries(OPTIONS).find(([one]) => one === form.text(name)) ?? ['none', '']
   if (option === 'none') return undefined
   const amount = option.startsWith('typed') ? form.text(`${name}-amount`) : ''
@@ -134,7 +134,7 @@ export function scaleField({ decision: t }: Texts, scale: unknown, errors: Field
 }
 
 /** Reads the fields that `quorumFields` and `scaleField` draw. */
-export function quorumFrom(form: Form): Pick<DraftContent, 'quorum' | 'eligible' | 'weightScale'> {
+export function quorumFrom(form: SubmittedForm): Pick<DraftContent, 'quorum' | 'eligible' | 'weightScale'> {
   const quorum = shareFrom(form, 'quorum')
   const [people, weight, scale] = ['eligible', 'eligible-weight', 'weightScale'].map((name) =>
     storedNumber(form.text(name)),

@@ -14,9 +14,9 @@ import { type DraftContent, draftContent, NO_HEAD } from '../../store/draft.ts'
 import { carryFiles, FILES } from '../../store/draft-files.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import { zoneOf } from '../changes/parts.ts'
-import type { PageRequest } from '../page.ts'
+import type { DeskPageRequest } from '../page.ts'
 
-export interface Source {
+export interface CopySource {
   readonly name: string
   /** Whether this desk has the draft. */
   readonly isOwn: boolean
@@ -27,7 +27,7 @@ export interface Source {
 const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']
 
 /** Finds an election, a poll or a series; undefined if it is unknown, or the form cannot show its questions. */
-export async function sourceOf(request: PageRequest, id: string): Promise<Source | undefined> {
+export async function sourceOf(request: DeskPageRequest, id: string): Promise<CopySource | undefined> {
   // The folders of groups and of a series have a draft, but their files stay with the original draft.
   const origin = new ElectionFolder(request.folder, (await pollDraftOf(request, id)) ?? id)
   // The draft of a series still has the mistakes of its corrected papers.
@@ -42,7 +42,7 @@ export async function sourceOf(request: PageRequest, id: string): Promise<Source
   }
 }
 
-async function publishedSource(network: NetworkCache, id: string): Promise<Source | undefined> {
+async function publishedSource(network: NetworkCache, id: string): Promise<CopySource | undefined> {
   const papers = (await papersAt(network, id)).value
   const groups = isPollId(id) ? await membersOf(network, id) : undefined
   const reads =
@@ -99,7 +99,7 @@ function groupsOf(drafts: readonly DraftContent[]): Pick<DraftContent, 'name' | 
 }
 
 /** Returns the id of this desk's draft of a poll or a series. `id` can also be that of a group. */
-export async function pollDraftOf({ folder }: PageRequest, id: string): Promise<string | undefined> {
+export async function pollDraftOf({ folder }: DeskPageRequest, id: string): Promise<string | undefined> {
   for (const uuid of await electionsIn(folder))
     if ((await sentGroups(new ElectionFolder(folder, uuid))).includes(id)) return uuid
   return undefined

@@ -5,16 +5,16 @@ import { link, list } from '../frame/components.ts'
 import { linkTo } from '../page.ts'
 
 export const STEPS = ['details', 'voters', 'ballot', 'letters', 'review'] as const
-export type Step = (typeof STEPS)[number]
+export type DraftStep = (typeof STEPS)[number]
 /** The steps with a form. The review is the page that publishes the draft. */
-export type FormStep = Exclude<Step, 'review'>
+export type FormStep = Exclude<DraftStep, 'review'>
 
-export function stepLink(election: string, step: Step): string {
+export function stepLink(election: string, step: DraftStep): string {
   return step === 'review' ? linkTo('publish', { election }) : linkTo('draft', { election, step })
 }
 
 /** Draws the links to all steps of a draft. */
-export function stepsHtml({ draft: t }: Texts, uuid: string, current: Step): Html {
+export function stepsHtml({ draft: t }: Texts, uuid: string, current: DraftStep): Html {
   const links = STEPS.map((step) =>
     link(stepLink(uuid, step), t.steps[step], { 'aria-current': step === current && 'step' }),
   )

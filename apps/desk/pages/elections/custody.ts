@@ -4,7 +4,7 @@
  */
 
 import { methodText, tieRules } from '../../../../client/counting/index.ts'
-import { custodyOf, type Drafted } from '../../../../client/index.ts'
+import { custodyOf, type CustodySubject } from '../../../../client/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { loadTexts as countTexts } from '../../../locales/compiled/counting.ts'
@@ -12,42 +12,42 @@ import { loadTexts as custodyTexts } from '../../../locales/compiled/custody.ts'
 import { type Html, userText, visible } from '../../../office/html.ts'
 import { custodyHtml, lineHtml } from '../../../office/output/report/custody.ts'
 import { isolated } from '../../../office/output/report/words.ts'
-import { custodyWords } from '../../../pages/index.ts'
+import { custodyLocale } from '../../../pages/index.ts'
 import { heading, paragraph, stack } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
-import type { PageRequest } from '../page.ts'
+import type { DeskPageRequest } from '../page.ts'
 
 /**
  * Draws the section that says who can decrypt and how ballots are counted. If the network does not answer,
  * the trustees are taken from the genesis file.
  */
-export async function custodySection(request: PageRequest, election: Drafted): Promise<Html> {
+export async function custodySection(request: DeskPageRequest, election: CustodySubject): Promise<Html> {
   const { network } = request
   const { tag } = request.texts
   const offices = await network!.knownOffices()
   const texts = await custodyTexts(tag)
   return stack([
     heading(texts.title),
-    custodyHtml(custodyOf(election, offices), custodyWords(tag, texts)),
+    custodyHtml(custodyOf(election, offices), custodyLocale(tag, texts)),
     await countingHtml(request, election.record.draft.questions),
   ])
 }
 
 /** Returns the warning for a public text, if one institution alone has kept one of the elections' records. */
 export async function loneWarnings(
-  { network }: PageRequest,
+  { network }: DeskPageRequest,
   { tag }: LocalTexts,
-  elections: readonly Drafted[],
+  elections: readonly CustodySubject[],
 ): Promise<readonly string[]> {
   const offices = await network!.knownOffices()
   const lone = elections.map((one) => custodyOf(one, offices).loneValidator).find(Boolean)
   if (lone === undefined) return []
-  const { texts, name } = custodyWords(tag, await custodyTexts(tag))
+  const { texts, name } = custodyLocale(tag, await custodyTexts(tag))
   return [texts.loneValidator({ name: name(visible(lone)) })]
 }
 
 async function countingHtml(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   questions: readonly AnyQuestion[],
 ): Promise<readonly Html[]> {
   if (!questions.some(isNumbers)) return []

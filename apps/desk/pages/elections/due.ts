@@ -2,23 +2,23 @@
 import { changeText, courseLines, withdrawalLines } from '../../../../client/changes/index.ts'
 import { applies, closingOf, hasCountBegun, isVoid, openingOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, type Part, userText } from '../../../office/html.ts'
+import { type Html, html, type HtmlPart, userText } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import type { SignatureRequest } from '../../../office/reading/chain/requests.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { decisionsOf } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { type Correction, correctionStage } from '../../model/tasks/correction.ts'
-import type { Task } from '../../model/tasks/index.ts'
+import { type PendingCorrection, correctionStage } from '../../model/tasks/correction.ts'
+import type { ClerkTask } from '../../model/tasks/index.ts'
 import { groupOf } from '../../model/tasks/requests.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
 import type { DeskVote, VoteTask } from '../../model/tasks/vote.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { editForm, editLinks } from '../changes/copy.ts'
-import { changeWords } from '../changes/parts.ts'
+import { loadChangeLocale } from '../changes/parts.ts'
 import {
   actions,
-  type Content,
+  type PageContent,
   details,
   lead,
   link,
@@ -28,19 +28,19 @@ import {
 } from '../frame/components.ts'
 import { button, checkbox, electionForm, hidden, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import type { PageRequest } from '../page.ts'
+import type { DeskPageRequest } from '../page.ts'
 import { linkTo } from '../page.ts'
 import { addressOf, awaitedHtml, deadlineHtml } from './task-parts.ts'
 
 export async function dueHtml(
-  request: PageRequest,
+  request: DeskPageRequest,
   vote: DeskVote<DeskElection>,
   tasks: readonly VoteTask<DeskElection>[],
 ): Promise<Html> {
   const { texts } = request
   const t = texts.elections
   const next = tasks.find((task) => task.state === 'todo' && task.request?.missing !== 0)
-  const stepOf = async (task: VoteTask<DeskElection>, kind?: 'secondary'): Promise<Content> => {
+  const stepOf = async (task: VoteTask<DeskElection>, kind?: 'secondary'): Promise<PageContent> => {
     const { election, correction } = task
     const [name, address] = [taskName(texts, vote, task), addressOf(election, task)]
     const subject = await subjectOf(request, election, task)
@@ -81,7 +81,7 @@ export function taskName(
   texts: Texts,
   { reissued }: DeskVote,
   { id, state, election }: VoteTask<DeskElection>,
-): Part {
+): HtmlPart {
   // Nobody can be struck off once the count has begun.
   const isLate = id === 'paper' && state === 'todo' && hasCountBegun(election.situation.slowest!.record)
   const name = isLate ? texts.paper.lateTask : texts.elections.tasks[id]
@@ -89,16 +89,16 @@ export function taskName(
 }
 
 /** A copy can have lapsed because a trustee is gone. */
-async function trusteesField({ texts, network }: PageRequest, { hasLapsed }: Correction): Promise<Content> {
+async function trusteesField({ texts, network }: DeskPageRequest, { hasLapsed }: PendingCorrection): Promise<PageContent> {
   const mayChange = hasLapsed && applies('pollCopies', (await decisionsOf(network!))?.version ?? 0)
   return mayChange && checkbox('trustees', texts.successor.otherTrustees, false)
 }
 
 /** Draws the ways to give up a correction. */
 function exitsHtml(
-  { texts, now }: PageRequest,
+  { texts, now }: DeskPageRequest,
   { correction, election, request }: VoteTask<DeskElection>,
-): Content {
+): PageContent {
   if (correction === undefined) return false
   const { uuid, situation } = election
   const stage = correctionStage(correction, now)
@@ -119,10 +119,10 @@ function exitsHtml(
 
 /** Says what a task is about; undefined if its name says it all. */
 export async function subjectOf(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   { uuid, situation: { files } }: DeskElection,
-  { id, request, correction }: Task & Pick<VoteTask, 'correction'>,
-): Promise<Part> {
+  { id, request, correction }: ClerkTask & Pick<VoteTask, 'correction'>,
+): Promise<HtmlPart> {
   const t = texts.elections
   if (correction) return html`${texts.correction.title}: ${userText(correction.original.draft.name)}`
   if (id === 'paper')
@@ -136,18 +136,18 @@ export async function subjectOf(
     return record.draft.uuid !== uuid && (kind === 'motion' || request.follows)
       ? html`${t.tasks[id]}: ${userText(record.draft.name)}`
       : undefined
-  const change = lineHtml(changeText(asked.change, record.draft, await changeWords(texts, record)))
+  const change = lineHtml(changeText(asked.change, record.draft, await loadChangeLocale(texts, record)))
   if (id === 'requests') return html`${texts.plans.requests}: ${change}`
   return id === 'tell-voters' ? html`${t.tasks[id]}: ${change}` : change
 }
 
 /** The registrar who has published the roll is responsible, because that desk has the letters. */
 async function followUpHtml(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   made: SignatureRequest,
   kind?: 'secondary',
-): Promise<Content> {
+): Promise<PageContent> {
   const { texts } = request
   const { uuid, situation } = election
   const t = texts.elections
@@ -164,14 +164,14 @@ async function followUpHtml(
 
 /** Words a change for voters, in the language of their letters. */
 async function messageOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   { name, journal, members }: DeskElection,
   { record, asked }: SignatureRequest,
 ): Promise<string> {
   const own = await votersTexts(request, journal.letters)
   const t = own.elections
   const { time } = formatOf(own)
-  const words = { ...(await changeWords(own, record)), name: String }
+  const words = { ...(await loadChangeLocale(own, record)), name: String }
   const kind = asked?.change.kind
   // A corrected ballot paper has a folder of its own.
   const { needsLetters } = await new ElectionFolder(request.folder, record.draft.uuid).journal.read()

@@ -4,28 +4,28 @@
  */
 
 import { type DeskElection, loadElection } from '../../model/situation.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { linkButton, paragraph } from '../frame/components.ts'
 import { about } from '../frame/subject.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse, type Screen, type Subject } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse, type DeskScreen, type PageSubject } from '../page.ts'
 import { detourOf } from '../series/routes.ts'
 import { pageDeadline } from './task-parts.ts'
 
 /** The answer to a form. If it is undefined, the browser loads the page again. */
-export type Handled = Promise<PageResponse | undefined>
+export type FormOutcome = Promise<PageResponse | undefined>
 
-export type Action = (request: PageRequest, election: DeskElection, form: Form) => Handled
+export type FormAction = (request: DeskPageRequest, election: DeskElection, form: SubmittedForm) => FormOutcome
 
 export interface ElectionPage {
   readonly path: string
-  readonly show: (request: PageRequest, election: DeskElection) => PageResponse | Promise<PageResponse>
+  readonly show: (request: DeskPageRequest, election: DeskElection) => PageResponse | Promise<PageResponse>
   /**
    * The handlers of the page's forms (see `electionForm`), keyed by the value of the button that was pressed.
    */
-  readonly actions?: Readonly<Record<string, Action>>
+  readonly actions?: Readonly<Record<string, FormAction>>
   /** Handles all forms for which `actions` has no entry. */
-  readonly submit?: Action
+  readonly submit?: FormAction
   /**
    * The paths of the pages whose background work blocks this page. While such work runs, this page shows only
    * the progress. Default: this page's own path.
@@ -39,11 +39,11 @@ export interface ElectionPage {
 }
 
 /** The subjects of the visited elections, so that a progress page need not ask the network. */
-const subjects = new Map<string, Subject>()
+const subjects = new Map<string, PageSubject>()
 
-export function electionPage(page: ElectionPage): Page {
+export function electionPage(page: ElectionPage): DeskPage {
   const { path, actions = {}, waitsFor = [path], readsAnew = false } = page
-  const show: Page['show'] = async (request) => {
+  const show: DeskPage['show'] = async (request) => {
     const uuid = request.query.election ?? ''
     const working = waitsFor.map((one) => workingScreen(request, linkTo(one, { election: uuid })))
     const progress = working.find(Boolean)
@@ -51,7 +51,7 @@ export function electionPage(page: ElectionPage): Page {
       ? { ...progress, subject: subjects.get(uuid) }
       : withElection(request, uuid, path, page.show)
   }
-  const submit: Page['submit'] = async (request, form) => {
+  const submit: DeskPage['submit'] = async (request, form) => {
     const uuid = form.text('election')
     const does = form.text('does')
     const action = Object.hasOwn(actions, does) ? actions[does] : page.submit
@@ -69,7 +69,7 @@ export function electionPage(page: ElectionPage): Page {
  * election's tasks.
  */
 async function withElection(
-  request: PageRequest,
+  request: DeskPageRequest,
   uuid: string,
   path: string,
   answerOf: ElectionPage['show'],
@@ -97,7 +97,7 @@ async function withElection(
 }
 
 /** Returns the "not found" page for an unknown election, or for an unknown file or voter of an election. */
-export function unknownElection({ texts }: PageRequest): Screen {
+export function unknownElection({ texts }: DeskPageRequest): DeskScreen {
   const t = texts.elections
   return { title: t.unknown, body: paragraph(linkButton('elections', t.title)) }
 }

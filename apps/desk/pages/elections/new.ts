@@ -15,10 +15,10 @@ import { ElectionFolder } from '../../store/election.ts'
 import { organiserFile } from '../../store/profile.ts'
 import { printersOf } from '../draft/provision-fields.ts'
 import { sourceOf } from '../draft/source.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, lead, list, paragraph, quiet } from '../frame/components.ts'
 import { button, checkbox, hidden, postForm } from '../frame/fields.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse, type Screen } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse, type DeskScreen } from '../page.ts'
 
 /** The fields in which a corrected copy keeps the officers of its original. The form does not show them. */
 export const OFFICERS: readonly string[] = [
@@ -30,7 +30,7 @@ export const OFFICERS: readonly string[] = [
   'mandatoryTrustees',
 ]
 
-export const newElectionPage: Page = {
+export const newElectionPage: DeskPage = {
   path: 'new',
   show: async (request) => {
     if (request.query.from !== undefined) return copying(request, request.query.from)
@@ -64,7 +64,7 @@ export function newId(name = 'election'): ReturnType<typeof hidden> {
 }
 
 /** Says what a copy will have, and asks about the list of voters. */
-async function copying(request: PageRequest, from: string): Promise<Screen> {
+async function copying(request: DeskPageRequest, from: string): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.editor.copy
   const frame = {
@@ -90,7 +90,7 @@ async function copying(request: PageRequest, from: string): Promise<Screen> {
   }
 }
 
-async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const election = new ElectionFolder(request.folder, form.text('election'))
   if (!(await election.hasDraft())) {
     const from = form.text('from')
@@ -105,7 +105,7 @@ async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
 
 /** Copies the desk's name, logo and colour for a new draft, if the network can publish them. */
 async function ownOrganiser(
-  request: PageRequest,
+  request: DeskPageRequest,
   { path }: ElectionFolder,
 ): Promise<DraftContent['organiser']> {
   if (!(await takesRules(request))) return undefined
@@ -113,7 +113,7 @@ async function ownOrganiser(
   return carryOrganiser(organiser, { from: request.folder.path, to: path })
 }
 
-async function begun(request: PageRequest, form: Form): Promise<DraftContent> {
+async function begun(request: DeskPageRequest, form: SubmittedForm): Promise<DraftContent> {
   const template = TEMPLATES.find((one) => one === form.text('template')) ?? 'yes-no'
   const hasRules = await takesRules(request)
   const { telephone, timeZone = machineTimeZone() } = await request.folder.settings.read()
@@ -126,8 +126,8 @@ async function begun(request: PageRequest, form: Form): Promise<DraftContent> {
 }
 
 async function copied(
-  request: PageRequest,
-  form: Form,
+  request: DeskPageRequest,
+  form: SubmittedForm,
   copy: ElectionFolder,
 ): Promise<DraftContent | undefined> {
   const source = await sourceOf(request, form.text('from'))

@@ -6,7 +6,7 @@ import { loadVote } from '../../model/vote.ts'
 import { stack } from '../frame/components.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { inZone } from '../frame/subject.ts'
-import type { Page } from '../page.ts'
+import type { DeskPage } from '../page.ts'
 import { dueHtml } from './due.ts'
 import { addressOf } from './task-parts.ts'
 
@@ -16,8 +16,8 @@ const isFollowUp = ({ request }: VoteTask): boolean => request?.missing === 0
 const OWN_WORK = /<label class="field"|<button type="submit"(?![^>]* class=)|class="(?:button|mistakes)"/
 
 /** Adds the next task to a page, unless the clerk does that task there, or the page asks for a signature. */
-export function withNextTask(page: Page): Page {
-  const show: Page['show'] = async (request) => {
+export function withNextTask(page: DeskPage): DeskPage {
+  const show: DeskPage['show'] = async (request) => {
     const screen = await page.show(request)
     if (!('body' in screen) || screen.isWaiting) return screen
     const body = stack(screen.body)

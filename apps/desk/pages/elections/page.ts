@@ -19,10 +19,10 @@ import { type Html, html, userText } from '../../../office/html.ts'
 import { nameOf } from '../../../office/names.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { LIST_LENGTHS, REQUESTS_READ_MAX } from '../../limits.ts'
-import { withCopiesInPlace } from '../../model/changes/listed.ts'
+import { withLatestCopies } from '../../model/changes/listed.ts'
 import { publishedPoll } from '../../model/groups.ts'
 import { voteIdOf } from '../../model/members.ts'
-import type { Listed, NetworkCache } from '../../model/network-cache.ts'
+import type { ElectionListEntry, NetworkCache } from '../../model/network-cache.ts'
 import { oldVotes } from '../../model/old-votes.ts'
 import { membersAmong } from '../../model/polls.ts'
 import type { DeskElection } from '../../model/situation.ts'
@@ -34,7 +34,7 @@ import { dueLists } from '../../store/attendance.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import {
   actions,
-  type Content,
+  type PageContent,
   details,
   heading,
   link,
@@ -48,13 +48,13 @@ import {
 } from '../frame/components.ts'
 import { inZone, zonesOf } from '../frame/subject.ts'
 import { withoutMotions } from '../meeting/entries.ts'
-import { linkTo, type Page, type PageRequest } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest } from '../page.ts'
 import { withPapersJoined } from '../series/entries.ts'
 import { subjectOf } from './due.ts'
-import { entriesOf, type ListedElection, statusText } from './poll.ts'
+import { entriesOf, type ElectionListRow, statusText } from './poll.ts'
 import { staleHtml } from './task-parts.ts'
 
-export const electionsPage: Page = {
+export const electionsPage: DeskPage = {
   path: 'elections',
   show: async (request) => {
     const { texts, network, folder, now } = request
@@ -64,7 +64,7 @@ export const electionsPage: Page = {
     const more =
       reading.omitted > 0 && LIST_LENGTHS.find((length) => length > Math.max(newest, reading.value!.length))
     const all = await withoutExchanges(network!, reading.value ?? [])
-    const published = await withCopiesInPlace(network!, all)
+    const published = await withLatestCopies(network!, all)
     const known = new Set([...all, ...published].map(({ uuid }) => uuid))
     const local = (await electionsIn(folder)).filter((uuid) => !known.has(uuid))
     const entries = await withPapersJoined(
@@ -132,7 +132,7 @@ export const electionsPage: Page = {
 }
 
 /** Names the most urgent task of each election in which a request concerns this registrar. */
-async function requestReminders(request: PageRequest, all: readonly Listed[]): Promise<readonly Html[]> {
+async function requestReminders(request: DeskPageRequest, all: readonly ElectionListEntry[]): Promise<readonly Html[]> {
   const t = request.texts.elections
   const lines = (await busyVotes(request, all)).map(async (vote) => {
     const { name, situation } = vote.current
@@ -153,12 +153,12 @@ async function requestReminders(request: PageRequest, all: readonly Listed[]): P
 
 /** Loads this clerk's votes that can have requests. Those with files at this desk take precedence. */
 async function busyVotes(
-  desk: PageRequest,
-  all: readonly Listed[],
+  desk: DeskPageRequest,
+  all: readonly ElectionListEntry[],
 ): Promise<readonly DeskVote<DeskElection>[]> {
   const folders = new Set(await electionsIn(desk.folder))
-  const isOwn = ({ uuid }: Listed): boolean => folders.has(uuid) || folders.has(seriesIdIn(uuid) ?? '')
-  const rank = (one: Listed): number =>
+  const isOwn = ({ uuid }: ElectionListEntry): boolean => folders.has(uuid) || folders.has(seriesIdIn(uuid) ?? '')
+  const rank = (one: ElectionListEntry): number =>
     2 * Number(isOwn(one) && isBeforeCount(one)) + Number(isOwn(one) || isBeforeCount(one))
   const newest = all.toSorted((a, b) => rank(a) - rank(b)).slice(-REQUESTS_READ_MAX)
   const readings = await Promise.all(newest.map(({ uuid }) => desk.network!.election(uuid)))
@@ -178,7 +178,7 @@ async function busyVotes(
 }
 
 /** Removes exchanges from the list, because an exchange appears as a task of its main election. */
-async function withoutExchanges(network: NetworkCache, all: readonly Listed[]): Promise<readonly Listed[]> {
+async function withoutExchanges(network: NetworkCache, all: readonly ElectionListEntry[]): Promise<readonly ElectionListEntry[]> {
   const administrators = all.map(({ administrator }) => administrator)
   const hasSafeguards = all.every((one) => one.hasSafeguards)
   const exchanges = await checkedExchangesAmong(
@@ -194,7 +194,7 @@ async function withoutExchanges(network: NetworkCache, all: readonly Listed[]): 
  */
 async function authorsOf(
   network: NetworkCache,
-  all: readonly Listed[],
+  all: readonly ElectionListEntry[],
 ): Promise<ReadonlyMap<string, string>> {
   if (new Set(all.map(({ administrator }) => administrator)).size < 2) return new Map()
   const offices = await network.knownOffices()
@@ -202,7 +202,7 @@ async function authorsOf(
 }
 
 async function draftRow(
-  { texts, folder, network, now }: PageRequest,
+  { texts, folder, network, now }: DeskPageRequest,
   uuid: string,
 ): Promise<Html | undefined> {
   const election = new ElectionFolder(folder, uuid)
@@ -221,8 +221,8 @@ async function draftRow(
 }
 
 function row(
-  { texts }: PageRequest,
-  { id, name, first, groups }: ListedElection,
+  { texts }: DeskPageRequest,
+  { id, name, first, groups }: ElectionListRow,
   authors: ReadonlyMap<string, string>,
 ): Html {
   const links = list(
@@ -235,6 +235,6 @@ function row(
   return rowOf(id, name, statusText(texts, first), [by, more])
 }
 
-function rowOf(uuid: string, name: string, about: string, more?: Content): Html {
+function rowOf(uuid: string, name: string, about: string, more?: PageContent): Html {
   return stack([rowLink(linkTo('election', { election: uuid }), userText(name), about), more])
 }

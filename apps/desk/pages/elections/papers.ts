@@ -3,23 +3,23 @@ import { type ElectionRecord, isCopy, isVoid } from '../../../../core/ledger/ind
 import { html, userText } from '../../../office/html.ts'
 import { recordsOf } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import type { Correction } from '../../model/tasks/correction.ts'
+import type { PendingCorrection } from '../../model/tasks/correction.ts'
 import { copyOffer, correctButton } from '../changes/copy.ts'
 import { courseHtml } from '../changes/parts.ts'
-import { block, type Content, heading, list, withDetailBelow } from '../frame/components.ts'
-import type { PageRequest } from '../page.ts'
+import { block, type PageContent, heading, list, withDetailBelow } from '../frame/components.ts'
+import type { DeskPageRequest } from '../page.ts'
 import { statusText } from './poll.ts'
 
 export async function papersHtml(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  corrections: readonly Correction[] = [],
-): Promise<Content> {
+  corrections: readonly PendingCorrection[] = [],
+): Promise<PageContent> {
   if (election.papers === undefined) return false
   const { texts } = request
   const t = texts.correction
   const leading = election.slowest!.record
-  const rowOf = async (record: ElectionRecord): Promise<Content> => {
+  const rowOf = async (record: ElectionRecord): Promise<PageContent> => {
     const correction = corrections.find(({ original }) => original.draft.uuid === record.draft.uuid)
     const status = statusText(texts, record)
     const own = status === statusText(texts, leading) ? isCopy(record) && t.isDone : status

@@ -18,8 +18,8 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, userText } from '../../../office/html.ts'
-import { withCopiesInPlace } from '../../model/changes/listed.ts'
-import type { Listed } from '../../model/network-cache.ts'
+import { withLatestCopies } from '../../model/changes/listed.ts'
+import type { ElectionListEntry } from '../../model/network-cache.ts'
 import { listWithPoll, membersOf } from '../../model/polls.ts'
 import { voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
@@ -27,7 +27,7 @@ import { copyLink } from '../draft/links.ts'
 import { linkButton, list, paragraph, rowLink } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
 import { about, fetchZone } from '../frame/subject.ts'
-import { linkTo, type PageRequest, type Screen } from '../page.ts'
+import { linkTo, type DeskPageRequest, type DeskScreen } from '../page.ts'
 
 /**
  * Maximum number of groups for which a poll's page shows the next task. A larger poll shows only each group's
@@ -36,7 +36,7 @@ import { linkTo, type PageRequest, type Screen } from '../page.ts'
 const GROUPS_READ_MAX = 24
 
 /** An entry in the list of elections: one election, or all elections of a poll. */
-export interface ListedElection {
+export interface ElectionListRow {
   /** The uuid of the election or the id of the poll. */
   readonly id: string
   readonly name: string
@@ -74,10 +74,10 @@ const ORDER: Readonly<Record<ElectionStatus, number>> = {
 export function entriesOf(
   elections: readonly ElectionSummary[],
   members: ReadonlySet<string>,
-): readonly ListedElection[] {
+): readonly ElectionListRow[] {
   // The prefix keeps a poll apart from an ordinary election whose uuid equals the poll's id.
   const byId = groupBy(elections, ({ uuid }) => (members.has(uuid) ? `poll ${pollIdIn(uuid)}` : uuid))
-  return [...byId.values()].map((all): ListedElection => {
+  return [...byId.values()].map((all): ElectionListRow => {
     const first = all.toSorted((a, b) => ORDER[statusOf(a)] - ORDER[statusOf(b)])[0]!
     if (all.length === 1) return { id: first.uuid, name: first.name, first, groups: [] }
     const name = first.name.split(': ').slice(0, -1).join(': ')
@@ -105,9 +105,9 @@ export function statusText(texts: Texts, known: ElectionSummary | ElectionRecord
 }
 
 /** Returns the page of a poll; undefined if the network has none with this id. */
-export async function pollScreen(request: PageRequest, id: string): Promise<Screen | undefined> {
+export async function pollScreen(request: DeskPageRequest, id: string): Promise<DeskScreen | undefined> {
   const { network } = request
-  const elections = await withCopiesInPlace(network!, await listWithPoll(network!, id))
+  const elections = await withLatestCopies(network!, await listWithPoll(network!, id))
   const members = new Set(await membersOf(network!, id))
   const entry = entriesOf(elections, members).find((one) => one.id === id && one.groups.length > 0)
   if (entry === undefined) return undefined
@@ -116,10 +116,10 @@ export async function pollScreen(request: PageRequest, id: string): Promise<Scre
 }
 
 async function groupsScreen(
-  request: PageRequest,
-  entry: ListedElection,
-  elections: readonly Listed[],
-): Promise<Screen> {
+  request: DeskPageRequest,
+  entry: ElectionListRow,
+  elections: readonly ElectionListEntry[],
+): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.elections
   const { id, name, groups } = entry
@@ -150,7 +150,7 @@ function groupRow({ name, election }: Group, about: string): Html {
   return rowLink(linkTo('election', { election: election.uuid }), userText(name), about)
 }
 
-async function nextTask(request: PageRequest, { election: summary }: Group): Promise<string | undefined> {
+async function nextTask(request: DeskPageRequest, { election: summary }: Group): Promise<string | undefined> {
   const vote = await loadVote(request, summary.uuid)
   const [next] = vote ? voteTasks(vote).due : []
   const t = request.texts.elections

@@ -1,7 +1,7 @@
 /** The page "Rules and security of this vote", with the background that the signing pages leave out. */
 
 import { originLines, provisionLines } from '../../../../client/changes/index.ts'
-import type { Drafted } from '../../../../client/index.ts'
+import type { CustodySubject } from '../../../../client/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import { companionOf, provisionsOf, type WithCompanion } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -10,17 +10,17 @@ import { lineHtml } from '../../../office/output/report/custody.ts'
 import { planDraft } from '../../model/publication.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { takesRules } from '../../model/surroundings.ts'
-import { changeWords } from '../changes/parts.ts'
+import { loadChangeLocale } from '../changes/parts.ts'
 import { stepLink } from '../draft/steps.ts'
-import { type Content, heading, list, paragraph, stack } from '../frame/components.ts'
+import { type PageContent, heading, list, paragraph, stack } from '../frame/components.ts'
 import { risksHtml } from '../network/risks.ts'
-import type { Page, PageRequest, PageResponse } from '../page.ts'
+import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
 import { custodySection } from './custody.ts'
 import { electionPage } from './election-page.ts'
 
-export const rulesPage: Page = electionPage({ path: 'rules', show })
+export const rulesPage: DeskPage = electionPage({ path: 'rules', show })
 
-async function show(request: PageRequest, election: DeskElection): Promise<PageResponse> {
+async function show(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { texts } = request
   const title = texts.publish.rules
   if (election.members.length > 0)
@@ -37,7 +37,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
 }
 
 /** Draws the background of elections that are published together. Equal sections appear once. */
-export async function rulesHtml(request: PageRequest, elections: readonly Drafted[]): Promise<Content> {
+export async function rulesHtml(request: DeskPageRequest, elections: readonly CustodySubject[]): Promise<PageContent> {
   const { texts, network } = request
   const hasProvisions = await takesRules(request)
   const sections = new Map<string, Html>()
@@ -58,7 +58,7 @@ export async function rulesHtml(request: PageRequest, elections: readonly Drafte
 /** Says what will and will not be possible in an election of protocol version 4. */
 async function provisionsHtml(texts: Texts, election: WithCompanion): Promise<Html> {
   const t = texts.provisions
-  const words = await changeWords(texts, election)
+  const words = await loadChangeLocale(texts, election)
   const { closing, spares, withdrawals } = provisionsOf(election)
   // The first ballot paper stands for all of them here, so its number would mislead.
   const origin = companionOf(election).series?.kind === 'papers' ? [] : originLines(election, words)

@@ -5,34 +5,34 @@ import { userText } from '../../../office/html.ts'
 import { nameOf } from '../../../office/names.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
-import { publishedLook } from '../appearance/shown.ts'
+import { publishedAppearance } from '../appearance/shown.ts'
 import { differenceRows, differencesHtml } from '../changes/differences.ts'
-import { draftWords } from '../draft/preview.ts'
-import { type Content, details, type Fact, paragraph, stack } from '../frame/components.ts'
-import type { PageRequest } from '../page.ts'
-import { ballotsHtml, doubtsHtml, rulesLink, termsHtml } from './terms.ts'
+import { loadDraftLocale } from '../draft/preview.ts'
+import { type PageContent, details, type LabelledValue, paragraph, stack } from '../frame/components.ts'
+import type { DeskPageRequest } from '../page.ts'
+import { ballotsHtml, termsWarningsHtml, rulesLink, termsHtml } from './terms.ts'
 
 /**
  * Returns the parts above and below the button. The terms are folded if the clerk has seen them, also as those
  * of a copy's original. Unless all files could be loaded (`isShownWhole`), no page may offer to sign a roll.
  */
 export async function electionSummary(
-  { network, texts }: PageRequest,
+  { network, texts }: DeskPageRequest,
   { uuid, papers, members, situation }: DeskElection,
   { hasSeenBallot }: { readonly hasSeenBallot: boolean },
-): Promise<{ readonly summary: Content; readonly more: Content; readonly isShownWhole: boolean }> {
+): Promise<{ readonly summary: PageContent; readonly more: PageContent; readonly isShownWhole: boolean }> {
   const records = members.map(({ record }) => record)
   const first = records[0]!
-  const looks = await Promise.all(records.map((record) => publishedLook(network!, record)))
+  const looks = await Promise.all(records.map((record) => publishedAppearance(network!, record)))
   const offices = await network!.knownOffices()
-  const words = await draftWords(texts)
+  const words = await loadDraftLocale(texts)
   const ballots = records.map((record, i) => ({ election: record, look: looks[i]! }))
-  const origin: readonly Fact[] = [
+  const origin: readonly LabelledValue[] = [
     [texts.keys.offices.administrator, userText(nameOf(offices, 'administrator', first.administrator))],
     [texts.elections.id, userText(uuid)],
   ]
   // Ballot papers with the same terms show them once.
-  const terms = records.map((record) => stack([termsHtml(texts, record, origin), doubtsHtml(texts, record)]))
+  const terms = records.map((record) => stack([termsHtml(texts, record, origin), termsWarningsHtml(texts, record)]))
   const whole = [
     ballotsHtml(words, ballots, papers?.series),
     terms.filter((one, i) => terms.findIndex(({ text }) => text === one.text) === i),

@@ -2,16 +2,16 @@
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
 import { actOf } from '../../model/changes/acts.ts'
-import type { Reading } from '../../model/network-cache.ts'
+import type { CachedRead } from '../../model/network-cache.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { deadlineOf } from '../../model/tasks/deadlines.ts'
-import { type Situation, type Task, type TaskId, tasksOf } from '../../model/tasks/index.ts'
+import { type ElectionSnapshot, type ClerkTask, type TaskId, tasksOf } from '../../model/tasks/index.ts'
 import type { VoteTask } from '../../model/tasks/vote.ts'
 import { namesMaker } from '../../model/voters/maker.ts'
 import { details, paragraph, remark, stack } from '../frame/components.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { linkTo, type PageRequest } from '../page.ts'
+import { linkTo, type DeskPageRequest } from '../page.ts'
 
 /** The page of each task that has no page of its own name; undefined if the clerk can only wait. */
 const OTHER_PAGES: Readonly<Partial<Record<TaskId, string | undefined>>> = {
@@ -36,7 +36,7 @@ const pageOf = (id: TaskId): string | undefined => (id in OTHER_PAGES ? OTHER_PA
 /** Returns the address at which the clerk does a task. */
 export function addressOf(
   { uuid, situation }: DeskElection,
-  { id, state, request, correction }: Task & Pick<VoteTask, 'correction'>,
+  { id, state, request, correction }: ClerkTask & Pick<VoteTask, 'correction'>,
 ): string | undefined {
   if (correction?.edit && state === 'todo') return linkTo('correction', { election: correction.edit })
   if (request && (id === 'requests' || id === 'correction') && state === 'todo')
@@ -56,7 +56,7 @@ export function addressOf(
 }
 
 /** Says by when a task must be done; undefined if it has no deadline ahead. */
-export function deadlineHtml(texts: Texts, situation: Situation, task: Task): Html | undefined {
+export function deadlineHtml(texts: Texts, situation: ElectionSnapshot, task: ClerkTask): Html | undefined {
   const deadline = deadlineOf(task, situation)
   if (deadline === undefined) return undefined
   const { kind, at } = deadline
@@ -68,7 +68,7 @@ export function deadlineHtml(texts: Texts, situation: Situation, task: Task): Ht
 }
 
 /** Draws the deadline of the task that the clerk does on the page `path`. */
-export function pageDeadline(texts: Texts, situation: Situation, path: string): Html | undefined {
+export function pageDeadline(texts: Texts, situation: ElectionSnapshot, path: string): Html | undefined {
   return tasksOf(situation)
     .filter(({ id }) => pageOf(id) === path)
     .map((task) => deadlineHtml(texts, situation, task))
@@ -77,9 +77,9 @@ export function pageDeadline(texts: Texts, situation: Situation, path: string): 
 
 /** Names the people who still have to act for a task, with a message that the clerk can send them. */
 export function awaitedHtml(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   { voteId, name, situation }: DeskElection,
-  { id, awaited, request, correction }: Task & Pick<VoteTask, 'correction'>,
+  { id, awaited, request, correction }: ClerkTask & Pick<VoteTask, 'correction'>,
 ): Html | undefined {
   if (awaited === undefined) return undefined
   const t = texts.elections
@@ -115,8 +115,8 @@ export function awaitedHtml(
 
 /** Says how old the page's facts are, if the network does not answer. */
 export function staleHtml(
-  { texts, now }: PageRequest,
-  { problem, readAt }: Reading<unknown>,
+  { texts, now }: DeskPageRequest,
+  { problem, readAt }: CachedRead<unknown>,
 ): Html | undefined {
   const t = texts.elections
   return problem && remark(readAt ? t.asOf({ time: formatOf(texts).recentTime(readAt, now) }) : t.ownFiles)

@@ -44,11 +44,11 @@ import {
   remark,
   stack,
 } from '../frame/components.ts'
-import { problemHtml } from '../frame/problem.ts'
+import { errorHtml } from '../frame/problem.ts'
 import { about } from '../frame/subject.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import { isPastMeeting, toMeeting } from '../meeting/entries.ts'
-import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type DeskScreen } from '../page.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { tableLinks } from '../voters/table.ts'
 import { dueHtml, taskName } from './due.ts'
@@ -57,14 +57,14 @@ import { papersHtml } from './papers.ts'
 import { pollScreen, statusText } from './poll.ts'
 import { addressOf, awaitedHtml, deadlineHtml, staleHtml } from './task-parts.ts'
 
-export const tasksPage: Page = {
+export const tasksPage: DeskPage = {
   path: 'election',
   show: async (request) => {
     const uuid = request.query.election ?? ''
     const poll = isPollId(uuid) ? await pollScreen(request, uuid) : undefined
     if (poll !== undefined) return poll
-    const place = linkTo('election', { election: uuid })
-    const working = workingScreen(request, place)
+    const pageUrl = linkTo('election', { election: uuid })
+    const working = workingScreen(request, pageUrl)
     if (working !== undefined) return working
     const vote = await loadVote(request, uuid)
     if (vote === undefined) return unknownElection(request)
@@ -79,11 +79,11 @@ export const tasksPage: Page = {
     const taken = await takenId(request, election)
     const { texts } = request
     const { situation } = election
-    const content = taken ? problemHtml(texts, taken) : paragraph(texts.successor.removed)
+    const content = taken ? errorHtml(texts, taken) : paragraph(texts.successor.removed)
     const when = taken !== undefined || (situation.isRemoved === true && isRegistrar(situation))
     return {
       ...screen,
-      body: [workReport(request, place), screen.body],
+      body: [workReport(request, pageUrl), screen.body],
       notices: [{ rank: 'act', when, content }],
     }
   },
@@ -101,7 +101,7 @@ export const tasksPage: Page = {
   },
 }
 
-async function screenOf(request: PageRequest, vote: DeskVote<DeskElection>): Promise<Screen> {
+async function screenOf(request: DeskPageRequest, vote: DeskVote<DeskElection>): Promise<DeskScreen> {
   const { current: election, corrections } = vote
   const { texts, now } = request
   const { uuid, name, reading, slowest, situation } = election
@@ -163,7 +163,7 @@ async function screenOf(request: PageRequest, vote: DeskVote<DeskElection>): Pro
 
 /** Draws the due tasks. During a correction the desks take turns, so the page then follows the network. */
 async function firstHtml(
-  request: PageRequest,
+  request: DeskPageRequest,
   vote: DeskVote<DeskElection>,
   due: readonly VoteTask<DeskElection>[],
 ): Promise<Html> {
@@ -187,7 +187,7 @@ async function firstHtml(
 }
 
 function row(
-  request: PageRequest,
+  request: DeskPageRequest,
   vote: DeskVote,
   task: VoteTask<DeskElection>,
   isObstacleNew: boolean,
@@ -209,7 +209,7 @@ function row(
 }
 
 async function abandoned(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   record: ElectionRecord,
 ): Promise<Html> {

@@ -16,11 +16,11 @@ import {
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { isShortElection } from '../../../office/plans/drafts/terms.ts'
-import type { Look } from '../appearance/shown.ts'
-import { type DraftWords, questionsHtml, titleHtml } from '../draft/preview.ts'
+import type { DeskAppearance } from '../appearance/shown.ts'
+import { type DraftLocale, questionsHtml, titleHtml } from '../draft/preview.ts'
 import {
-  type Content,
-  type Fact,
+  type PageContent,
+  type LabelledValue,
   facts,
   heading,
   link,
@@ -36,19 +36,19 @@ import { audienceHtml } from '../series/parts.ts'
 
 export interface ShownBallot {
   readonly election: WithCompanion
-  readonly look: Look
+  readonly look: DeskAppearance
 }
 
-export function ballotHtml(words: DraftWords, election: WithCompanion, look: Look = {}): Html {
+export function ballotHtml(words: DraftLocale, election: WithCompanion, look: DeskAppearance = {}): Html {
   return ballotsHtml(words, [{ election, look }])
 }
 
 /** Draws what voters will read. The head and the translations that all ballot papers share stand once. */
-export function ballotsHtml(words: DraftWords, ballots: readonly ShownBallot[], series?: PaperSeries): Html {
+export function ballotsHtml(words: DraftLocale, ballots: readonly ShownBallot[], series?: PaperSeries): Html {
   const { texts } = words
   const titleOf = ({ election, look }: ShownBallot, name = election.draft.name): Html =>
     titleHtml(name, readDescription(election.draft.description).text, look)
-  const questionsOf = ({ election, look }: ShownBallot): Content =>
+  const questionsOf = ({ election, look }: ShownBallot): PageContent =>
     !isRoster(election) && questionsHtml(words, election.draft.questions, companionOf(election).rules, look)
   const first = ballots[0]!
   if (series === undefined)
@@ -82,7 +82,7 @@ function translationsIn({ election, look }: ShownBallot): readonly TranslatedTex
     .flatMap(([language, pairs]) => Object.entries(pairs).map((pair) => [language, ...pair] as const))
 }
 
-function translationsHtml(texts: Texts, rows: readonly TranslatedText[]): Content {
+function translationsHtml(texts: Texts, rows: readonly TranslatedText[]): PageContent {
   return [...groupBy(rows, ([language]) => language)].map(([language, own]) => [
     subheading(texts.decision.translations({ language })),
     list(own.map(([, original, text]) => html`${userText(original)}<br><strong>${userText(text)}</strong>`)),
@@ -93,7 +93,7 @@ function translationsHtml(texts: Texts, rows: readonly TranslatedText[]): Conten
 export function termsHtml(
   texts: LocalTexts,
   election: WithCompanion,
-  first: readonly (Fact | false)[] = [],
+  first: readonly (LabelledValue | false)[] = [],
 ): Html {
   const { publish: t, provisions } = texts
   const { time, duration } = previewFormatOf(texts)
@@ -126,7 +126,7 @@ export function termsHtml(
 }
 
 /** Tells a registrar what the terms of a published election do not show at a glance. */
-export function doubtsHtml(texts: Texts, record: WithCompanion): Html {
+export function termsWarningsHtml(texts: Texts, record: WithCompanion): Html {
   const { draft } = record
   const place = userText(`(results.html#${draft.uuid})`)
   return stack([

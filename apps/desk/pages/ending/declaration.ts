@@ -11,12 +11,12 @@ import { electionPage, unknownElection } from '../elections/election-page.ts'
 import { actions, lead, linkButton, NEW_TAB, paragraph } from '../frame/components.ts'
 import { printable, savedFile } from '../frame/downloads.ts'
 import { button, electionForm } from '../frame/fields.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { beginRecount } from '../results/result.ts'
 
-export const declarationPage: Page = electionPage({ path: 'declaration', show, submit })
+export const declarationPage: DeskPage = electionPage({ path: 'declaration', show, submit })
 
-export const declarationFilePage: Page = electionPage({
+export const declarationFilePage: DeskPage = electionPage({
   path: 'declaration-file',
   show: async (request, election) => {
     const { texts, network, query } = request
@@ -30,7 +30,7 @@ export const declarationFilePage: Page = electionPage({
   },
 })
 
-function show({ texts }: PageRequest, { uuid, situation }: DeskElection): PageResponse {
+function show({ texts }: DeskPageRequest, { uuid, situation }: DeskElection): PageResponse {
   const t = texts.ending
   const title = texts.elections.tasks.declaration
   if (declaredAt(familyIn(situation).all) === 0)
@@ -51,7 +51,7 @@ function show({ texts }: PageRequest, { uuid, situation }: DeskElection): PageRe
 }
 
 /** Marks the declaration as printed, for all electorates of a poll, and brings the report up to date. */
-async function submit(request: PageRequest, election: DeskElection): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { folder } = request
   const { uuid, kind, situation } = election
   const printedDeclaration = declaredAt(familyIn(situation).all)

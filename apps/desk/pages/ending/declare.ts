@@ -3,33 +3,33 @@ import { lacksTotals, seatOf, statusOf } from '../../../../core/ledger/index.ts'
 import { isFailure } from '../../../office/error.ts'
 import { userText } from '../../../office/html.ts'
 import type { AnyPlan } from '../../../office/plans/changes/plan.ts'
-import { faultOfReason } from '../../../office/plans/changes/requests.ts'
-import type { Family } from '../../../office/plans/changes/scope.ts'
-import { type Contest, contestsOf, planDeclaration } from '../../../office/plans/ending/declaration.ts'
+import { reasonError } from '../../../office/plans/changes/requests.ts'
+import type { ElectionFamily } from '../../../office/plans/changes/scope.ts'
+import { type DeclaredContest, contestsOf, planDeclaration } from '../../../office/plans/ending/declaration.ts'
 import { planSignature } from '../../../office/plans/requests/cosign.ts'
 import type { Problem } from '../../../office/problem.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { idOf } from '../../../office/reading/chain/standing.ts'
 import { declaredAt, familyAt } from '../../model/ending.ts'
-import { doubtAboutCast } from '../../model/mail.ts'
+import { castMailWarning } from '../../model/mail.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/situation.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { electionPage } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
-import { actions, type Content, details, facts, lead, link, paragraph } from '../frame/components.ts'
+import type { SubmittedForm } from '../forms.ts'
+import { actions, type PageContent, details, facts, lead, link, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
-import { problemHtml } from '../frame/problem.ts'
+import { errorHtml } from '../frame/problem.ts'
 import { PLAN_FIELD, signingPage } from '../frame/signing.ts'
-import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { decisionHtml } from '../results/tables.ts'
 import { differenceScreen } from './difference.ts'
-import { type Drawn, drawnIn, isAbout, lotScreen, NONE_DRAWN, unansweredTies, withAnswers } from './lot.ts'
+import { type LotEntries, drawnIn, isAbout, lotScreen, NONE_DRAWN, unansweredTies, withAnswers } from './lot.ts'
 import { contestsHtml } from './overview.ts'
-import { askedFor, signedHtml, signingAt } from './parts.ts'
+import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
-export const declarePage: Page = electionPage({
+export const declarePage: DeskPage = electionPage({
   path: 'declare',
   show: answer,
   submit: answer,
@@ -38,17 +38,17 @@ export const declarePage: Page = electionPage({
 
 /** A plan with the results that it declares, and the fields from which the page plans it again. */
 interface Declaring {
-  readonly family: Family
-  readonly plan: AnyPlan & { readonly contests?: readonly Contest[] }
+  readonly family: ElectionFamily
+  readonly plan: AnyPlan & { readonly contests?: readonly DeclaredContest[] }
   readonly fields: Readonly<Record<string, string>>
-  readonly more: Content
+  readonly more: PageContent
 }
 
-function titleOf({ texts }: PageRequest, { kind }: DeskElection): string {
+function titleOf({ texts }: DeskPageRequest, { kind }: DeskElection): string {
   return texts.elections.tasks[kind === 'meeting' ? 'declare-all' : 'declare']
 }
 
-async function answer(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+async function answer(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
   const { texts, query, now } = request
   const { uuid, slowest, situation } = election
   const t = texts.ending
@@ -70,7 +70,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
     if (after.record?.problem !== undefined)
       return { title, body: [lead(isNotSound), paragraph(isNotSoundStory)] }
   }
-  const asked = askedFor('declare', family.all, election)
+  const asked = pendingRequestsFor('declare', family.all, election)
   const isOwn = query.own !== undefined || form?.names.includes('drawn')
   const own = paragraph(link(linkTo('declare', { election: uuid, own: 'yes' }), t.other))
   if (isOwn || asked.open.length + asked.signed.length === 0)
@@ -80,17 +80,17 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
     const plan = planSignature(family, idOf(asked.open[0]![0]!), { publicKey }, { now })
     return await signing(request, election, { family, plan, fields: {}, more: own }, form)
   } catch (error) {
-    if (isFailure(error, 'lot-unfit')) return { title, body: [problemHtml(texts, error), own] }
+    if (isFailure(error, 'lot-unfit')) return { title, body: [errorHtml(texts, error), own] }
     throw error
   }
 }
 
 /** Asks for a reason to accept uncertain ballots, if they could change a verdict, and then goes on. */
 async function ownAcceptance(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  family: Family,
-  form?: Form,
+  family: ElectionFamily,
+  form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts } = request
   const { acceptance: earlier = '', ...drawn } = drawnIn(form)
@@ -104,7 +104,7 @@ async function ownAcceptance(
     return ownDeclaration(request, election, family, { ...drawn, later }, form)
   }
   const acceptance = isAnswer ? form!.text('acceptance') : earlier
-  const fault = faultOfReason(acceptance)
+  const fault = reasonError(acceptance)
   if (fault === undefined) return ownDeclaration(request, election, family, { ...drawn, acceptance }, form)
   const stale = form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {}
   const errors = isAnswer ? { acceptance: texts.plans[fault] } : stale
@@ -112,23 +112,23 @@ async function ownAcceptance(
   return differenceScreen(request, { uuid: election.uuid, overview, canWait, errors }, uncertain, acceptance)
 }
 
-function isReady({ records }: Pick<Contest, 'records'>): boolean {
+function isReady({ records }: Pick<DeclaredContest, 'records'>): boolean {
   return records.every((one) => statusOf(one) === 'tallied' && !lacksTotals(one))
 }
 
 /** Leaves out the papers that the clerk has put off, unless no other one can be declared. */
-function dueIn(family: Family, { later }: Pick<Drawn, 'later'>): Family {
+function dueIn(family: ElectionFamily, { later }: Pick<LotEntries, 'later'>): ElectionFamily {
   const all = family.all.filter(({ draft }) => !later.includes(draft.uuid))
   return !family.isPoll && all.some((one) => isReady({ records: [one] })) ? { ...family, all } : family
 }
 
 /** Asks for the lots of all ties, and then shows the plan. */
 async function ownDeclaration(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  family: Family,
-  answers: Drawn,
-  form?: Form,
+  family: ElectionFamily,
+  answers: LotEntries,
+  form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { acceptance } = answers
   const acceptsDifference = acceptance !== undefined
@@ -136,9 +136,9 @@ async function ownDeclaration(
   const { uuid, situation } = election
   const t = texts.ending
   const typed = form?.text('remark') ?? ''
-  const fault = typed === '' ? undefined : faultOfReason(typed)
+  const fault = typed === '' ? undefined : reasonError(typed)
   const reason = fault ? '' : typed
-  const planWith = ({ lots, later }: Drawn): ReturnType<typeof planDeclaration> =>
+  const planWith = ({ lots, later }: LotEntries): ReturnType<typeof planDeclaration> =>
     planDeclaration(
       dueIn(family, { later }),
       { publicKey: situation.registrar! },
@@ -190,10 +190,10 @@ async function ownDeclaration(
 }
 
 async function signing(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   { family, plan: declaration, fields, more }: Declaring,
-  form?: Form,
+  form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts } = request
   const t = texts.ending
@@ -219,12 +219,12 @@ async function signing(
 }
 
 /** Returns the doubt about the mailing `cast`, if there is one. A poll has a mailing for each electorate. */
-async function castDoubts(request: PageRequest, election: DeskElection): Promise<readonly Problem[]> {
+async function castDoubts(request: DeskPageRequest, election: DeskElection): Promise<readonly Problem[]> {
   const elections: DeskElection[] = []
   for (const uuid of election.situation.electorates?.map(({ draft }) => draft.uuid) ?? [election.uuid]) {
     const one = uuid === election.uuid ? election : await loadElection(request, uuid)
     if (one !== undefined) elections.push(one)
   }
-  const doubt = await doubtAboutCast(request, elections)
+  const doubt = await castMailWarning(request, elections)
   return doubt === undefined ? [] : [doubt]
 }

@@ -1,21 +1,21 @@
 /** The form in which a registrar accepts uncertain ballots that could change a verdict. */
 import { userText } from '../../../office/html.ts'
-import { type Contest, isVoidable } from '../../../office/plans/ending/declaration.ts'
+import { type DeclaredContest, isVoidable } from '../../../office/plans/ending/declaration.ts'
 import { actions, details, heading, lead, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
-import { linkTo, type PageRequest, type Screen } from '../page.ts'
+import { linkTo, type DeskPageRequest, type DeskScreen } from '../page.ts'
 import { decisionHtml } from '../results/tables.ts'
 import type { LotForm } from './lot.ts'
 
 /** Shows the uncertain ballots of these contests, and the ways to an end. `typed` is the clerk's reason. */
 export async function differenceScreen(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   { uuid, overview, canWait, errors }: Omit<LotForm, 'ties' | 'drawn'>,
-  contests: readonly Contest[],
+  contests: readonly DeclaredContest[],
   typed: string,
-): Promise<Screen> {
+): Promise<DeskScreen> {
   const t = texts.ending.difference
-  const nameOf = ({ records }: Contest) => userText(records[0]!.draft.name)
+  const nameOf = ({ records }: DeclaredContest) => userText(records[0]!.draft.name)
   const isSingle = contests.length === 1 && !canWait
   const figures = contests.map(async (one) => [
     !isSingle && lead(nameOf(one)),

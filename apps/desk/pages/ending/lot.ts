@@ -2,11 +2,11 @@
 import * as z from 'zod'
 import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
 import { html, listed, userText } from '../../../office/html.ts'
-import type { Contest, DrawnLots } from '../../../office/plans/ending/declaration.ts'
-import type { Form } from '../forms.ts'
-import { actions, type Content, details, paragraph } from '../frame/components.ts'
+import type { DeclaredContest, DrawnLots } from '../../../office/plans/ending/declaration.ts'
+import type { SubmittedForm } from '../forms.ts'
+import { actions, type PageContent, details, paragraph } from '../frame/components.ts'
 import { button, electionForm, fieldGroup, hidden, selectField } from '../frame/fields.ts'
-import type { FieldErrors, PageRequest, Screen } from '../page.ts'
+import type { FieldErrors, DeskPageRequest, DeskScreen } from '../page.ts'
 
 const NUMBER = z.int().min(0)
 const DRAWN = z.object({
@@ -17,7 +17,7 @@ const DRAWN = z.object({
 })
 
 /** The clerk's answers so far. They travel in the form, so a second window cannot change them. */
-export interface Drawn {
+export interface LotEntries {
   readonly lots: DrawnLots
   /** The keys of the ties that are to stay open. */
   readonly left: readonly string[]
@@ -27,9 +27,9 @@ export interface Drawn {
   readonly acceptance?: string | undefined
 }
 
-export const NONE_DRAWN: Drawn = { lots: {}, left: [], later: [] }
+export const NONE_DRAWN: LotEntries = { lots: {}, left: [], later: [] }
 
-export function drawnIn(form?: Form): Drawn {
+export function drawnIn(form?: SubmittedForm): LotEntries {
   try {
     return DRAWN.parse(JSON.parse(form?.text('drawn') ?? ''))
   } catch {
@@ -37,14 +37,14 @@ export function drawnIn(form?: Form): Drawn {
   }
 }
 
-export interface Tie extends OpenTie {
-  readonly contest: Contest
+export interface ContestTie extends OpenTie {
+  readonly contest: DeclaredContest
   /** Differs for any other tie, also for one that corrected paper totals bring about. */
   readonly key: string
 }
 
 /** Returns the ties on which the clerk has not answered. */
-export function unansweredTies(contests: readonly Contest[], { left }: Drawn): readonly Tie[] {
+export function unansweredTies(contests: readonly DeclaredContest[], { left }: LotEntries): readonly ContestTie[] {
   return contests
     .flatMap((contest) =>
       contest.ties.map((tie) => ({
@@ -57,14 +57,14 @@ export function unansweredTies(contests: readonly Contest[], { left }: Drawn): r
 }
 
 /** Names the fields of the form's tie with this index. The last of the tied answers needs none. */
-function placesOf({ answers }: Tie, index: number): readonly string[] {
+function placesOf({ answers }: ContestTie, index: number): readonly string[] {
   return answers.slice(1).map((_, i) => (index === 0 ? `place-${i + 1}` : `tie-${index + 1}-place-${i + 1}`))
 }
 
-const keyOf = (ties: readonly Tie[]): string => ties.map(({ key }) => key).join(' ')
+const keyOf = (ties: readonly ContestTie[]): string => ties.map(({ key }) => key).join(' ')
 
 /** Whether a form has asked about exactly these ties. */
-export function isAbout(ties: readonly Tie[], form: Form | undefined): form is Form {
+export function isAbout(ties: readonly ContestTie[], form: SubmittedForm | undefined): form is SubmittedForm {
   return ties.length > 0 && form?.text('tie') === keyOf(ties)
 }
 
@@ -73,10 +73,10 @@ export function isAbout(ties: readonly Tie[], form: Form | undefined): form is F
  * first field of each other tie whose places do not all have different answers.
  */
 export function withAnswers(
-  before: Drawn,
-  ties: readonly Tie[],
-  form: Form,
-): { readonly drawn: Drawn; readonly wrong: readonly string[] } {
+  before: LotEntries,
+  ties: readonly ContestTie[],
+  form: SubmittedForm,
+): { readonly drawn: LotEntries; readonly wrong: readonly string[] } {
   const [lots, left, later] = [{ ...before.lots }, [...before.left], [...before.later]]
   const wrong: string[] = []
   for (const [index, tie] of ties.entries()) {
@@ -98,15 +98,15 @@ export function withAnswers(
 
 export interface LotForm {
   readonly uuid: string
-  readonly overview: Content
-  readonly ties: readonly Tie[]
-  readonly drawn: Drawn
+  readonly overview: PageContent
+  readonly ties: readonly ContestTie[]
+  readonly drawn: LotEntries
   /** Whether there are other results, which can be declared without the tied ones. */
   readonly canWait: boolean
   readonly errors: FieldErrors
 }
 
-export function lotScreen({ texts }: PageRequest, asked: LotForm, form?: Form): Screen {
+export function lotScreen({ texts }: DeskPageRequest, asked: LotForm, form?: SubmittedForm): DeskScreen {
   const { uuid, overview, ties, drawn, canWait, errors } = asked
   const t = texts.ending.lot
   const groups = ties.map((tie, index) => {

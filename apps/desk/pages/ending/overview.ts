@@ -1,32 +1,32 @@
 /** Fills the table of the vote for the release and the declaration. Papers that are left out keep their rows. */
-import { type ChangeWords, reconciliationView } from '../../../../client/changes/index.ts'
+import { type ChangeLocale, reconciliationView } from '../../../../client/changes/index.ts'
 import { reconciliationOf } from '../../../../client/index.ts'
 import { answerNames } from '../../../../client/rules/index.ts'
 import { caveatLines, type OverviewPaper } from '../../../../client/verdict/index.ts'
 import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
 import type { Html } from '../../../office/html.ts'
 import { overviewHtml, overviewPaper } from '../../../office/output/report/overview.ts'
-import { isolated, type Words } from '../../../office/output/report/words.ts'
-import type { Family } from '../../../office/plans/changes/scope.ts'
-import type { Contest } from '../../../office/plans/ending/declaration.ts'
-import { changeWords } from '../changes/parts.ts'
-import type { PageRequest } from '../page.ts'
-import { verdictWords } from '../results/tables.ts'
+import { isolated, type ReportLocale } from '../../../office/output/report/words.ts'
+import type { ElectionFamily } from '../../../office/plans/changes/scope.ts'
+import type { DeclaredContest } from '../../../office/plans/ending/declaration.ts'
+import { loadChangeLocale } from '../changes/parts.ts'
+import type { DeskPageRequest } from '../page.ts'
+import { loadDeskVerdictLocale } from '../results/tables.ts'
 
-export async function overviewWords(
-  texts: PageRequest['texts'],
+export async function loadOverviewLocale(
+  texts: DeskPageRequest['texts'],
   record: ElectionRecord,
-): Promise<Pick<Words, 'verdicts'> & { readonly changes: ChangeWords }> {
-  return { changes: await changeWords(texts, record), verdicts: await verdictWords(texts, isolated) }
+): Promise<Pick<ReportLocale, 'verdicts'> & { readonly changes: ChangeLocale }> {
+  return { changes: await loadChangeLocale(texts, record), verdicts: await loadDeskVerdictLocale(texts, isolated) }
 }
 
 /** Draws the figures to compare of the `released` papers. Paper totals show only once they are agreed. */
 export async function checksHtml(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   all: readonly ElectionRecord[],
   released: readonly ElectionRecord[],
 ): Promise<Html> {
-  const words = await overviewWords(texts, all[0]!)
+  const words = await loadOverviewLocale(texts, all[0]!)
   const papers = all
     .filter((record) => !isRoster(record))
     .map((record) => ({
@@ -36,7 +36,7 @@ export async function checksHtml(
   return overviewHtml(papers, words)
 }
 
-function checksOf(record: ElectionRecord, words: ChangeWords): OverviewPaper {
+function checksOf(record: ElectionRecord, words: ChangeLocale): OverviewPaper {
   const figures = reconciliationOf(record)
   const { struckOff, paperBallots = struckOff, toBeSealed } = figures
   const { rows } = reconciliationView(figures, words)
@@ -53,12 +53,12 @@ function checksOf(record: ElectionRecord, words: ChangeWords): OverviewPaper {
 
 /** Draws the results that a declaration would fix. Its lots stay in sight, because no count can check them. */
 export async function contestsHtml(
-  { texts }: PageRequest,
-  { all, isPoll }: Family,
-  contests: readonly Contest[],
+  { texts }: DeskPageRequest,
+  { all, isPoll }: ElectionFamily,
+  contests: readonly DeclaredContest[],
 ): Promise<Html> {
-  const words = await overviewWords(texts, all[0]!)
-  const paperOf = ({ decision, lots }: Contest): OverviewPaper => {
+  const words = await loadOverviewLocale(texts, all[0]!)
+  const paperOf = ({ decision, lots }: DeclaredContest): OverviewPaper => {
     const orders = lots.map(({ question, order }) => {
       const names = answerNames(decision.questions[question]!.question)
       return `${texts.ending.lot.order} ${words.verdicts.format.names(order.map((i) => isolated(names[i]!)))}`

@@ -6,28 +6,28 @@ import { type AnyPlan, requireInTime, signChange } from '../../../office/plans/c
 import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
 import { type AnyStatus, awaitedBy, idOf, waitingActs } from '../../../office/reading/chain/standing.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { changeWords } from '../changes/parts.ts'
+import { loadChangeLocale } from '../changes/parts.ts'
 import { requestHtml } from '../changes/request.ts'
-import { type Content, heading, paragraph } from '../frame/components.ts'
-import type { Signing } from '../frame/signing.ts'
-import { linkTo, type PageRequest } from '../page.ts'
+import { type PageContent, heading, paragraph } from '../frame/components.ts'
+import type { SigningView } from '../frame/signing.ts'
+import { linkTo, type DeskPageRequest } from '../page.ts'
 
 /** The waiting requests for one kind of act, each with all its parts. */
-export interface Asked {
+export interface PendingRequests {
   /** The requests that have this clerk's signature. */
   readonly signed: readonly (readonly AnyStatus[])[]
   /** The requests that this clerk can sign. */
   readonly open: readonly (readonly AnyStatus[])[]
 }
 
-export function askedFor(
+export function pendingRequestsFor(
   kind: WholeAct['kind'],
   records: readonly ElectionRecord[],
   { situation: { registrar, now } }: DeskElection,
-): Asked {
+): PendingRequests {
   const parts = waitingActs(records, now).filter(({ request }) => request.change.kind === kind)
   const whole = [...groupBy(parts, idOf).values()].filter((own) => own.length === own[0]!.whole?.elections)
-  const having = (seats: (part: AnyStatus) => readonly number[]): Asked['open'] =>
+  const having = (seats: (part: AnyStatus) => readonly number[]): PendingRequests['open'] =>
     whole.filter((own) =>
       own.some((part) => registrar && seats(part).includes(seatOf(part.record, registrar))),
     )
@@ -36,11 +36,11 @@ export function askedFor(
 
 /** Says that the clerk has signed, who must follow, and how to take the signature back. */
 export async function signedHtml(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  { signed }: Asked,
-): Promise<Content> {
-  const words = await changeWords(request.texts, signed[0]![0]!.record)
+  { signed }: PendingRequests,
+): Promise<PageContent> {
+  const words = await loadChangeLocale(request.texts, signed[0]![0]!.record)
   return [
     heading(request.texts.meeting.waits),
     signed.map((parts) => requestHtml(request, election, words, parts)),
@@ -54,7 +54,7 @@ export function signingAt(
   { uuid, situation }: DeskElection,
   plan: AnyPlan,
   fields: Readonly<Record<string, string>> = {},
-): Pick<Signing<AnyPlan>, 'plan' | 'path' | 'fields' | 'next' | 'signatures' | 'sign'> {
+): Pick<SigningView<AnyPlan>, 'plan' | 'path' | 'fields' | 'next' | 'signatures' | 'sign'> {
   return {
     plan,
     path,

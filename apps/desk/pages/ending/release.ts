@@ -30,19 +30,19 @@ import { oneLine } from '../../../office/text.ts'
 import { familyAt } from '../../model/ending.ts'
 import { missedIn, uncarriedIn } from '../../model/paper/carried.ts'
 import { lapsedIn } from '../../model/paper/late.ts'
-import { isOwnTurn } from '../../model/paper/status.ts'
+import { needsOwnSignature } from '../../model/paper/status.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/situation.ts'
 import { votersHomeOf } from '../../model/spares.ts'
 import { awaitsTotals } from '../../model/tasks/ending.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import type { KnownVoter } from '../../store/paper.ts'
-import { changeWords } from '../changes/parts.ts'
+import { loadChangeLocale } from '../changes/parts.ts'
 import { electionPage } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
-  type Content,
+  type PageContent,
   facts,
   heading,
   lead,
@@ -54,20 +54,20 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { PLAN_FIELD, signingPage } from '../frame/signing.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { nameHtml } from '../polling/look-up.ts'
 import { lapsedHtml } from '../polling/retract.ts'
 import { checksHtml } from './overview.ts'
-import { askedFor, signedHtml, signingAt } from './parts.ts'
+import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
-export const releasePage: Page = electionPage({
+export const releasePage: DeskPage = electionPage({
   path: 'release',
   show: answer,
   submit: answer,
   readsAnew: true,
 })
 
-async function answer(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+async function answer(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
   const { texts, network, now } = request
   const { slowest, situation } = election
   const title = texts.elections.tasks.release
@@ -80,7 +80,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
     return hasReleased(request, election)
       ? { goTo: linkTo('election', { election: election.uuid }) }
       : { title, body: await standingHtml(request, election, family.all) }
-  const asked = askedFor('release', family.all, election)
+  const asked = pendingRequestsFor('release', family.all, election)
   const [open] = asked.open
   if (!open && asked.signed.length > 0) return { title, body: await signedHtml(request, election, asked) }
   const closed = family.all.filter(awaitsCount)
@@ -113,7 +113,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
 }
 
 /** Whether this page has signed, and has nothing to report about that. */
-function hasReleased({ work }: PageRequest, { uuid }: DeskElection): boolean {
+function hasReleased({ work }: DeskPageRequest, { uuid }: DeskElection): boolean {
   const last = work.at(linkTo('release', { election: uuid }))
   return last?.state === 'done' && last.warnings.length === 0
 }
@@ -132,12 +132,12 @@ function uncorrectedIn(all: readonly ElectionRecord[]): readonly Problem[] {
 
 /** Shows the figures for signing. If they are in doubt, first asks whether the clerk can put them right. */
 async function signing(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   plan: AnyPlan,
   all: readonly ElectionRecord[],
   uncarried: readonly KnownVoter[],
-  form?: Form,
+  form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts } = request
   const t = texts.ending
@@ -193,7 +193,7 @@ async function signing(
 }
 
 /** Links to the pages that correct an election's strikes and totals. */
-function mendsHtml({ texts }: PageRequest, election: string, records: readonly ElectionRecord[]): Content {
+function mendsHtml({ texts }: DeskPageRequest, election: string, records: readonly ElectionRecord[]): PageContent {
   const to = (page: string, text: string) => link(linkTo(page, { election }), text)
   return list([
     to('paper', texts.elections.tasks.paper),
@@ -203,15 +203,15 @@ function mendsHtml({ texts }: PageRequest, election: string, records: readonly E
 }
 
 /** Leads to the strikes that this registrar must still sign; undefined if there are none. */
-async function strikesHtml(request: PageRequest, home: DeskElection): Promise<Content> {
+async function strikesHtml(request: DeskPageRequest, home: DeskElection): Promise<PageContent> {
   const { texts } = request
   const toPaper = linkButton(linkTo('paper', { election: home.uuid }), texts.elections.tasks.paper)
-  if (isOwnTurn(home.situation.files.paper))
+  if (needsOwnSignature(home.situation.files.paper))
     return [paragraph(texts.elections.obstacles['not-struck']), paragraph(toPaper)]
   return (await lapsedIn(request, home)).length > 0 ? lapsedHtml(texts, home.uuid) : undefined
 }
 
-function totalsHtml({ texts: { elections: t } }: PageRequest, records: readonly ElectionRecord[]): Content {
+function totalsHtml({ texts: { elections: t } }: DeskPageRequest, records: readonly ElectionRecord[]): PageContent {
   const links = records.map(({ draft }) =>
     link(linkTo('totals', { election: draft.uuid }), html`${t.tasks.totals}: ${userText(draft.name)}`),
   )
@@ -220,14 +220,14 @@ function totalsHtml({ texts: { elections: t } }: PageRequest, records: readonly 
 
 /** Repeats a revocation in a corrected ballot paper. After the closing, only a removal can do that. */
 async function revoking(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   missed: readonly MissedRevocation[],
-  form?: Form,
+  form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts, now } = request
   const title = texts.elections.tasks.release
-  const asked = askedFor('remove', [...new Set(missed.map(({ record }) => record))], election)
+  const asked = pendingRequestsFor('remove', [...new Set(missed.map(({ record }) => record))], election)
   const next = missed.find(
     ({ change }) => !asked.signed.flat().some((one) => isSameAct(one.request.change, change)),
   )
@@ -252,13 +252,13 @@ async function revoking(
 
 /** Says why there is nothing to sign. */
 async function standingHtml(
-  request: PageRequest,
+  request: DeskPageRequest,
   { uuid, slowest, situation }: DeskElection,
   all: readonly ElectionRecord[],
-): Promise<Content> {
+): Promise<PageContent> {
   const { texts } = request
   const { record } = slowest!
-  const lines = waitLines(all.find(awaitsCount) ?? record, await changeWords(texts, record))
+  const lines = waitLines(all.find(awaitsCount) ?? record, await loadChangeLocale(texts, record))
   const obstacle = findTask(situation, 'release')?.obstacle ?? (isVoid(record) ? 'abandoned' : 'not-closed')
   if (lines.length === 0 && !all.some(hasCountBegun)) return paragraph(texts.elections.obstacles[obstacle])
   return [

@@ -9,16 +9,16 @@ import { nameOf } from '../../../office/names.ts'
 import { awaitsAdministrator, planSuccession, vacanciesOf } from '../../../office/plans/ending/succession.ts'
 import { decisionsOf, familyAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
-import { changeWords } from '../changes/parts.ts'
+import { loadChangeLocale } from '../changes/parts.ts'
 import { electionPage } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, facts, lead, link, linkButton, paragraph } from '../frame/components.ts'
 import { button, choices, electionForm } from '../frame/fields.ts'
 import { signingPage } from '../frame/signing.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
-import { askedFor, signedHtml, signingAt } from './parts.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
-export const successorPage: Page = electionPage({
+export const successorPage: DeskPage = electionPage({
   path: 'successor',
   show: answer,
   submit: answer,
@@ -28,7 +28,7 @@ export const successorPage: Page = electionPage({
 const keyOf = ({ office, leaving, joining }: Omit<SuccessionAct, 'kind'>): string =>
   [office, toHex(leaving), toHex(joining)].join()
 
-async function answer(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+async function answer(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
   const { texts, network, query, now } = request
   const { uuid, slowest, situation } = election
   const t = texts.successor
@@ -56,7 +56,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
     }),
   )
   if (offers.length === 0) return { title, body: paragraph(texts.elections.obstacles['no-successor']) }
-  const asked = askedFor('succeed', standsIn ? [] : all, election)
+  const asked = pendingRequestsFor('succeed', standsIn ? [] : all, election)
   const act = asked.open[0]?.[0]?.request.change
   const isChoosing = query.own !== undefined
   const wanted = form ? form.text('seat') : !isChoosing && act?.kind === 'succeed' && keyOf(act)
@@ -66,7 +66,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
     offers.length > 1 && paragraph(link(linkTo('successor', { election: uuid, own: 'yes' }), t.other))
   if (!offer && !form && !isChoosing && asked.signed.length > 0)
     return { title, body: [await signedHtml(request, election, asked), other] }
-  const words = await changeWords(texts, slowest.record)
+  const words = await loadChangeLocale(texts, slowest.record)
   if (offer === undefined) {
     const errors = form ? { seat: t.who } : {}
     const options = offers.map((one) => ({

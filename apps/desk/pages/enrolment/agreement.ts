@@ -11,17 +11,17 @@ import { ENROLMENTS_BYTES_MAX } from '../../../office/limits.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { acceptedRolls, enrolledIn } from '../../model/tasks/enrolment.ts'
 import { hasOwnKey, isOwnKey } from '../../model/tasks/task.ts'
-import { type Counted, countedIn, evidencePath, matchingRolls, rollHashes } from '../../store/enrolment.ts'
+import { type CountedEvidence, countedIn, evidencePath, matchingRolls, rollHashes } from '../../store/enrolment.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import { actions, details, heading, link, list, paragraph, stack } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { button, choices, electionForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
-import { type FieldErrors, linkTo, type Page, type PageRequest } from '../page.ts'
+import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest } from '../page.ts'
 
 /** Serves a stored evidence file for download, so that the clerk can pass it to another clerk. */
-export const evidencePage: Page = electionPage({
+export const evidencePage: DeskPage = electionPage({
   path: 'evidence',
   show: async (request, election) => {
     const counted = await countedIn(election.folder)
@@ -33,7 +33,7 @@ export const evidencePage: Page = electionPage({
 })
 
 /** The state of this desk's rolls on the network. */
-export interface Agreement {
+export interface RollAgreement {
   /** Whether a roll is still open for signatures and lacks this registrar's signature. */
   readonly isToSign: boolean
   /** Whether this registrar has signed all the rolls that this desk has made. */
@@ -49,8 +49,8 @@ export interface Agreement {
 
 export async function agreementOf(
   { folder, journal, situation }: DeskElection,
-  counted: Counted,
-): Promise<Agreement> {
+  counted: CountedEvidence,
+): Promise<RollAgreement> {
   const hashes = await rollHashes(folder, counted)
   const signersIn = ({ draft, roll, rolls }: ElectionRecord, isSame: boolean): readonly Uint8Array[] =>
     (roll === undefined ? rolls : [roll])
@@ -77,7 +77,7 @@ export async function agreementOf(
 
 /** Draws a warning if an accepted roll differs from the roll that this desk makes from its evidence files. */
 export async function otherListHtml(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   election: DeskElection,
 ): Promise<Html | undefined> {
   const counted = await countedIn(election.folder)
@@ -93,9 +93,9 @@ export async function otherListHtml(
 
 /** Lists the stored evidence files with their fingerprints. */
 export function filesHtml(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   { uuid, situation }: DeskElection,
-  { files = [] }: Counted,
+  { files = [] }: CountedEvidence,
 ): Html {
   const t = texts.enrolment
   const nameOf = (key: string): string => situation.nameOf(fromHex(key)!)
@@ -114,7 +114,7 @@ export function filesHtml(
 export function removalHtml(
   { enrolment: t }: LocalTexts,
   { uuid, slowest, situation }: DeskElection,
-  { files }: Counted,
+  { files }: CountedEvidence,
   errors: FieldErrors,
 ): Html {
   // If an earlier release of psephos counted the evidence, `files` is undefined. The form then lists all

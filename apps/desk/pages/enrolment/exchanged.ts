@@ -14,16 +14,16 @@ import { findTask } from '../../model/tasks/index.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
 import { countedIn } from '../../store/enrolment.ts'
 import { electionPage } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { list } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
-import type { Page, PageRequest, PageResponse } from '../page.ts'
+import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
 import { outcomeHtml, problemsOf, rollSigningPage } from '../voters/signing.ts'
 import { gapsOf } from './gaps.ts'
 
-export const exchangedPage: Page = electionPage({ path: 'exchanged', show, submit: show })
+export const exchangedPage: DeskPage = electionPage({ path: 'exchanged', show, submit: show })
 
-async function show(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+async function show(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
   const { texts } = request
   const { situation, journal, members } = election
   const t = texts.enrolment
@@ -69,7 +69,7 @@ async function show(request: PageRequest, election: DeskElection, form?: Form): 
 
 /** Returns a problem for each abandoned exchange. It says how many people had enrolled, if that is known. */
 async function lostExchanges(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   { folder, situation }: DeskElection,
 ): Promise<readonly Problem[]> {
   const rolls = (await countedIn(folder))?.rolls ?? []

@@ -6,33 +6,33 @@
 import { fromHex } from '../../../../core/base/index.ts'
 import { isBeforeCount } from '../../../../core/ledger/index.ts'
 import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
-import type { MergeFault } from '../../../enrolment/evidence/merge.ts'
+import type { MergeWarning } from '../../../enrolment/evidence/merge.ts'
 import { LATE_ENTRY_MS } from '../../../enrolment/limits.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { OfficeError } from '../../../office/error.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import {
-  bringEvidence,
+  importEvidence,
   confirmCount,
   countAgain,
-  type Expected,
+  type EvidenceInputs,
   expectedOf,
   isStale,
   removeEvidence,
 } from '../../model/enrolment/evidence.ts'
-import { type Overlap, overlapOfAll } from '../../model/enrolment/other-groups.ts'
+import { type RollOverlap, overlapOfAll } from '../../model/enrolment/other-groups.ts'
 import { signAll } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { enrolledIn } from '../../model/tasks/enrolment.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
 import type { ElectionFolder } from '../../store/election.ts'
-import { type Counted, countedIn, missingPath, rollHashes } from '../../store/enrolment.ts'
-import { electionPage, type Handled, unknownElection } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import { type CountedEvidence, countedIn, missingPath, rollHashes } from '../../store/enrolment.ts'
+import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
+import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
-  type Content,
+  type PageContent,
   details,
   heading,
   lead,
@@ -49,16 +49,16 @@ import { reasonHtml } from '../frame/reason.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 import { problemsOf, rollSigningPage } from '../voters/signing.ts'
 import { agreementOf, filesHtml, otherListHtml, removalHtml } from './agreement.ts'
 import { gapsOf } from './gaps.ts'
 
-export const enrolmentPage: Page = electionPage({
+export const enrolmentPage: DeskPage = electionPage({
   path: 'enrolment',
   show: screenOf,
   actions: { remove, sign, twice: sign },
@@ -69,7 +69,7 @@ export const enrolmentPage: Page = electionPage({
 })
 
 /** Serves the list of people who have not enrolled as a download, so that the clerk can remind them. */
-export const missingPage: Page = electionPage({
+export const missingPage: DeskPage = electionPage({
   path: 'missing',
   show: async (request, election) => {
     const counted = await countedIn(election.folder)
@@ -80,10 +80,10 @@ export const missingPage: Page = electionPage({
 })
 
 async function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
-): Promise<Screen> {
+): Promise<DeskScreen> {
   const { texts, now } = request
   const { uuid, journal, folder, slowest } = election
   const t = texts.enrolment
@@ -143,9 +143,9 @@ function takesFiles({ slowest }: DeskElection): boolean {
  * for them.
  */
 function countedHtml(
-  { texts, now }: PageRequest,
+  { texts, now }: DeskPageRequest,
   { uuid, name, situation }: DeskElection,
-  counted: Counted,
+  counted: CountedEvidence,
 ): Html {
   const t = texts.enrolment
   const { enrolled, eligible, desks, at, closesAt, faults, hasMissing } = counted
@@ -179,11 +179,11 @@ function countedHtml(
   ])
 }
 
-function faultList(texts: Texts, { faults, faultValues }: Counted): Html {
+function faultList(texts: Texts, { faults, faultValues }: CountedEvidence): Html {
   const exact = list(faults, 'bullets', { lang: 'en', dir: 'ltr' })
   if (faultValues === undefined) return exact
   const sentences: Readonly<Record<string, string>> = texts.reasons.enrolment satisfies Record<
-    MergeFault['code'],
+    MergeWarning['code'],
     string
   >
   const items = faultValues.map(({ code, registrar, people, more }) => {
@@ -195,30 +195,30 @@ function faultList(texts: Texts, { faults, faultValues }: Counted): Html {
 }
 
 /** Whether the clerk must confirm that no more files will come. */
-function isDoubtful({ slowest }: DeskElection, { standing, desks }: Counted): boolean {
+function isDoubtful({ slowest }: DeskElection, { standing, desks }: CountedEvidence): boolean {
   if (standing !== undefined) return standing === 'doubtful'
   return desks.length < slowest!.record.draft.registrars.length
 }
 
-function isSignable({ standing, at, closesAt, rolls }: Counted, now: number): boolean {
+function isSignable({ standing, at, closesAt, rolls }: CountedEvidence, now: number): boolean {
   const isFinal = Math.min(now, at) >= finalFrom({ closesAt })
   return standing !== 'differing' && standing !== 'few' && rolls.length > 0 && isFinal
 }
 
 /** Names the registrars from whom an up-to-date evidence file is still needed. */
-function awaitedHtml(texts: Texts, { situation }: DeskElection, { awaited = [] }: Counted): Content {
+function awaitedHtml(texts: Texts, { situation }: DeskElection, { awaited = [] }: CountedEvidence): PageContent {
   const names = formatOf(texts).names(awaited.map((key) => situation.nameOf(fromHex(key)!)))
   return awaited.length > 0 && paragraph(texts.enrolment.awaited({ names }))
 }
 
 /** Says what is missing, or leads to the signing page. */
 function nextStep(
-  { texts, now }: PageRequest,
+  { texts, now }: DeskPageRequest,
   election: DeskElection,
-  counted: Counted,
-  { isUnknown, twice }: Overlap,
+  counted: CountedEvidence,
+  { isUnknown, twice }: RollOverlap,
   errors: FieldErrors,
-): Content {
+): PageContent {
   const { uuid } = election
   const { closesAt, at, rolls, standing } = counted
   const t = texts.enrolment
@@ -247,12 +247,12 @@ function nextStep(
 }
 
 /** Returns the inputs for counting the evidence; undefined if evidence cannot be imported now. */
-function expectedNow(election: DeskElection): Expected | undefined {
+function expectedNow(election: DeskElection): EvidenceInputs | undefined {
   const { voters } = election.journal
   return voters !== undefined && takesFiles(election) ? expectedOf(election, voters) : undefined
 }
 
-async function remove(request: PageRequest, election: DeskElection, form: Form): Handled {
+async function remove(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
   const expected = expectedNow(election)
   if (expected === undefined) return undefined
   const key = form.text('registrar')
@@ -263,28 +263,28 @@ async function remove(request: PageRequest, election: DeskElection, form: Form):
   return undefined
 }
 
-async function bring(request: PageRequest, election: DeskElection, form: Form): Handled {
+async function bring(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
   const expected = expectedNow(election)
   if (expected === undefined) return undefined
   const file = await form.file('evidence')
   if (file === undefined) return screenOf(request, election, { evidence: request.texts.noFile })
   await request.work.begin(linkTo('enrolment', { election: election.uuid }), (reporter) =>
-    bringEvidence(election.folder, file.bytes, expected, reporter),
+    importEvidence(election.folder, file.bytes, expected, reporter),
   )
   return undefined
 }
 
-async function sign(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+async function sign(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
   const { texts, now } = request
   const { uuid, folder } = election
-  const place = linkTo('enrolment', { election: uuid })
+  const pageUrl = linkTo('enrolment', { election: uuid })
   const expected = expectedNow(election)
-  if (expected === undefined) return { goTo: place }
+  if (expected === undefined) return { goTo: pageUrl }
   const allowsTwice = form.text('does') === 'twice'
   const seen = await countedIn(folder)
-  if (seen === undefined || !isSignable(seen, now)) return { goTo: place }
+  if (seen === undefined || !isSignable(seen, now)) return { goTo: pageUrl }
   const agreement = await agreementOf(election, seen)
-  if (!agreement.isToSign) return { goTo: place }
+  if (!agreement.isToSign) return { goTo: pageUrl }
   const approved = await outcomeOf(folder, seen)
   const { isUnknown, twice } = await overlapOfAll(election, seen)
   const isComplete = form.text('complete') === 'yes'
@@ -324,6 +324,6 @@ async function sign(request: PageRequest, election: DeskElection, form: Form): P
  * Summarises the rolls and faults that the clerk approves by signing. If counting the evidence again gives a
  * different summary, the clerk must review the page again.
  */
-async function outcomeOf(folder: ElectionFolder, counted: Counted): Promise<string> {
+async function outcomeOf(folder: ElectionFolder, counted: CountedEvidence): Promise<string> {
   return JSON.stringify([counted.enrolled, counted.faults, [...(await rollHashes(folder, counted))]])
 }

@@ -2,33 +2,33 @@
  * The building blocks of the desk's pages: paragraphs, panels, links, lists and tables. Form components are
  * in `fields.ts`. All text is HTML-escaped.
  */
-import { type Html, html, type Part } from '../../../office/html.ts'
+import { type Html, html, type HtmlPart } from '../../../office/html.ts'
 
 /**
  * Parts of a page, which are drawn one below the other. `false` and undefined are left out, so
  * `isDue && panel(text)` works.
  */
-export type Content = Part | false | readonly Content[]
+export type PageContent = HtmlPart | false | readonly PageContent[]
 
 /** Joins content into HTML, with one part on each line. */
-export function stack(content: Content): Html {
+export function stack(content: PageContent): Html {
   const parts = partsOf(content).filter(({ text }) => text !== '')
   return html`${parts.map((part, i) => [i === 0 ? '' : '\n', part])}`
 }
 
-function partsOf(content: Content): readonly Html[] {
+function partsOf(content: PageContent): readonly Html[] {
   if (Array.isArray(content)) return content.flatMap(partsOf)
-  return content === false ? [] : [html`${content as Part}`]
+  return content === false ? [] : [html`${content as HtmlPart}`]
 }
 
 /**
  * The attributes of an HTML tag. An attribute set to `true` is written without a value. One set to `false` or
  * undefined is omitted.
  */
-export type Attributes = Readonly<Record<string, string | number | boolean | undefined>>
+export type TagAttributes = Readonly<Record<string, string | number | boolean | undefined>>
 
 /** Writes HTML attributes, each preceded by a space. */
-export function attributesOf(values: Attributes): Html {
+export function attributesOf(values: TagAttributes): Html {
   const written = Object.entries(values).map(([name, value]) => {
     if (value === undefined || value === false) return undefined
     return value === true ? html` ${name}` : html` ${name}="${value}"`
@@ -36,73 +36,73 @@ export function attributesOf(values: Attributes): Html {
   return html`${written}`
 }
 
-export function heading(text: Part, attributes: Attributes = {}): Html {
+export function heading(text: HtmlPart, attributes: TagAttributes = {}): Html {
   return html`<h2${attributesOf(attributes)}>${text}</h2>`
 }
 
-export function subheading(text: Part): Html {
+export function subheading(text: HtmlPart): Html {
   return html`<h3>${text}</h3>`
 }
 
-export function paragraph(text: Part, attributes: Attributes = {}): Html {
+export function paragraph(text: HtmlPart, attributes: TagAttributes = {}): Html {
   return html`<p${attributesOf(attributes)}>${text}</p>`
 }
 
 /** Draws the first and most important paragraph of a page, in larger type. */
-export function lead(text: Part): Html {
+export function lead(text: HtmlPart): Html {
   return paragraph(text, { class: 'lead' })
 }
 
 /** Draws a less important paragraph in grey. */
-export function remark(text: Part): Html {
+export function remark(text: HtmlPart): Html {
   return paragraph(text, { class: 'quiet' })
 }
 
 /** Draws less important words in grey, inside a line of text. */
-export function quiet(text: Part): Html {
+export function quiet(text: HtmlPart): Html {
   return html`<span class="quiet">${text}</span>`
 }
 
 /** Writes a text, followed by a detail in grey. */
-export function withDetail(text: Part, detail: Part): Html {
+export function withDetail(text: HtmlPart, detail: HtmlPart): Html {
   return html`${text} ${quiet(detail)}`
 }
 
 /** Writes a text, and a detail in grey on the next line. */
-export function withDetailBelow(text: Part, detail: Part): Html {
+export function withDetailBelow(text: HtmlPart, detail: HtmlPart): Html {
   return html`${text}<br>${quiet(detail)}`
 }
 
 /** Draws a highlighted paragraph for a warning. A page has at most one above its main button. */
-export function panel(text: Part, attributes: Attributes = {}): Html {
+export function panel(text: HtmlPart, attributes: TagAttributes = {}): Html {
   return paragraph(text, { class: 'panel', ...attributes })
 }
 
 /** Draws a panel around several paragraphs or lists. */
-export function largePanel(content: Content, attributes: Attributes = {}): Html {
+export function largePanel(content: PageContent, attributes: TagAttributes = {}): Html {
   return block({ class: 'panel', ...attributes }, content)
 }
 
 /** Draws one panel for all these texts, if there are any. */
-export function panelOf(texts: readonly Part[]): Html | undefined {
+export function panelOf(texts: readonly HtmlPart[]): Html | undefined {
   return texts.length === 0 ? undefined : largePanel(texts.map((text) => paragraph(text)))
 }
 
 /** Draws a paragraph in red, for something that the clerk must do soon. */
-export function reminder(text: Part): Html {
+export function reminder(text: HtmlPart): Html {
   return paragraph(text, { class: 'reminder' })
 }
 
 /** Draws a border around a text that voters will read. */
-export function sheet(content: Content): Html {
+export function sheet(content: PageContent): Html {
   return block({ class: 'sheet' }, content)
 }
 
-export function block(attributes: Attributes, content: Content): Html {
+export function block(attributes: TagAttributes, content: PageContent): Html {
   return html`<div${attributesOf(attributes)}>${stack(content)}</div>`
 }
 
-export function section(attributes: Attributes, content: Content): Html {
+export function section(attributes: TagAttributes, content: PageContent): Html {
   return html`<section${attributesOf(attributes)}>${stack(content)}</section>`
 }
 
@@ -110,20 +110,20 @@ export function section(attributes: Attributes, content: Content): Html {
  * Draws a collapsible section. The content is hidden until the clerk clicks the summary, unless `isOpen` is
  * set.
  */
-export function details(summary: Part, content: Content, isOpen = false): Html {
+export function details(summary: HtmlPart, content: PageContent, isOpen = false): Html {
   const open = attributesOf({ open: isOpen })
   return html`<details${open}><summary>${summary}</summary>${stack(content)}</details>`
 }
 
 /** The attributes of a link that opens in a new tab. */
-export const NEW_TAB: Attributes = { target: '_blank', rel: 'noopener' }
+export const NEW_TAB: TagAttributes = { target: '_blank', rel: 'noopener' }
 
-export function link(address: string, text: Part, attributes: Attributes = {}): Html {
+export function link(address: string, text: HtmlPart, attributes: TagAttributes = {}): Html {
   return html`<a href="${address}"${attributesOf(attributes)}>${text}</a>`
 }
 
 /** Writes a sentence, followed by a link. */
-export function withLink(sentence: Part, address: string, text: Part): Html {
+export function withLink(sentence: HtmlPart, address: string, text: HtmlPart): Html {
   return html`${sentence} ${link(address, text)}`
 }
 
@@ -131,23 +131,23 @@ export function withLink(sentence: Part, address: string, text: Part): Html {
  * Draws a row for a list with the `tasks` style. The whole row is one link, which shows `name` at the start
  * and `state` at the end.
  */
-export function rowLink(address: string, name: Part, state: Part): Html {
+export function rowLink(address: string, name: HtmlPart, state: HtmlPart): Html {
   return link(address, withDetail(html`<span>${name}</span>`, state))
 }
 
 /** Draws a link that looks like a button. */
 export function linkButton(
   address: string,
-  text: Part,
+  text: HtmlPart,
   kind: 'primary' | 'secondary' = 'primary',
-  attributes: Attributes = {},
+  attributes: TagAttributes = {},
 ): Html {
   const look = kind === 'primary' ? 'button' : 'button secondary'
   return html`<a class="${look}" href="${address}"${attributesOf(attributes)}>${text}</a>`
 }
 
 /** Draws buttons and links side by side. */
-export function actions(...content: readonly Content[]): Html {
+export function actions(...content: readonly PageContent[]): Html {
   return block({ class: 'actions' }, content)
 }
 
@@ -165,9 +165,9 @@ const LISTS = {
 
 /** Draws a list. Items that are `false` or undefined are left out. */
 export function list(
-  items: readonly Content[],
+  items: readonly PageContent[],
   kind: keyof typeof LISTS = 'bullets',
-  attributes: Attributes = {},
+  attributes: TagAttributes = {},
 ): Html {
   const { tag, look, item }: { tag: string; look?: string; item?: string } = LISTS[kind]
   const rows = items
@@ -177,10 +177,10 @@ export function list(
 }
 
 /** A name and its value. */
-export type Fact = readonly [Part, Part]
+export type LabelledValue = readonly [HtmlPart, HtmlPart]
 
 /** Draws names beside their values. Rows that are `false` are left out. */
-export function facts(rows: readonly (Fact | false)[]): Html {
+export function facts(rows: readonly (LabelledValue | false)[]): Html {
   const drawn = rows
     .filter((row) => row !== false)
     .map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)
@@ -188,23 +188,23 @@ export function facts(rows: readonly (Fact | false)[]): Html {
 }
 
 /**
- * Writes how many items there are, followed by the items, one per line. The list is cut off after `most`
+ * Writes how many items there are, followed by the items, one per line. The list is cut off after `max`
  * items.
  */
-export function countedLines(items: readonly Part[], most: number): Html {
-  const shown = items.length > most ? [...items.slice(0, most), '…'] : items
+export function countedLines(items: readonly HtmlPart[], max: number): Html {
+  const shown = items.length > max ? [...items.slice(0, max), '…'] : items
   return html`${items.length}${shown.map((item) => html`<br>${item}`)}`
 }
 
-export interface Table {
+export interface TableSpec {
   /** The table's caption. It is hidden on screen, but screen readers announce it. */
   readonly caption?: string
-  readonly columns: readonly Part[]
+  readonly columns: readonly HtmlPart[]
   /** The cells of each row. The value `'gap'` marks a place where rows are left out. */
-  readonly rows: readonly (readonly Part[] | 'gap')[]
+  readonly rows: readonly (readonly HtmlPart[] | 'gap')[]
 }
 
-export function table({ caption, columns, rows }: Table): Html {
+export function table({ caption, columns, rows }: TableSpec): Html {
   const name = caption === undefined ? undefined : html`<caption class="heard">${caption}</caption>`
   const head = columns.map((column) => html`<th scope="col">${column}</th>`)
   const body = rows.map((cells) => {

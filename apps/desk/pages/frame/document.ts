@@ -1,25 +1,25 @@
 /** The frame of every page: navigation, urgent notices and the heading. */
 
-import { joinSentences, placeNotices } from '../../../../client/format/index.ts'
+import { joinSentences, sortNotices } from '../../../../client/format/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { languageOf } from '../../languages.ts'
 import type { HeldOffice } from '../../store/keys.ts'
-import { type DeskNotice, linkTo, type Screen } from '../page.ts'
+import { type ScreenNotice, linkTo, type DeskScreen } from '../page.ts'
 import { attributesOf, block, link, list, panel, paragraph, stack, withLink } from './components.ts'
 import { button, errorSummary, postForm } from './fields.ts'
 import { formatOf } from './format.ts'
 import { languageForm } from './language.ts'
 
 /** The data for the frame around a page. */
-export interface Layout {
+export interface PageLayout {
   readonly texts: Texts
   /** The name of the network; undefined until the clerk has chosen one. */
   readonly network?: string | undefined
   readonly isPractice?: boolean
   readonly offices: readonly HeldOffice[]
   /** Notices about the page's last work, and about the network's members. */
-  readonly notices?: readonly DeskNotice[] | undefined
+  readonly notices?: readonly ScreenNotice[] | undefined
   /** When the keys lock, in milliseconds since 1970. Undefined while they are locked. */
   readonly unlockedUntil?: number | undefined
   readonly isRegisterOpen?: boolean
@@ -37,7 +37,7 @@ export interface Layout {
 }
 
 /** Returns the complete HTML document for a screen. */
-export function documentOf(screen: Screen, around: Layout): string {
+export function documentOf(screen: DeskScreen, around: PageLayout): string {
   const { texts } = around
   const { title, subject, body, back, errors = {}, isWaiting = false } = screen
   const isWrong = Object.keys(errors).length > 0
@@ -46,7 +46,7 @@ export function documentOf(screen: Screen, around: Layout): string {
   const isNamed = name === undefined || name === title
   const fullTitle = isNamed ? title : `${title} - ${name}`
   const notices = [...(screen.notices ?? []), backupReminder(around), ...(around.notices ?? [])]
-  const { first, others } = placeNotices(
+  const { first, others } = sortNotices(
     notices,
     around.offices.map(({ office }) => office),
   )
@@ -91,7 +91,7 @@ ${postForm('close', button(texts.closing.close, undefined, 'secondary'))}</foote
 `.text
 }
 
-function navigationOf({ texts, network, path }: Layout): Html {
+function navigationOf({ texts, network, path }: PageLayout): Html {
   const rooms = { elections: texts.elections.title, keys: texts.keys.title, network: texts.rooms.network }
   const links = Object.entries(rooms).map(([page, name]) =>
     link(page, name, { 'aria-current': page === path && 'page' }),
@@ -107,12 +107,12 @@ function practiceNotice({ practice: t }: Texts): Html {
   return paragraph(html`${t.notice} <span class="unprinted">${links}</span>`, { class: 'practice' })
 }
 
-function noticeHtml({ rank, content }: DeskNotice): Html {
+function noticeHtml({ rank, content }: ScreenNotice): Html {
   return block({ class: rank === 'act' ? 'notice reminder unprinted' : 'notice panel' }, content)
 }
 
 /** Reminds the clerk of a key that has no backup copy. */
-function backupReminder({ texts, offices, path }: Layout): DeskNotice {
+function backupReminder({ texts, offices, path }: PageLayout): ScreenNotice {
   const when = ['elections', 'keys'].includes(path) && offices.some(({ isBackedUp }) => !isBackedUp)
   return {
     rank: 'act',
@@ -122,7 +122,7 @@ function backupReminder({ texts, offices, path }: Layout): DeskNotice {
 }
 
 function lockForm(
-  { texts, unlockedUntil, isRegisterOpen, now }: Layout,
+  { texts, unlockedUntil, isRegisterOpen, now }: PageLayout,
   timeZone?: string,
 ): Html | undefined {
   if (unlockedUntil === undefined && !isRegisterOpen) return undefined
@@ -134,7 +134,7 @@ function lockForm(
 }
 
 /** Draws the notice that the network is unreachable. A script shows or hides it while the page is open. */
-function silenceOf({ texts, silentSince, now, place }: Layout, timeZone?: string): Html {
+function silenceOf({ texts, silentSince, now, place }: PageLayout, timeZone?: string): Html {
   const t = texts.network
   const silence = silentSince
     ? t.silentSince({ time: formatOf({ ...texts, timeZone }).recentTime(silentSince, now) })

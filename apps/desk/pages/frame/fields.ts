@@ -1,12 +1,12 @@
 /** Form components: fields, buttons and lists of error messages. All text is HTML-escaped. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, type Part, typed } from '../../../office/html.ts'
+import { type Html, html, type HtmlPart, typed } from '../../../office/html.ts'
 import type { FieldErrors } from '../page.ts'
 import {
-  type Attributes,
+  type TagAttributes,
   attributesOf,
-  type Content,
+  type PageContent,
   details,
   heading,
   link,
@@ -17,24 +17,24 @@ import {
 } from './components.ts'
 
 /** Draws a form that is posted to the desk page at the path `to`. */
-export function postForm(to: string, content: Content, more: Attributes = {}): Html {
+export function postForm(to: string, content: PageContent, more: TagAttributes = {}): Html {
   return html`<form method="post" action="${to}" novalidate${attributesOf(more)}>
 ${stack(content)}
 </form>`
 }
 
-const WITH_FILES: Attributes = { enctype: 'multipart/form-data' }
+const WITH_FILES: TagAttributes = { enctype: 'multipart/form-data' }
 
-export function fileForm(to: string, content: Content): Html {
+export function fileForm(to: string, content: PageContent): Html {
   return postForm(to, content, WITH_FILES)
 }
 
 /** Draws a form for an `electionPage`, with the hidden field that names the election. */
-export function electionForm(to: string, uuid: string, content: Content, more: Attributes = {}): Html {
+export function electionForm(to: string, uuid: string, content: PageContent, more: TagAttributes = {}): Html {
   return postForm(to, [hidden('election', uuid), content], more)
 }
 
-export function electionFileForm(to: string, uuid: string, content: Content): Html {
+export function electionFileForm(to: string, uuid: string, content: PageContent): Html {
   return electionForm(to, uuid, content, WITH_FILES)
 }
 
@@ -47,7 +47,7 @@ export function hiddenFields(values: Readonly<Record<string, string>>): Html {
 }
 
 /** Draws a submit button. `does` is the name of the page action that handles the form. */
-export function button(text: Part, does?: string, kind?: 'secondary' | 'plain', more: Attributes = {}): Html {
+export function button(text: HtmlPart, does?: string, kind?: 'secondary' | 'plain', more: TagAttributes = {}): Html {
   const attributes = { name: does && 'does', value: does, class: kind, ...more }
   return html`<button type="submit"${attributesOf(attributes)}>${text}</button>`
 }
@@ -61,7 +61,7 @@ export function rowButton(text: string, label: string, does?: string): Html {
 }
 
 /** A field of a form. Its name is also its id. */
-export interface Field {
+export interface FormField {
   readonly name: string
   readonly label: string
   readonly hint?: string
@@ -70,18 +70,18 @@ export interface Field {
   /** The number of lines. A field with more than one line is drawn as a `textarea`. */
   readonly lines?: number
   /** Attributes such as `min` and `autocomplete`. */
-  readonly more?: Attributes
+  readonly more?: TagAttributes
 }
 
 /** The kind of field for a small whole number. */
 export const COUNT = { type: 'number', more: { class: 'short' } } as const
 
 /** The attributes of a field for an id or an address, which the browser must not complete or correct. */
-export const VERBATIM: Attributes = { autocomplete: 'off', spellcheck: 'false', autocapitalize: 'none' }
+export const VERBATIM: TagAttributes = { autocomplete: 'off', spellcheck: 'false', autocapitalize: 'none' }
 
 /** Draws a field below its label, its hint and its error message. */
 export function field(
-  { name, label, hint, value, type = 'text', lines = 1, more = {} }: Field,
+  { name, label, hint, value, type = 'text', lines = 1, more = {} }: FormField,
   errors: FieldErrors = {},
 ): Html {
   const isWrong = errors[name] !== undefined
@@ -123,7 +123,7 @@ export function errorAt(name: string, errors: FieldErrors): Html | undefined {
 }
 
 /** Folds fields away, unless one of them has an error. */
-export function foldedFields(summary: Part, content: Content, isOpen = false): Html {
+export function foldedFields(summary: HtmlPart, content: PageContent, isOpen = false): Html {
   const fields = stack(content)
   return details(summary, fields, isOpen || fields.text.includes('<span class="mistake"'))
 }
@@ -139,15 +139,15 @@ export function errorSummary(texts: Texts, errors: FieldErrors): Html | undefine
 }
 
 /** A group of radio buttons. */
-export interface Choices {
+export interface RadioGroup {
   readonly name: string
   readonly legend: string
   readonly hint?: string
   readonly value?: string
-  readonly options: readonly { readonly value: string; readonly text: Part; readonly hint?: Part }[]
+  readonly options: readonly { readonly value: string; readonly text: HtmlPart; readonly hint?: HtmlPart }[]
 }
 
-export function choices({ name, legend, hint, value, options }: Choices, errors: FieldErrors = {}): Html {
+export function choices({ name, legend, hint, value, options }: RadioGroup, errors: FieldErrors = {}): Html {
   const rows = options.map((option) => {
     const attributes = attributesOf({ name, value: option.value, checked: option.value === value })
     const label = option.hint === undefined ? option.text : withDetailBelow(option.text, option.hint)
@@ -165,14 +165,14 @@ export function checkbox(name: string, label: string, isChecked: boolean): Html 
 }
 
 /** A drop-down list. The caller must draw a label that refers to the list's `id`. */
-export interface Select {
+export interface SelectField {
   readonly id: string
   readonly name: string
   readonly chosen: string
   readonly options: readonly { readonly value: string; readonly text: string; readonly lang?: string }[]
 }
 
-export function select({ id, name, chosen, options }: Select, more: Attributes = {}): Html {
+export function select({ id, name, chosen, options }: SelectField, more: TagAttributes = {}): Html {
   const rows = options.map(({ value, text, lang }) => {
     const attributes = attributesOf({ value, lang, selected: value === chosen })
     return html`<option${attributes}>${text}</option>`
@@ -181,7 +181,7 @@ export function select({ id, name, chosen, options }: Select, more: Attributes =
 }
 
 /** Draws a drop-down list below its label and its error message. Its name is also its id. */
-export function selectField(list: Omit<Select, 'id'> & Pick<Field, 'label'>, errors: FieldErrors = {}): Html {
+export function selectField(list: Omit<SelectField, 'id'> & Pick<FormField, 'label'>, errors: FieldErrors = {}): Html {
   const { name, label } = list
   const wrong = { 'aria-invalid': 'true', 'aria-describedby': `${name}-mistake` }
   const more = errors[name] === undefined ? {} : wrong
@@ -189,7 +189,7 @@ export function selectField(list: Omit<Select, 'id'> & Pick<Field, 'label'>, err
 }
 
 /** Draws a border around the fields of one question. */
-export function fieldGroup(legend: Html, content: Content): Html {
+export function fieldGroup(legend: Html, content: PageContent): Html {
   return html`<fieldset class="part"><legend>${legend}</legend>${stack(content)}</fieldset>`
 }
 

@@ -1,5 +1,5 @@
 /** Formats numbers, times and names in the desk's language. */
-import type { Format } from '../../../../client/format/index.ts'
+import type { LocaleFormat } from '../../../../client/format/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { localFormat, machineTimeZone, previewFormat } from '../../../office/local-time.ts'
 
@@ -7,16 +7,16 @@ import { localFormat, machineTimeZone, previewFormat } from '../../../office/loc
 export type LocalTexts = Texts & { readonly timeZone?: string | undefined }
 
 /** Returns the formatter for the language and zone of `texts`. Each time names its zone. */
-export function formatOf({ tag, timeZone }: LocalTexts): Format {
+export function formatOf({ tag, timeZone }: LocalTexts): LocaleFormat {
   return inZone(localFormat(tag), timeZone)
 }
 
 /** Like {@link formatOf}, for the times that an officer signs. Each also has its offset from UTC. */
-export function previewFormatOf({ tag, timeZone }: LocalTexts): Format {
+export function previewFormatOf({ tag, timeZone }: LocalTexts): LocaleFormat {
   return inZone(previewFormat(tag), timeZone)
 }
 
-function inZone(format: Format, timeZone: string | undefined): Format {
+function inZone(format: LocaleFormat, timeZone: string | undefined): LocaleFormat {
   return {
     ...format,
     time: (ms) => format.timeInZone(ms, timeZone ?? machineTimeZone()),

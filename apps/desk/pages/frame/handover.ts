@@ -2,24 +2,24 @@
 
 import { registrarsOf } from '../../../../core/ledger/index.ts'
 import { isFailure } from '../../../office/error.ts'
-import { type Handover, openHandover, type Parts, sealHandover } from '../../../office/handover.ts'
+import { type HandoverStep, openHandover, type HandoverFiles, sealHandover } from '../../../office/handover.ts'
 import type { Html } from '../../../office/html.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { isOwnKey } from '../../model/tasks/task.ts'
-import type { Form } from '../forms.ts'
-import type { Download, FieldErrors, PageRequest } from '../page.ts'
+import type { SubmittedForm } from '../forms.ts'
+import type { DownloadResponse, FieldErrors, DeskPageRequest } from '../page.ts'
 import { actions, paragraph } from './components.ts'
 import { savedFile } from './downloads.ts'
 import { button, electionForm } from './fields.ts'
 import { formatOf } from './format.ts'
-import { problemText } from './problem.ts'
+import { errorText } from './problem.ts'
 import { unlocked, unlockField } from './unlock.ts'
 
 type OrErrors<T> = Promise<T | { readonly errors: FieldErrors }>
 
 /** Draws the button that saves the file. The page at `path` gets the action `handover`. */
 export async function handoverForm(
-  request: PageRequest,
+  request: DeskPageRequest,
   { uuid, situation }: DeskElection,
   path: string,
   errors: FieldErrors = {},
@@ -37,12 +37,12 @@ export async function handoverForm(
 
 /** Answers a {@link handoverForm}. */
 export async function handoverDownload(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  form: Form,
+  form: SubmittedForm,
   step: string,
-  parts: Parts,
-): OrErrors<Download> {
+  parts: HandoverFiles,
+): OrErrors<DownloadResponse> {
   const opened = await unlocked(request, 'registrar', form)
   if ('errors' in opened) return opened
   const content = sealHandover(parts, handoverOf(request, election, step), opened.key)
@@ -51,23 +51,23 @@ export async function handoverDownload(
 
 /** Opens a file that came in a form with an `unlockField`. */
 export async function handoverParts(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  form: Form,
+  form: SubmittedForm,
   step: string,
   file: Uint8Array,
-): OrErrors<{ readonly parts: Parts }> {
+): OrErrors<{ readonly parts: HandoverFiles }> {
   const opened = await unlocked(request, 'registrar', form)
   if ('errors' in opened) return opened
   try {
     return { parts: openHandover(file, handoverOf(request, election, step), opened.key) }
   } catch (error) {
     if (!isFailure(error)) throw error
-    return { errors: { '': problemText(request.texts, error) } }
+    return { errors: { '': errorText(request.texts, error) } }
   }
 }
 
-function handoverOf({ network }: PageRequest, { uuid, situation }: DeskElection, step: string): Handover {
+function handoverOf({ network }: DeskPageRequest, { uuid, situation }: DeskElection, step: string): HandoverStep {
   const registrars = registrarsOf(situation.slowest!.record)
   return { networkId: network!.trust.networkId, election: uuid, step, registrars }
 }

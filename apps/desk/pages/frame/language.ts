@@ -3,11 +3,11 @@
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
 import { type Html, html } from '../../../office/html.ts'
-import { linkTo, type Page } from '../page.ts'
+import { linkTo, type DeskPage } from '../page.ts'
 import { stack } from './components.ts'
 import { button, hidden, hiddenFields, postForm, select } from './fields.ts'
 
-export const languagePage: Page = {
+export const languagePage: DeskPage = {
   path: 'language',
   needsNoNetwork: true,
   show: async () => ({ goTo: 'elections' }),

@@ -3,25 +3,25 @@ import { randomUUID } from 'node:crypto'
 import { ifLocked } from '../../../office/encryption.ts'
 import type { Keyring } from '../../model/keyring.ts'
 import { heldKey } from '../../store/keys.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 import { actions, linkButton, paragraph } from './components.ts'
 import { button, hiddenFields, postForm } from './fields.ts'
 import { unlocked, unlockField } from './unlock.ts'
 
-type Submit = (request: PageRequest) => Promise<PageResponse>
+type Submit = (request: DeskPageRequest) => Promise<PageResponse>
 
 /** Each desk's last form that waits for the passphrase. It stays in memory, because it can have a file. */
 const waiting = new WeakMap<Keyring, { readonly id: string; readonly submit: Submit }>()
 
-export const unlockPage: Page = {
+export const unlockPage: DeskPage = {
   path: 'unlock',
   show: (request) => screenOf(request, { next: request.query.next ?? 'elections' }),
   submit: async (request, form) => {
@@ -37,17 +37,17 @@ export const unlockPage: Page = {
 
 /** Shows the page at the address `next`, or asks for the passphrase that it needs. */
 export async function showUnlocked(
-  request: PageRequest,
+  request: DeskPageRequest,
   next: string,
-  show: Page['show'],
+  show: DeskPage['show'],
 ): Promise<PageResponse> {
   return (await show(request).catch(ifLocked(undefined))) ?? screenOf(request, { next })
 }
 
 /** Handles a form, or asks for the passphrase that it needs. Tries the form's own passphrase first. */
 export async function submitUnlocked(
-  request: PageRequest,
-  form: Form,
+  request: DeskPageRequest,
+  form: SubmittedForm,
   submit: Submit,
 ): Promise<PageResponse> {
   const answer = await submit(request).catch(ifLocked(undefined))
@@ -61,10 +61,10 @@ export async function submitUnlocked(
 }
 
 async function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   fields: Readonly<Record<string, string>>,
   errors: FieldErrors = {},
-): Promise<Screen> {
+): Promise<DeskScreen> {
   const { texts, folder } = request
   const { title, story } = texts.safekeeping.unlock
   const form = postForm('unlock', [

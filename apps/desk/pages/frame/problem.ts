@@ -2,7 +2,7 @@
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html } from '../../../office/html.ts'
-import { Impossible } from '../../../office/impossible.ts'
+import { ImpossibleError } from '../../../office/impossible.ts'
 import { textOf } from '../../../office/message.ts'
 import { details, paragraph, stack } from './components.ts'
 
@@ -20,8 +20,8 @@ export function codeOf(error: unknown): string | undefined {
 }
 
 /** Returns the text for an error. */
-export function problemText(texts: Texts, error: unknown): string {
-  if (error instanceof Impossible) return textOf(error.words, texts.tag)
+export function errorText(texts: Texts, error: unknown): string {
+  if (error instanceof ImpossibleError) return textOf(error.words, texts.tag)
   const code = codeOf(error)
   const known: Readonly<Record<string, string>> = {
     ...texts.errors,
@@ -38,11 +38,11 @@ export function problemText(texts: Texts, error: unknown): string {
 /**
  * Draws the explanation of an error, followed by the raw error message in a collapsed `<details>` element.
  */
-export function problemHtml(texts: Texts, error: unknown): Html {
+export function errorHtml(texts: Texts, error: unknown): Html {
   const message =
     error instanceof Error ? error.message : String((error as { detail?: string }).detail ?? error)
   return stack([
-    paragraph(problemText(texts, error)),
+    paragraph(errorText(texts, error)),
     details(
       texts.details,
       paragraph(html`${codeOf(error) ?? 'internal'}: ${message}`, {

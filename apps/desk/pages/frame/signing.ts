@@ -3,17 +3,17 @@
  * back, the caller plans again, and the desk signs only if the hash is still the same.
  */
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import { type Part, userText } from '../../../office/html.ts'
+import { type HtmlPart, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { openSession } from '../../../office/offices.ts'
-import { type Approved, type ApprovedSession, approve, hashOfPlan, type Plan } from '../../../office/plan.ts'
+import { type ApprovedPlan, type ApprovedSession, approve, hashOfPlan, type ActPlan } from '../../../office/plan.ts'
 import { mergeProblems } from '../../../office/problem.ts'
-import type { Signatures } from '../../../office/reading/chain/signatures.ts'
+import type { SignatureProgress } from '../../../office/reading/chain/signatures.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { heldKey, isRemoved, keyPath } from '../../store/keys.ts'
-import type { Form } from '../forms.ts'
-import type { FieldErrors, PageRequest, PageResponse, Screen } from '../page.ts'
-import { actions, type Content, facts, paragraph } from './components.ts'
+import type { SubmittedForm } from '../forms.ts'
+import type { FieldErrors, DeskPageRequest, PageResponse, DeskScreen } from '../page.ts'
+import { actions, type PageContent, facts, paragraph } from './components.ts'
 import { button, hiddenFields, postForm } from './fields.ts'
 import { formatOf } from './format.ts'
 import { unlocked, unlockField } from './unlock.ts'
@@ -21,30 +21,30 @@ import { unlocked, unlockField } from './unlock.ts'
 /** The name of the field with the plan's hash. */
 export const PLAN_FIELD = 'plan'
 
-export interface Signing<P extends Plan> extends Pick<Screen, 'title' | 'back'> {
+export interface SigningView<P extends ActPlan> extends Pick<DeskScreen, 'title' | 'back'> {
   readonly plan: P
   /** The plan's content, for the clerk. */
-  readonly summary: Content
+  readonly summary: PageContent
   /** Stands below the button: folded details, and links to other ways. */
-  readonly more?: Content
+  readonly more?: PageContent
   /** The signatures before this one. Undefined if the act needs only one. */
-  readonly signatures?: Signatures | undefined
+  readonly signatures?: SignatureProgress | undefined
   /** Whether the act can be taken back or corrected after its last signature. */
   readonly canBeUndone?: boolean
-  readonly button: Part
+  readonly button: HtmlPart
   /** The page that takes the form, and the fields from which it plans again. */
   readonly path: string
   readonly fields: Readonly<Record<string, string>>
-  readonly sign: (plan: Approved<P>, session: ApprovedSession) => Promise<unknown>
+  readonly sign: (plan: ApprovedPlan<P>, session: ApprovedSession) => Promise<unknown>
   /** The address of the page that shows the progress and the outcome. */
   readonly next: string
 }
 
 /** Shows a plan. If `form` comes from the page of this very plan, signs it in the background instead. */
-export async function signingPage<P extends Plan>(
-  request: PageRequest,
-  signing: Signing<P>,
-  form?: Form,
+export async function signingPage<P extends ActPlan>(
+  request: DeskPageRequest,
+  signing: SigningView<P>,
+  form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts, folder, network, work } = request
   const { plan, next } = signing
@@ -78,11 +78,11 @@ export async function signingPage<P extends Plan>(
   return { goTo: next }
 }
 
-async function screenOf<P extends Plan>(
-  request: PageRequest,
-  signing: Signing<P>,
+async function screenOf<P extends ActPlan>(
+  request: DeskPageRequest,
+  signing: SigningView<P>,
   errors: FieldErrors,
-): Promise<Screen> {
+): Promise<DeskScreen> {
   const { texts, now } = request
   const { title, back, plan, summary, fields } = signing
   const doubts = [
@@ -108,16 +108,16 @@ async function screenOf<P extends Plan>(
 }
 
 /** Says who has signed, who must sign after this clerk, by when, and whether the act is final. */
-async function effectOf<P extends Plan>(
-  { texts, folder, network }: PageRequest,
-  { signatures, canBeUndone }: Signing<P>,
-): Promise<Content> {
+async function effectOf<P extends ActPlan>(
+  { texts, folder, network }: DeskPageRequest,
+  { signatures, canBeUndone }: SigningView<P>,
+): Promise<PageContent> {
   const t = texts.signing
   if (signatures === undefined) return !canBeUndone && paragraph(t.final, { class: 'effect' })
   const { signed, awaited, missing, deadline } = signatures
   const format = formatOf(texts)
   const offices = (await network!.offices()).value
-  const named = (keys: readonly Uint8Array[]): Part =>
+  const named = (keys: readonly Uint8Array[]): HtmlPart =>
     userText(format.names(keys.map((key) => offices?.nameOf('registrar', key) ?? toHex(key).slice(0, 16))))
   const own = await heldKey(folder, 'registrar')
   const others = awaited.filter((key) => own === undefined || !equalBytes(key, own))

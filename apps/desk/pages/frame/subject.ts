@@ -3,30 +3,30 @@
 import { machineTimeZone } from '../../../office/local-time.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
 import { electionZone } from '../../model/situation.ts'
-import type { PageRequest, PageResponse, Subject } from '../page.ts'
+import type { DeskPageRequest, PageResponse, PageSubject } from '../page.ts'
 
 /** Draws a page about `subject`. `draw` gets a request whose texts have the subject's zone. */
 export async function about<T extends PageResponse>(
-  request: PageRequest,
-  { name, timeZone }: Subject,
-  draw: (request: PageRequest) => T | Promise<T>,
+  request: DeskPageRequest,
+  { name, timeZone }: PageSubject,
+  draw: (request: DeskPageRequest) => T | Promise<T>,
 ): Promise<T> {
   const answer = await draw(inZone(request, timeZone))
   return 'body' in answer ? { ...answer, subject: { name, timeZone } } : answer
 }
 
-export function inZone(request: PageRequest, timeZone: string | undefined): PageRequest {
+export function inZone(request: DeskPageRequest, timeZone: string | undefined): DeskPageRequest {
   return { ...request, texts: { ...request.texts, timeZone } }
 }
 
 /** Like {@link electionZone}, but reads the record. */
-export async function fetchZone(request: PageRequest, uuid: string): Promise<string> {
+export async function fetchZone(request: DeskPageRequest, uuid: string): Promise<string> {
   return electionZone(request, uuid, (await request.network!.election(uuid)).value?.record)
 }
 
 /** Finds the zones for a list of elections. Reads only the newest records, because each takes a request. */
 export async function zonesOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   uuids: readonly string[],
 ): Promise<ReadonlyMap<string, string>> {
   const zones = uuids.map(async (uuid, i) => {

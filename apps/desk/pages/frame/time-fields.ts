@@ -1,15 +1,15 @@
 /** The pair of form fields for a day and a time of day. */
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html } from '../../../office/html.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import type { FieldErrors } from '../page.ts'
 import { attributesOf } from './components.ts'
-import { errorAt, type Field } from './fields.ts'
+import { errorAt, type FormField } from './fields.ts'
 
 /** Draws the fields `NAME-date` and `NAME-time`. The value is a local time, such as `2027-05-02 08:00`. */
 export function timeFields(
   texts: Texts,
-  { name, label, hint, value = '' }: Field,
+  { name, label, hint, value = '' }: FormField,
   errors: FieldErrors,
 ): Html {
   const parts = partsOf(value)
@@ -33,7 +33,7 @@ ${help}${(['date', 'time'] as const).map((kind) => errorAt(`${name}-${kind}`, er
 }
 
 /** Reads the fields as one local time. The day or the time of day may be missing. */
-export function timeFrom(form: Form, name: string): string {
+export function timeFrom(form: SubmittedForm, name: string): string {
   return `${form.text(`${name}-date`)} ${form.text(`${name}-time`)}`.trim()
 }
 

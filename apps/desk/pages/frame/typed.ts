@@ -38,7 +38,7 @@ export function hasChanges(form: HTMLFormElement): boolean {
 }
 
 /** Saves the page's fields when `form` is submitted, and restores them after the page has reloaded. */
-export function keepTyped(form: HTMLFormElement): void {
+export function preserveFields(form: HTMLFormElement): void {
   const page = location.pathname + location.search
   const kept = JSON.parse(sessionStorage.getItem(PLACE) ?? 'null') as Typed | null
   sessionStorage.removeItem(PLACE)

@@ -3,12 +3,12 @@ import { html } from '../../../office/html.ts'
 import type { SigningKey } from '../../../office/offices.ts'
 import { KEYS_OPEN_MS } from '../../limits.ts'
 import type { DeskOffice } from '../../store/keys.ts'
-import type { Form } from '../forms.ts'
-import type { FieldErrors, Page, PageRequest } from '../page.ts'
-import type { Content } from './components.ts'
+import type { SubmittedForm } from '../forms.ts'
+import type { FieldErrors, DeskPage, DeskPageRequest } from '../page.ts'
+import type { PageContent } from './components.ts'
 import { field } from './fields.ts'
 
-export const lockPage: Page = {
+export const lockPage: DeskPage = {
   path: 'lock',
   show: async () => ({ goTo: 'elections' }),
   submit: async ({ keyring }) => {
@@ -19,10 +19,10 @@ export const lockPage: Page = {
 
 /** Draws the field for the passphrase if the key is locked. Password managers use the hidden user name. */
 export async function unlockField(
-  { texts, keyring }: PageRequest,
+  { texts, keyring }: DeskPageRequest,
   office: DeskOffice,
   errors: FieldErrors = {},
-): Promise<Content> {
+): Promise<PageContent> {
   const hint = texts.signing.staysOpen({ minutes: KEYS_OPEN_MS / 60_000 })
   return (
     (await keyring.key(office)) === undefined && [
@@ -34,9 +34,9 @@ export async function unlockField(
 
 /** Returns the key for a form with an {@link unlockField}, or the form's errors. */
 export async function unlocked(
-  { texts, keyring }: PageRequest,
+  { texts, keyring }: DeskPageRequest,
   office: DeskOffice,
-  form: Form,
+  form: SubmittedForm,
 ): Promise<{ readonly key: SigningKey } | { readonly errors: FieldErrors }> {
   const typed = form.exact('passphrase')
   const key = await keyring.unlock(office, typed)

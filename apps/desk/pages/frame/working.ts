@@ -3,18 +3,18 @@
 import { LockedError } from '../../../office/encryption.ts'
 import { type Html, html } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
-import type { DeskNotice, PageRequest, Screen } from '../page.ts'
+import type { ScreenNotice, DeskPageRequest, DeskScreen } from '../page.ts'
 import { linkTo } from '../page.ts'
 import { attributesOf, heading, linkButton, paragraph, section } from './components.ts'
 import { formatOf } from './format.ts'
-import { problemHtml } from './problem.ts'
+import { errorHtml } from './problem.ts'
 
 /**
- * Returns a progress screen if the page at the URL `place` has background work running; otherwise undefined.
+ * Returns a progress screen if the page at the URL `pageUrl` has background work running; otherwise undefined.
  * The screen reloads when the work has ended.
  */
-export function workingScreen({ texts, work }: PageRequest, place: string): Screen | undefined {
-  const standing = work.at(place)
+export function workingScreen({ texts, work }: DeskPageRequest, pageUrl: string): DeskScreen | undefined {
+  const standing = work.at(pageUrl)
   if (standing?.state !== 'running') return undefined
   const bar = attributesOf({ 'aria-label': texts.working, max: 1, value: standing.share?.toFixed(2) })
   return {
@@ -23,26 +23,26 @@ export function workingScreen({ texts, work }: PageRequest, place: string): Scre
     body: [
       paragraph(texts.workingStory, { class: 'waiting' }),
       paragraph(html`<progress id="share" data-live${bar}></progress>`),
-      paragraph(linkButton(place, texts.lookAgain, 'secondary')),
+      paragraph(linkButton(pageUrl, texts.lookAgain, 'secondary')),
     ],
   }
 }
 
-/** Draws the error of the last background work that the page at the URL `place` started. */
-export function workReport({ texts, work, now }: PageRequest, place: string): Html | undefined {
-  const last = work.at(place)
+/** Draws the error of the last background work that the page at the URL `pageUrl` started. */
+export function workReport({ texts, work, now }: DeskPageRequest, pageUrl: string): Html | undefined {
+  const last = work.at(pageUrl)
   if (last?.state !== 'failed') return undefined
   return section({ class: 'mistakes', tabindex: '-1' }, [
     heading(texts.failedAt({ time: formatOf(texts).recentTime(last.since, now) })),
-    problemHtml(texts, last.error),
+    errorHtml(texts, last.error),
     last.error instanceof LockedError &&
-      paragraph(linkButton(linkTo('unlock', { next: place }), texts.safekeeping.unlock.title, 'secondary')),
+      paragraph(linkButton(linkTo('unlock', { next: pageUrl }), texts.safekeeping.unlock.title, 'secondary')),
   ])
 }
 
 /** Returns the warnings of that work, once it is done. */
-export function workNotice({ texts, work }: PageRequest, place: string): DeskNotice {
-  const { state, warnings = [] } = work.at(place) ?? {}
+export function workNotice({ texts, work }: DeskPageRequest, pageUrl: string): ScreenNotice {
+  const { state, warnings = [] } = work.at(pageUrl) ?? {}
   // Remove duplicates, because two steps of the work can give the same warning.
   const lines = new Map<string, Html>()
   for (const warning of warnings) {

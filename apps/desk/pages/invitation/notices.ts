@@ -4,15 +4,15 @@ import { loadTexts as custodyTexts } from '../../../locales/compiled/custody.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { hasVacancy } from '../../../office/reading/drafts/vacancy.ts'
 import { paragraph, withLink } from '../frame/components.ts'
-import type { DeskNotice, PageRequest } from '../page.ts'
+import type { ScreenNotice, DeskPageRequest } from '../page.ts'
 
 const needsNotice = (members: Genesis): boolean => members.validators.length === 1 || hasVacancy(members)
 
 /** Asks the network only if the last known members need a notice, so that other desks never wait for it. */
 export async function networkNotices(
-  { texts, network }: PageRequest,
+  { texts, network }: DeskPageRequest,
   path: string,
-): Promise<readonly DeskNotice[]> {
+): Promise<readonly ScreenNotice[]> {
   if (network === undefined || !needsNotice(network.members)) return []
   const members = (await network.offices()).value?.next
   if (members === undefined) return []

@@ -1,5 +1,5 @@
 /** The page on which a clerk opens an invitation, and types the id that the operator reads aloud. */
-import { asResult, type Trust, validatorPages } from '../../../../client/index.ts'
+import { asResult, type TrustRoot, validatorPages } from '../../../../client/index.ts'
 import { webAddress } from '../../../../network/index.ts'
 import { requireGenesis } from '../../../../node/home/home.ts'
 import { SITE_TIMEOUT_MS } from '../../../office/limits.ts'
@@ -12,19 +12,19 @@ import {
 } from '../../../office/plans/founding/invitation.ts'
 import { readSite } from '../../../office/site.ts'
 import type { DeskSettings } from '../../store/folder.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, paragraph } from '../frame/components.ts'
 import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
-import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
+import type { FieldErrors, DeskPage, DeskPageRequest, PageResponse, DeskScreen } from '../page.ts'
 
-export const invitationPage: Page = {
+export const invitationPage: DeskPage = {
   path: 'invitation',
   needsNoNetwork: true,
   show: async (request) => (request.network === undefined ? screenOf(request) : { goTo: 'network' }),
   submit,
 }
 
-function screenOf({ texts }: PageRequest, errors: FieldErrors = {}, id = ''): Screen {
+function screenOf({ texts }: DeskPageRequest, errors: FieldErrors = {}, id = ''): DeskScreen {
   const t = texts.invitation
   const more = { ...VERBATIM, class: 'id' }
   const again = Object.keys(errors).length > 0 && { hint: t.fileAgain }
@@ -43,11 +43,11 @@ function screenOf({ texts }: PageRequest, errors: FieldErrors = {}, id = ''): Sc
   }
 }
 
-async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   if (request.network !== undefined) return { goTo: 'network' }
   const { texts, folder } = request
   const t = texts.invitation
-  const wrong = (errors: FieldErrors): Screen => screenOf(request, errors, form.text('id'))
+  const wrong = (errors: FieldErrors): DeskScreen => screenOf(request, errors, form.text('id'))
   const file = await form.file('invitation')
   if (file === undefined) return wrong({ invitation: texts.noFile })
   const invitation = decodeInvitation(file.bytes)
@@ -70,7 +70,7 @@ async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
  * addresses are not stored: a cheat could add them to a true genesis file, and get them into voters' letters.
  */
 async function certifiedSettings(
-  trust: Trust,
+  trust: TrustRoot,
   invitation: Invitation,
 ): Promise<Partial<DeskSettings> | undefined> {
   const named = webAddress(invitation.page ?? '')

@@ -10,17 +10,17 @@ import { cardFileOf } from '../../../office/keys.ts'
 import { encodeReply, fingerprintOfCards } from '../../../office/plans/founding/reply.ts'
 import { hasVacancy } from '../../../office/reading/drafts/vacancy.ts'
 import { type HeldOffice, heldOffices, keyPath, nameInNetwork, OFFICES } from '../../store/keys.ts'
-import type { Form } from '../forms.ts'
-import { actions, type Content, link, linkButton, paragraph } from '../frame/components.ts'
+import type { SubmittedForm } from '../forms.ts'
+import { actions, type PageContent, link, linkButton, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { button, choices, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { newKeyFields, takeNew } from '../keys/page.ts'
-import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
+import type { FieldErrors, DeskPage, DeskPageRequest, PageResponse, DeskScreen } from '../page.ts'
 
-export const replyPage: Page = { path: 'reply', show, submit }
+export const replyPage: DeskPage = { path: 'reply', show, submit }
 
-export const replyFilePage: Page = {
+export const replyFilePage: DeskPage = {
   path: 'reply-file',
   show: async (request) => {
     const cards = await cardsOf(request)
@@ -29,18 +29,18 @@ export const replyFilePage: Page = {
   },
 }
 
-async function cardsOf({ folder }: PageRequest): Promise<readonly Card[]> {
+async function cardsOf({ folder }: DeskPageRequest): Promise<readonly Card[]> {
   const paths = (await heldOffices(folder)).map(({ office }) => cardFileOf(keyPath(folder, office)))
   return Promise.all(paths.map((path) => readBytesAs(path, MAX_CARD_BYTES, decodeCard)))
 }
 
-async function show(request: PageRequest): Promise<Screen> {
+async function show(request: DeskPageRequest): Promise<DeskScreen> {
   const held = await heldOffices(request.folder)
   if (held.length === 0) return keysScreen(request)
   return { title: request.texts.invitation.reply, body: await standingOf(request, held) }
 }
 
-function keysScreen({ texts }: PageRequest, errors: FieldErrors = {}, form?: Form): Screen {
+function keysScreen({ texts }: DeskPageRequest, errors: FieldErrors = {}, form?: SubmittedForm): DeskScreen {
   const t = texts.invitation
   const { offices, duties } = texts.keys
   const options = [
@@ -65,7 +65,7 @@ function keysScreen({ texts }: PageRequest, errors: FieldErrors = {}, form?: For
   }
 }
 
-async function standingOf(request: PageRequest, held: readonly HeldOffice[]): Promise<Content> {
+async function standingOf(request: DeskPageRequest, held: readonly HeldOffice[]): Promise<PageContent> {
   const { texts, network } = request
   const t = texts.invitation
   const [{ value: offices }, { value: decisions }] = await Promise.all([
@@ -101,7 +101,7 @@ async function standingOf(request: PageRequest, held: readonly HeldOffice[]): Pr
   ]
 }
 
-async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   if ((await heldOffices(request.folder)).length > 0) return { goTo: 'reply' }
   for (const office of OFFICES.filter((one) => [one, 'both'].includes(form.text('offices')))) {
     const errors = await takeNew(request, office, form)

@@ -6,24 +6,24 @@
 import { join } from 'node:path'
 import { MAX_KEY_FILE_BYTES } from '../../../../node/keys/limits.ts'
 import { heldOffices, showBackup } from '../../store/keys.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, link, linkButton, list, paragraph, withDetail } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { button, field, fileForm } from '../frame/fields.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 import { officeOf } from './page.ts'
 
-export const backupPage: Page = { path: 'backup', show: (request) => screenOf(request), submit }
+export const backupPage: DeskPage = { path: 'backup', show: (request) => screenOf(request), submit }
 
 /** Serves an office's encrypted key file for download. */
-export const keyFilePage: Page = {
+export const keyFilePage: DeskPage = {
   path: 'key-file',
   show: async ({ folder, query }) => {
     const office = officeOf(query.office)
@@ -32,7 +32,7 @@ export const keyFilePage: Page = {
   },
 }
 
-async function screenOf({ texts, folder }: PageRequest, errors: FieldErrors = {}): Promise<Screen> {
+async function screenOf({ texts, folder }: DeskPageRequest, errors: FieldErrors = {}): Promise<DeskScreen> {
   const t = texts.keys
   const held = await heldOffices(folder)
   const missing = held.filter(({ isBackedUp }) => !isBackedUp)
@@ -61,7 +61,7 @@ async function screenOf({ texts, folder }: PageRequest, errors: FieldErrors = {}
   }
 }
 
-async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const { texts, folder } = request
   const copy = await form.file('copy')
   if (copy === undefined) return screenOf(request, { copy: texts.noFile })

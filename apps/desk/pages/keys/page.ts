@@ -5,7 +5,7 @@ import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import { isPartyName } from '../../../../node/home/card.ts'
 import { MAX_CARD_BYTES, MAX_NAME_LENGTH } from '../../../../node/home/limits.ts'
 import { openKey } from '../../../../node/keys/keys.ts'
-import { faultOfPassphrase, normalisePassphrase } from '../../../../node/keys/keystore.ts'
+import { passphraseError, normalisePassphrase } from '../../../../node/keys/keystore.ts'
 import type { Html } from '../../../office/html.ts'
 import { cardFileOf } from '../../../office/keys.ts'
 import {
@@ -18,7 +18,7 @@ import {
   OFFICES,
   storeKey,
 } from '../../store/keys.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, heading, linkButton, paragraph, remark, section, stack } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { button, field, fileForm, hidden, postForm } from '../frame/fields.ts'
@@ -27,19 +27,19 @@ import { codeOf } from '../frame/problem.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 
-export const keysPage: Page = { path: 'keys', show: showKeys }
-export const keyPage: Page = {
+export const keysPage: DeskPage = { path: 'keys', show: showKeys }
+export const keyPage: DeskPage = {
   path: 'key',
   show: async (request) => getting(request, officeOf(request.query.office)),
   submit,
 }
-export const cardPage: Page = {
+export const cardPage: DeskPage = {
   path: 'card',
   show: async ({ folder, query }) => {
     const office = officeOf(query.office)
@@ -53,7 +53,7 @@ export function officeOf(text: string | undefined): DeskOffice {
   return text === 'registrar' ? 'registrar' : 'administrator'
 }
 
-async function showKeys(request: PageRequest): Promise<Screen> {
+async function showKeys(request: DeskPageRequest): Promise<DeskScreen> {
   const { texts, folder } = request
   const held = await heldOffices(folder)
   const parts = OFFICES.map(async (office) => {
@@ -73,7 +73,7 @@ async function showKeys(request: PageRequest): Promise<Screen> {
 }
 
 async function standingOf(
-  { texts, network }: PageRequest,
+  { texts, network }: DeskPageRequest,
   { office, name, publicKey }: HeldOffice,
 ): Promise<Html> {
   const t = texts.keys
@@ -93,7 +93,7 @@ async function standingOf(
 const NEW = { type: 'password', more: { autocomplete: 'new-password' } } as const
 
 /** Draws the fields that {@link takeNew} reads. */
-export function newKeyFields({ keys: t }: LocalTexts, errors: FieldErrors, form?: Form): Html {
+export function newKeyFields({ keys: t }: LocalTexts, errors: FieldErrors, form?: SubmittedForm): Html {
   return stack([
     field(
       {
@@ -109,7 +109,7 @@ export function newKeyFields({ keys: t }: LocalTexts, errors: FieldErrors, form?
   ])
 }
 
-function getting({ texts }: PageRequest, office: DeskOffice, errors: FieldErrors = {}, form?: Form): Screen {
+function getting({ texts }: DeskPageRequest, office: DeskOffice, errors: FieldErrors = {}, form?: SubmittedForm): DeskScreen {
   const t = texts.keys
   return {
     title: t.getFor[office],
@@ -142,7 +142,7 @@ function getting({ texts }: PageRequest, office: DeskOffice, errors: FieldErrors
   }
 }
 
-async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const office = officeOf(form.text('office'))
   if (await heldKey(request.folder, office)) return { goTo: 'keys' }
   const errors = await (form.text('does') === 'take' ? takeFile : takeNew)(request, office, form)
@@ -151,16 +151,16 @@ async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
 
 /** Creates a key, unless the form has mistakes. */
 export async function takeNew(
-  { texts, folder }: PageRequest,
+  { texts, folder }: DeskPageRequest,
   office: DeskOffice,
-  form: Form,
+  form: SubmittedForm,
 ): Promise<FieldErrors> {
   const t = texts.keys
   const name = form.text('name')
   const passphrase = normalisePassphrase(form.exact('passphrase'))
   const errors = {
     ...(!isPartyName(name) && { name: t.noName }),
-    ...(faultOfPassphrase(passphrase) !== undefined && { passphrase: t.shortPassphrase }),
+    ...(passphraseError(passphrase) !== undefined && { passphrase: t.shortPassphrase }),
     ...(form.exact('passphrase') !== form.exact('again') && { again: t.differ }),
   }
   if (Object.keys(errors).length === 0) await createKey(folder, { office, name }, { passphrase })
@@ -172,15 +172,15 @@ export async function takeNew(
  * once.
  */
 async function takeFile(
-  { texts, folder, network }: PageRequest,
+  { texts, folder, network }: DeskPageRequest,
   office: DeskOffice,
-  form: Form,
+  form: SubmittedForm,
 ): Promise<FieldErrors> {
   const t = texts.keys
   const file = await form.file('file')
   if (file === undefined) return { file: texts.noFile }
   const passphrase = normalisePassphrase(form.exact('file-passphrase'))
-  if (faultOfPassphrase(passphrase) !== undefined) return { 'file-passphrase': t.shortPassphrase }
+  if (passphraseError(passphrase) !== undefined) return { 'file-passphrase': t.shortPassphrase }
   let key: Uint8Array
   try {
     key = await openKey(file.name, file.bytes, office, async () => passphrase)

@@ -22,10 +22,10 @@ import { changedRegisterOf } from '../../model/spares.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/digits.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import type { LetterSettings } from '../../store/election.ts'
-import { PLACES } from '../../store/places.ts'
+import { FILE_GROUPS } from '../../store/places.ts'
 import { contactOf } from '../../store/profile.ts'
-import { electionPage, type Handled, unknownElection } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
+import type { SubmittedForm } from '../forms.ts'
 import {
   details,
   heading,
@@ -45,10 +45,10 @@ import { formatOf } from '../frame/format.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { foundHtml, searchFields } from '../voters/search.ts'
@@ -56,7 +56,7 @@ import { ELECTION_FILE, lettersIfAny, lettersIn } from './ready.ts'
 import { settingsForm, takeSettings } from './settings.ts'
 import { sampleOf } from './text.ts'
 
-export const lettersPage: Page = electionPage({
+export const lettersPage: DeskPage = electionPage({
   path: 'letters',
   show: screenOf,
   actions: { find, printed: markPrinted, undo: markPrinted },
@@ -67,7 +67,7 @@ export const lettersPage: Page = electionPage({
  * Shows letters for printing. The parameter `batch` selects a batch, counted from 1. The parameter `letter`
  * selects a single letter, counted from 0, `spares` the letters of all spare codes, and `sample` a preview.
  */
-export const lettersFilePage: Page = electionPage({
+export const lettersFilePage: DeskPage = electionPage({
   path: 'letters-file',
   show: async (request, election) => {
     const { query, work } = request
@@ -87,18 +87,18 @@ export const lettersFilePage: Page = electionPage({
   },
 })
 
-function rangeOf({ spares, letter, batch }: PageRequest['query'], count: number): readonly [number, number] {
+function rangeOf({ spares, letter, batch }: DeskPageRequest['query'], count: number): readonly [number, number] {
   if (spares !== undefined) return [0, count]
   if (letter !== undefined) return [Number(letter), Number(letter) + 1]
   return [(Number(batch) - 1) * LETTERS_IN_FILE_MAX, Math.min(Number(batch) * LETTERS_IN_FILE_MAX, count)]
 }
 
 async function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
-  more: { readonly sent?: Form; readonly found?: Html } = {},
-): Promise<Screen> {
+  more: { readonly sent?: SubmittedForm; readonly found?: Html } = {},
+): Promise<DeskScreen> {
   const { texts, folder: desk } = request
   const { uuid, journal, situation, folder } = election
   const t = texts.letters
@@ -111,7 +111,7 @@ async function screenOf(
     }
   if (journal.codesFrom && isSeriesId(journal.codesFrom) && !(await holdsCodes(election)))
     return { ...common, body: paragraph(link(linkTo('letters', { election: journal.codesFrom }), t.again)) }
-  if ((await PLACES.codes.find(folder.path)).length === 0) return { ...common, body: paragraph(t.deleted) }
+  if ((await FILE_GROUPS.codes.find(folder.path)).length === 0) return { ...common, body: paragraph(t.deleted) }
   const settings = await presentSettings(request)
   const draft = await folder.draft.read()
   const published = splitTelephone(election.slowest?.record.draft.description ?? '')
@@ -163,7 +163,7 @@ async function screenOf(
   }
 }
 
-function batches({ texts }: PageRequest, { uuid, journal }: DeskElection, count: number): Html {
+function batches({ texts }: DeskPageRequest, { uuid, journal }: DeskElection, count: number): Html {
   const t = texts.letters
   const all = Array.from({ length: Math.ceil(count / LETTERS_IN_FILE_MAX) }, (_, i) => i + 1)
   const next = all.find((batch) => !journal.printed.includes(batch))
@@ -190,7 +190,7 @@ function batches({ texts }: PageRequest, { uuid, journal }: DeskElection, count:
 }
 
 /** Marks a batch of letters as printed, or removes the mark. */
-async function markPrinted(_visit: PageRequest, { folder }: DeskElection, form: Form): Promise<undefined> {
+async function markPrinted(_visit: DeskPageRequest, { folder }: DeskElection, form: SubmittedForm): Promise<undefined> {
   const batch = Number(form.text('batch'))
   await folder.journal.change((journal) => {
     const others = journal.printed.filter((one) => one !== batch)
@@ -198,13 +198,13 @@ async function markPrinted(_visit: PageRequest, { folder }: DeskElection, form: 
   })
 }
 
-async function saveSettings(request: PageRequest, election: DeskElection, form: Form): Handled {
+async function saveSettings(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
   const errors = await takeSettings(request, election, form)
   return errors && screenOf(request, election, errors, { sent: form })
 }
 
 /** Finds voters' letters by searching for part of a name. */
-async function find(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+async function find(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
   const { voting, spares } = request.texts
   if (nameKey(form.text('name')) === '') return screenOf(request, election, { name: voting.noName })
   const { voters } = await lettersIn(request, election)

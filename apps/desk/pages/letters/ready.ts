@@ -6,17 +6,17 @@ import { closingOf, provisionsOf } from '../../../../core/ledger/index.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import type { LetterKind, ReadyLetters } from '../../../office/output/letters/letters.ts'
-import { keptLetters } from '../../model/letters.ts'
+import { cachedLetters } from '../../model/letters.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import type { LetterSettings } from '../../store/election.ts'
-import type { PageRequest } from '../page.ts'
+import type { DeskPageRequest } from '../page.ts'
 
 /** The file with the election's data for the letters, as `psephos election show --json` prints it. */
 export const ELECTION_FILE = 'election.json'
 
 export async function lettersIn(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   election: DeskElection,
   spares = false,
 ): Promise<ReadyLetters> {
@@ -28,7 +28,7 @@ export async function lettersIn(
   const { language, contact, page } = letters
   const isPage = letterKind(letters) === 'page'
   const hasBack = hasDigits(election.situation)
-  const ready = await keptLetters(folder.credentials, {
+  const ready = await cachedLetters(folder.credentials, {
     draft: join(folder.path, ELECTION_FILE),
     language,
     timeZone,
@@ -52,7 +52,7 @@ export async function lettersIn(
 
 /** Returns undefined if the letters cannot be made. Opening a batch shows the reason. */
 export async function lettersIfAny(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
 ): Promise<ReadyLetters | undefined> {
   try {

@@ -17,22 +17,22 @@ import { hasDigits } from '../../model/tasks/digits.ts'
 import type { LetterSettings } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { paperPlaceField } from '../draft/provision-fields.ts'
-import { type Form, isOutdated } from '../forms.ts'
+import { type SubmittedForm, isOutdated } from '../forms.ts'
 import { actions } from '../frame/components.ts'
-import { button, checkbox, choices, electionForm, type Field, field, hidden } from '../frame/fields.ts'
-import type { FieldErrors, PageRequest } from '../page.ts'
+import { button, checkbox, choices, electionForm, type FormField, field, hidden } from '../frame/fields.ts'
+import type { FieldErrors, DeskPageRequest } from '../page.ts'
 
 export function settingsForm(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   election: DeskElection,
   { stored, preset }: { readonly stored: LetterSettings | undefined; readonly preset: LetterSettings },
   errors: FieldErrors,
-  form?: Form,
+  form?: SubmittedForm,
 ): Html {
   const t = texts.letters
   const textOf = (name: Exclude<keyof LetterSettings, 'isPreprinted'>): string =>
     form?.text(name) ?? preset[name] ?? ''
-  const typed = (name: 'page' | 'contact' | 'sender' | 'date', kind?: Pick<Field, 'type' | 'more'>): Html =>
+  const typed = (name: 'page' | 'contact' | 'sender' | 'date', kind?: Pick<FormField, 'type' | 'more'>): Html =>
     field({ name, label: t[name], hint: t[`${name}Hint`], value: textOf(name), ...kind }, errors)
   return electionForm('letters', election.uuid, [
     hidden('before', versionOf(stored ?? null)),
@@ -62,9 +62,9 @@ export function settingsForm(
 
 /** Saves the settings, and the election's data for printing without the network. Returns the mistakes, if any. */
 export async function takeSettings(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  form: Form,
+  form: SubmittedForm,
 ): Promise<FieldErrors | undefined> {
   const { texts, network } = request
   const { uuid, name, folder, members, slowest, acceptedRoll, journal, papers } = election

@@ -3,7 +3,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { html } from '../../../office/html.ts'
 import { LETTER_TEXT_LENGTH_MAX } from '../../../office/limits.ts'
 import { textOf } from '../../../office/message.ts'
-import type { Field } from '../../../office/output/letters/fields.ts'
+import type { LetterField } from '../../../office/output/letters/fields.ts'
 import { readLanguage } from '../../../office/output/letters/language.ts'
 import { type ReadyLetters, templateIn } from '../../../office/output/letters/letters.ts'
 import { LETTERS_END, letter, lettersHead } from '../../../office/output/letters/page.ts'
@@ -12,7 +12,7 @@ import { OWN_COLUMNS } from '../../../office/reading/voters/addresses/address-do
 import type { DeskElection } from '../../model/situation.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { type Form, isOutdated } from '../forms.ts'
+import { type SubmittedForm, isOutdated } from '../forms.ts'
 import {
   actions,
   details,
@@ -26,11 +26,11 @@ import {
 import { printable } from '../frame/downloads.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import {
-  type Download,
+  type DownloadResponse,
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
 } from '../page.ts'
 import { TRIAL_CODE } from '../trial/draft.ts'
@@ -38,9 +38,9 @@ import { letterKind, lettersIfAny, textKey } from './ready.ts'
 
 const PATH = 'letter-text'
 
-export const letterTextPage: Page = electionPage({ path: PATH, show: answerOf, submit: answerOf })
+export const letterTextPage: DeskPage = electionPage({ path: PATH, show: answerOf, submit: answerOf })
 
-async function answerOf(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+async function answerOf(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
   const { texts } = request
   const { uuid, journal, folder } = election
   const ready = await lettersIfAny(request, election)
@@ -87,12 +87,12 @@ function mistakeIn({ letters: t }: Texts, text: string, ready: ReadyLetters): st
     : t.text.missing({ field: `{${place}}` })
 }
 
-function placeField({ content }: ReadyLetters): Field {
+function placeField({ content }: ReadyLetters): LetterField {
   return content.pages === undefined ? 'where' : 'page'
 }
 
 /** Returns the first voter's letter with an invented code. */
-export function sampleOf({ letters: t }: Texts, { content, voters }: ReadyLetters): Download {
+export function sampleOf({ letters: t }: Texts, { content, voters }: ReadyLetters): DownloadResponse {
   const notice = { ...content.notice!, heading: t.text.sample, text: t.falseCode }
   const voter = { ...voters[0]!, credential: TRIAL_CODE }
   return printable(

@@ -4,9 +4,9 @@
  */
 
 import { type Html, html, userText } from '../../../office/html.ts'
-import type { Recipient } from '../../../office/output/mail/recipients.ts'
+import type { MailRecipient } from '../../../office/output/mail/recipients.ts'
 import { waitingAmong } from '../../../office/output/mail/send.ts'
-import { faultsOf, type Mailing, type MailText } from '../../../office/output/mail/text.ts'
+import { mailTextErrors, type Mailing, type MailText } from '../../../office/output/mail/text.ts'
 import { votersTexts } from '../../languages.ts'
 import {
   type ElectionMail,
@@ -21,7 +21,7 @@ import type { DeskElection } from '../../model/situation.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { mailFile } from '../../store/mail.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
-import { type Form, isOutdated } from '../forms.ts'
+import { type SubmittedForm, isOutdated } from '../forms.ts'
 import {
   actions,
   details,
@@ -40,20 +40,20 @@ import { workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 import { TRIAL_CODE } from '../trial/draft.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { decide, needLetters, outcomes } from './outcomes.ts'
 import { type MailingView, mailingForm, serverFirst } from './parts.ts'
-import { askForSecret, missingSecret, rememberSecret, secretFrom } from './secret.ts'
+import { secretPrompt, missingSecret, rememberSecret, secretFrom } from './secret.ts'
 import {
   LEFT_TO_RIGHT_MARK,
   pause,
-  placeOf,
+  mailingUrl,
   progressScreen,
   startSending,
   tryNow,
@@ -61,7 +61,7 @@ import {
 } from './sending.ts'
 import { notYetText, obstacleText, sentTextOf, textOf } from './view.ts'
 
-export const mailingPage: Page = electionPage({
+export const mailingPage: DeskPage = electionPage({
   path: 'mailing',
   show: async (request, election) => {
     const mailing = mailingOf(election, request.query.mailing ?? '')
@@ -73,12 +73,12 @@ export const mailingPage: Page = electionPage({
 })
 
 async function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   mails: ElectionMail,
   mailing: Mailing,
   errors: FieldErrors = {},
-  form?: Form,
-): Promise<Screen> {
+  form?: SubmittedForm,
+): Promise<DeskScreen> {
   const { texts } = request
   const { election } = mails
   const t = texts.mail
@@ -100,7 +100,7 @@ async function screenOf(
   return {
     ...common,
     body: [
-      workReport(request, placeOf(mails, mailing)),
+      workReport(request, mailingUrl(mails, mailing)),
       outdatedListHtml(texts, election),
       mailing === 'cast' && paragraph(t.cast.complaints),
       outcomes(request, { mails, mailing, errors, form }),
@@ -111,7 +111,7 @@ async function screenOf(
 }
 
 /** Draws the next step towards sending: setting up the server, writing the text, or checking an example. */
-async function nextStep(request: PageRequest, view: MailingView): Promise<Html> {
+async function nextStep(request: DeskPageRequest, view: MailingView): Promise<Html> {
   const { mails, mailing, form } = view
   const t = request.texts.mail
   const { recipients, record, server, settings } = mails
@@ -132,7 +132,7 @@ async function nextStep(request: PageRequest, view: MailingView): Promise<Html> 
     : example(request, view, first, waiting.length)
 }
 
-async function writing(request: PageRequest, { mails, mailing, errors, form }: MailingView): Promise<Html> {
+async function writing(request: DeskPageRequest, { mails, mailing, errors, form }: MailingView): Promise<Html> {
   const t = request.texts.mail
   const ready = await textOf(request, mails, mailing)
   const typed = (name: keyof MailText): string =>
@@ -164,14 +164,14 @@ async function writing(request: PageRequest, { mails, mailing, errors, form }: M
 }
 
 /** Returns the version of the e-mail's text and the mail server's settings, which the clerk approves with the example. */
-async function seenIn(request: PageRequest, mails: ElectionMail, mailing: Mailing): Promise<string> {
+async function seenIn(request: DeskPageRequest, mails: ElectionMail, mailing: Mailing): Promise<string> {
   return versionOf([await textOf(request, mails, mailing), mails.server])
 }
 
 async function example(
-  request: PageRequest,
+  request: DeskPageRequest,
   { mails, mailing, errors }: MailingView,
-  first: Recipient,
+  first: MailRecipient,
   count: number,
 ): Promise<Html> {
   const { texts } = request
@@ -202,24 +202,24 @@ async function example(
     paragraph(t.sendStory({ minutes: Math.max(1, Math.ceil(count / server.pace)) })),
     mailingForm(mails, mailing, [
       hidden('seen', await seenIn(request, mails, mailing)),
-      askForSecret(request, server, errors),
+      secretPrompt(request, server, errors),
       actions(button(sendText, 'send')),
     ]),
   ])
 }
 
-async function submit(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
   const { work } = request
   const mailing = mailingOf(election, form.text('mailing'))
   if (mailing === undefined) return unknownElection(request)
   const mails = await loadMail(request, election)
   const file = mailFile(mails.election.folder)
-  const place = placeOf(mails, mailing)
-  const goOn = { goTo: place }
+  const pageUrl = mailingUrl(mails, mailing)
+  const goOn = { goTo: pageUrl }
   const does = form.text('does')
   // While e-mails are being sent, the page only offers "pause" and "try-now". Any other form comes from an
   // outdated page, so ignore it.
-  if (work.at(place)?.state === 'running' && does !== 'pause' && does !== 'try-now') return goOn
+  if (work.at(pageUrl)?.state === 'running' && does !== 'pause' && does !== 'try-now') return goOn
   switch (does) {
     case 'agree':
       await file.change((before) => ({ ...before, agreed: [...new Set([...before.agreed, mailing])] }))
@@ -231,7 +231,7 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
       const text = { subject: form.text('subject'), text: `${form.text('text')}\n` }
       const { faults, cast } = request.texts.mail
       const words = { ...faults, ...(mailing === 'cast' && { 'unknown-field': cast.unknownField }) }
-      const errors = Object.entries(faultsOf(mailing, text, mails.election.name)).map(
+      const errors = Object.entries(mailTextErrors(mailing, text, mails.election.name)).map(
         ([name, fault]) => [name, words[fault]] as const,
       )
       if (errors.length > 0) return screenOf(request, mails, mailing, Object.fromEntries(errors), form)
@@ -241,10 +241,10 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
       return goOn
     }
     case 'pause':
-      pause(work, place)
+      pause(work, pageUrl)
       return goOn
     case 'try-now':
-      tryNow(work, place)
+      tryNow(work, pageUrl)
       return goOn
     case 'send':
       return send(request, mails, mailing, form)
@@ -256,18 +256,18 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
 }
 
 async function send(
-  request: PageRequest,
+  request: DeskPageRequest,
   mails: ElectionMail,
   mailing: Mailing,
-  form: Form,
+  form: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts, folder } = request
-  if (!isReady(mails, mailing)) return { goTo: placeOf(mails, mailing) }
+  if (!isReady(mails, mailing)) return { goTo: mailingUrl(mails, mailing) }
   if (form.text('seen') !== (await seenIn(request, mails, mailing)))
     return screenOf(request, mails, mailing, { '': texts.mail.changedElsewhere })
   const password = await secretFrom(request, mails.server, form)
   if (password === undefined) return screenOf(request, mails, mailing, missingSecret(request, mails.server))
   rememberSecret(folder, mails.server, password)
   await startSending(request, mails, { mailing, password })
-  return { goTo: placeOf(mails, mailing) }
+  return { goTo: mailingUrl(mails, mailing) }
 }

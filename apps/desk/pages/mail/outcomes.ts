@@ -1,16 +1,16 @@
 /** Shows the states of a mailing's e-mails, and lets the clerk correct a state or send an e-mail again. */
 
 import { type Html, html, userText } from '../../../office/html.ts'
-import { faultOf } from '../../../office/output/mail/answers.ts'
-import type { Recipient } from '../../../office/output/mail/recipients.ts'
+import { classifyReply } from '../../../office/output/mail/answers.ts'
+import type { MailRecipient } from '../../../office/output/mail/recipients.ts'
 import type { MailState } from '../../../office/output/mail/record.ts'
 import { failedAddresses, innocentAddresses } from '../../../office/output/mail/returned.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
 import { addressesIn, addressKey } from '../../../office/reading/voters/addresses/mail-addresses.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import type { ElectionMail } from '../../model/mail.ts'
-import { bookOf } from '../../store/mail.ts'
-import type { Form } from '../forms.ts'
+import { mailLogOf } from '../../store/mail.ts'
+import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
   details,
@@ -27,7 +27,7 @@ import {
   withLink,
 } from '../frame/components.ts'
 import { button, field, hidden } from '../frame/fields.ts'
-import { type FieldErrors, linkTo, type PageRequest } from '../page.ts'
+import { type FieldErrors, linkTo, type DeskPageRequest } from '../page.ts'
 import { foundHtml, searchFields } from '../voters/search.ts'
 import { type MailingView, mailingForm } from './parts.ts'
 
@@ -35,12 +35,12 @@ import { type MailingView, mailingForm } from './parts.ts'
 const NAMES_SHOWN = 200
 
 /** Returns the voters whose e-mail has this state. */
-function votersWith(mails: ElectionMail, mailing: Mailing, what: MailState['what']): readonly Recipient[] {
+function votersWith(mails: ElectionMail, mailing: Mailing, what: MailState['what']): readonly MailRecipient[] {
   return mails.recipients.filter(({ voter }) => mails.record.stateOf(mailing, voter).what === what)
 }
 
 /** Shows what has happened to a mailing's e-mails. Returns undefined if sending has not begun. */
-export function outcomes(request: PageRequest, view: MailingView): Html | undefined {
+export function outcomes(request: DeskPageRequest, view: MailingView): Html | undefined {
   const { mails, mailing, errors, form } = view
   const t = request.texts.mail
   const { record } = mails
@@ -101,9 +101,9 @@ export function outcomes(request: PageRequest, view: MailingView): Html | undefi
 }
 
 export function namesHtml(
-  { texts }: PageRequest,
-  voters: readonly Recipient[],
-  about = ({ address, email }: Recipient): string => address ?? email ?? '',
+  { texts }: DeskPageRequest,
+  voters: readonly MailRecipient[],
+  about = ({ address, email }: MailRecipient): string => address ?? email ?? '',
 ): Html {
   const rest = voters.length - NAMES_SHOWN
   return stack([
@@ -113,7 +113,7 @@ export function namesHtml(
 }
 
 /** Lists the voters who need a letter, because their codes cannot be sent by e-mail. */
-export function needLetters(request: PageRequest, mails: ElectionMail): Html | undefined {
+export function needLetters(request: DeskPageRequest, mails: ElectionMail): Html | undefined {
   const t = request.texts.mail
   const { recipients, record, election } = mails
   const voters = recipients.filter(({ voter, address }) => {
@@ -128,21 +128,21 @@ export function needLetters(request: PageRequest, mails: ElectionMail): Html | u
 }
 
 /** Returns the mail server's reason if it has not taken a voter's e-mail, or has returned it. */
-function reasonFor({ record }: ElectionMail, mailing: Mailing, { voter }: Recipient): string | undefined {
+function reasonFor({ record }: ElectionMail, mailing: Mailing, { voter }: MailRecipient): string | undefined {
   return record.stateOf(mailing, voter).reason
 }
 
 /** Returns the voters whose e-mails wait again after a failure that is not the fault of their addresses. */
-function heldUp(mails: ElectionMail, mailing: Mailing): readonly Recipient[] {
+function heldUp(mails: ElectionMail, mailing: Mailing): readonly MailRecipient[] {
   return votersWith(mails, mailing, 'waiting').filter((one) => reasonFor(mails, mailing, one) !== undefined)
 }
 
 /** Says which e-mails wait again, and why. A fault of the sender goes first, because it needs action. */
-function later(request: PageRequest, mails: ElectionMail, mailing: Mailing): Html | undefined {
+function later(request: DeskPageRequest, mails: ElectionMail, mailing: Mailing): Html | undefined {
   const t = request.texts.mail
-  const reason = (one: Recipient): string => reasonFor(mails, mailing, one) ?? ''
+  const reason = (one: MailRecipient): string => reasonFor(mails, mailing, one) ?? ''
   const all = heldUp(mails, mailing)
-  const blocked = all.filter((one) => faultOf(reason(one), 'message').cause === 'sender')
+  const blocked = all.filter((one) => classifyReply(reason(one), 'message').cause === 'sender')
   const [voters, text] = blocked.length > 0 ? [blocked, t.blocked] : [all, t.later]
   if (voters[0] === undefined) return undefined
   return stack([
@@ -151,11 +151,11 @@ function later(request: PageRequest, mails: ElectionMail, mailing: Mailing): Htm
   ])
 }
 
-function refused(request: PageRequest, mails: ElectionMail, mailing: Mailing): Html | undefined {
+function refused(request: DeskPageRequest, mails: ElectionMail, mailing: Mailing): Html | undefined {
   const t = request.texts.mail
   const voters = votersWith(mails, mailing, 'refused')
   if (voters.length === 0) return undefined
-  const reason = (one: Recipient): string => reasonFor(mails, mailing, one) ?? ''
+  const reason = (one: MailRecipient): string => reasonFor(mails, mailing, one) ?? ''
   return details(t.refused({ count: voters.length }), [
     namesHtml(request, voters, reason),
     mailingForm(mails, mailing, [button(t.retry, 'retry', 'secondary')]),
@@ -164,7 +164,7 @@ function refused(request: PageRequest, mails: ElectionMail, mailing: Mailing): H
 
 /** Lists the voters whose names contain `name`, each with a link to send the e-mail again. */
 function found(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   { recipients, election }: ElectionMail,
   mailing: Mailing,
   name: string,
@@ -182,14 +182,14 @@ function found(
  * should be reloaded.
  */
 export async function decide(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   mails: ElectionMail,
   mailing: Mailing,
-  form: Form,
+  form: SubmittedForm,
 ): Promise<FieldErrors | undefined> {
   const t = texts.mail
-  const book = bookOf(mails.election.folder)
-  const noteAll = async (voters: readonly Recipient[], what: 'handed' | 'waiting'): Promise<undefined> => {
+  const book = mailLogOf(mails.election.folder)
+  const noteAll = async (voters: readonly MailRecipient[], what: 'handed' | 'waiting'): Promise<undefined> => {
     for (const { voter } of voters) await book.note({ what, mailing, voter })
   }
   switch (form.text('does')) {
@@ -213,13 +213,13 @@ export async function decide(
 
 /** Marks the voters whose addresses are to blame for returned e-mails. The other e-mails wait again. */
 async function noteReturned(
-  t: PageRequest['texts']['mail'],
+  t: DeskPageRequest['texts']['mail'],
   mails: ElectionMail,
   mailing: Mailing,
   text: string,
 ): Promise<FieldErrors | undefined> {
   const { server, settings, election } = mails
-  const book = bookOf(election.folder)
+  const book = mailLogOf(election.folder)
   const quoted = [server.from, server.replyTo, ...Object.values(settings.texts[mailing] ?? {})].join('\n')
   const [failed, innocent] = [failedAddresses(text, quoted), innocentAddresses(text, quoted)]
   // The clerk can also give up an e-mail that is held up again and again.

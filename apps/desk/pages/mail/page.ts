@@ -5,7 +5,7 @@ import { textOf } from '../../../office/message.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
 import { checksMaker, type ElectionMail, loadMail, mailingsOf } from '../../model/mail.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
-import { bookOf } from '../../store/mail.ts'
+import { mailLogOf } from '../../store/mail.ts'
 import { electionPage } from '../elections/election-page.ts'
 import {
   details,
@@ -22,19 +22,19 @@ import {
   withLink,
 } from '../frame/components.ts'
 import { electionForm, hidden, rowButton } from '../frame/fields.ts'
-import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type DeskScreen } from '../page.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { namesHtml } from './outcomes.ts'
-import { placeOf } from './sending.ts'
+import { mailingUrl } from './sending.ts'
 import { serverForm } from './server.ts'
 import { notYetText, obstacleText } from './view.ts'
 
-export const mailPage: Page = electionPage({
+export const mailPage: DeskPage = electionPage({
   path: 'mail',
   show: async (request, election) => screenOf(request, await loadMail(request, election)),
 })
 
-function screenOf(request: PageRequest, mails: ElectionMail): Screen {
+function screenOf(request: DeskPageRequest, mails: ElectionMail): DeskScreen {
   const { texts, work } = request
   const { election, recipients, record, server } = mails
   const t = texts.mail
@@ -45,7 +45,7 @@ function screenOf(request: PageRequest, mails: ElectionMail): Screen {
   if (without.length === recipients.length) return { title, body: paragraph(t.noAddresses) }
   const standing = (mailing: Mailing): string => {
     const { settled, voters } = record.progressOf(mailing)
-    if (work.at(placeOf(mails, mailing))?.state === 'running' || (voters > 0 && !record.isDone(mailing)))
+    if (work.at(mailingUrl(mails, mailing))?.state === 'running' || (voters > 0 && !record.isDone(mailing)))
       return t.handedOver({ settled, all: voters })
     if (record.isDone(mailing)) return t.done
     return notYetText(request, mails, mailing) ?? t.states.waiting
@@ -77,7 +77,7 @@ function screenOf(request: PageRequest, mails: ElectionMail): Screen {
       list(
         mailingsOf(election).map((mailing) =>
           stack([
-            rowLink(placeOf(mails, mailing), t.mailings[mailing], standing(mailing)),
+            rowLink(mailingUrl(mails, mailing), t.mailings[mailing], standing(mailing)),
             mailing === 'notice' && remark(t.noticeHint),
           ]),
         ),
@@ -102,19 +102,19 @@ function screenOf(request: PageRequest, mails: ElectionMail): Screen {
  * The page that lists voters whose e-mail was refused or has bounced. After phoning or writing to a voter,
  * the clerk marks the voter as reached.
  */
-export const unreachedPage: Page = electionPage({
+export const unreachedPage: DeskPage = electionPage({
   path: 'unreached',
   show: async (request, election) => unreachedScreen(request, await loadMail(request, election)),
   submit: async (request, election, form) => {
     const { record } = await loadMail(request, election)
     const voter = form.text('voter')
-    if (record.failures.has(voter)) await bookOf(election.folder).note({ what: 'reached', voter })
-    const { unreached } = await bookOf(election.folder).read()
+    if (record.failures.has(voter)) await mailLogOf(election.folder).note({ what: 'reached', voter })
+    const { unreached } = await mailLogOf(election.folder).read()
     return unreached === 0 ? { goTo: linkTo('election', { election: election.uuid }) } : undefined
   },
 })
 
-function unreachedScreen({ texts }: PageRequest, { election, recipients, record }: ElectionMail): Screen {
+function unreachedScreen({ texts }: DeskPageRequest, { election, recipients, record }: ElectionMail): DeskScreen {
   const t = texts.mail
   const { uuid } = election
   const rows = recipients.flatMap(({ name, id, voter, address = '' }): readonly Html[] => {

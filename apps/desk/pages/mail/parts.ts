@@ -4,13 +4,13 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
 import type { ElectionMail } from '../../model/mail.ts'
-import type { Form } from '../forms.ts'
-import { type Content, linkButton, paragraph } from '../frame/components.ts'
+import type { SubmittedForm } from '../forms.ts'
+import { type PageContent, linkButton, paragraph } from '../frame/components.ts'
 import { electionFileForm, hidden } from '../frame/fields.ts'
 import { type FieldErrors, linkTo } from '../page.ts'
 
 /** Draws a form for the page of a mailing. */
-export function mailingForm({ election }: ElectionMail, mailing: Mailing, content: Content): Html {
+export function mailingForm({ election }: ElectionMail, mailing: Mailing, content: PageContent): Html {
   return electionFileForm('mailing', election.uuid, [hidden('mailing', mailing), content])
 }
 
@@ -24,5 +24,5 @@ export interface MailingView {
   readonly mails: ElectionMail
   readonly mailing: Mailing
   readonly errors: FieldErrors
-  readonly form?: Form | undefined
+  readonly form?: SubmittedForm | undefined
 }

@@ -7,10 +7,10 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Html } from '../../../office/html.ts'
 import type { MailServer } from '../../../office/output/mail/server.ts'
 import type { DeskFolder } from '../../store/folder.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { field } from '../frame/fields.ts'
 import { codeOf } from '../frame/problem.ts'
-import type { FieldErrors, PageRequest } from '../page.ts'
+import type { FieldErrors, DeskPageRequest } from '../page.ts'
 
 /** The ways to sign in. Each is also the name of the field for its secret. */
 export const SIGN_INS = ['password', 'microsoft', 'google'] as const
@@ -36,7 +36,7 @@ function knownSecret(folder: DeskFolder, server: MailServer): string | undefined
 
 /** Draws the field for a secret. If the desk knows the secret, the field can stay empty. */
 export function secretField(
-  { texts, folder }: PageRequest,
+  { texts, folder }: DeskPageRequest,
   server: MailServer,
   name: SignIn,
   errors: FieldErrors,
@@ -49,8 +49,8 @@ export function secretField(
 }
 
 /** Draws the field for the server's secret, if the server needs one and the desk does not know it. */
-export function askForSecret(
-  request: PageRequest,
+export function secretPrompt(
+  request: DeskPageRequest,
   server: MailServer,
   errors: FieldErrors,
 ): Html | undefined {
@@ -60,9 +60,9 @@ export function askForSecret(
 
 /** Returns the secret from the form, or else from memory. Undefined if a needed secret is missing. */
 export async function secretFrom(
-  { folder }: PageRequest,
+  { folder }: DeskPageRequest,
   server: MailServer,
-  form: Form,
+  form: SubmittedForm,
 ): Promise<string | undefined> {
   const signIn = signInOf(server)
   const given = {
@@ -74,7 +74,7 @@ export async function secretFrom(
 }
 
 /** Returns the form error for a missing secret. */
-export function missingSecret({ texts }: PageRequest, server: MailServer): FieldErrors {
+export function missingSecret({ texts }: DeskPageRequest, server: MailServer): FieldErrors {
   const signIn = signInOf(server)
   return { [signIn]: signIn === 'google' ? texts.noFile : texts.mailServer.faults[signIn] }
 }

@@ -7,25 +7,25 @@ import { html } from '../../../office/html.ts'
 import { warn } from '../../../office/message.ts'
 import { withCountedBallots } from '../../../office/output/mail/cast.ts'
 import { BUSY_FIRST_WAIT_MS, BUSY_WAIT_MS } from '../../../office/output/mail/limits.ts'
-import { Codes, type Recipient } from '../../../office/output/mail/recipients.ts'
-import { type Ends, sendMailing } from '../../../office/output/mail/send.ts'
+import { RecipientCodes, type MailRecipient } from '../../../office/output/mail/recipients.ts'
+import { type StopSignals, sendMailing } from '../../../office/output/mail/send.ts'
 import { type Mailing, type MailText, quotedName, writeMail } from '../../../office/output/mail/text.ts'
 import type { Reporter } from '../../../office/reporter.ts'
 import { type ElectionMail, isReady, loadMail } from '../../model/mail.ts'
 import { participationIn } from '../../model/paper/boxes.ts'
 import { loadElection } from '../../model/situation.ts'
-import type { Work } from '../../model/work.ts'
-import { bookOf } from '../../store/mail.ts'
+import type { BackgroundWork } from '../../model/work.ts'
+import { mailLogOf } from '../../store/mail.ts'
 import { actions, block, linkButton, paragraph } from '../frame/components.ts'
 import { button } from '../frame/fields.ts'
 import { codeOf } from '../frame/problem.ts'
-import { linkTo, type PageRequest, type Screen } from '../page.ts'
+import { linkTo, type DeskPageRequest, type DeskScreen } from '../page.ts'
 import { mailingForm } from './parts.ts'
 import { withSecret } from './secret.ts'
 import { isWebPage, sentTextOf } from './view.ts'
 
 /** Returns the URL of a mailing's page. The URL also identifies the background job that sends the mailing. */
-export function placeOf({ election }: ElectionMail, mailing: Mailing): string {
+export function mailingUrl({ election }: ElectionMail, mailing: Mailing): string {
   return linkTo('mailing', { election: election.uuid, mailing })
 }
 
@@ -37,40 +37,40 @@ interface Controls {
 }
 
 /** The outer map has one entry for each desk. The inner map is keyed by the URL of the mailing's page. */
-const running = new WeakMap<Work, Map<string, Controls>>()
+const running = new WeakMap<BackgroundWork, Map<string, Controls>>()
 
-export function pause(work: Work, place: string): void {
-  running.get(work)?.get(place)?.pause.abort()
+export function pause(work: BackgroundWork, pageUrl: string): void {
+  running.get(work)?.get(pageUrl)?.pause.abort()
 }
 
 /** Ends a mailing's wait for a busy mail server. */
-export function tryNow(work: Work, place: string): void {
-  running.get(work)?.get(place)?.retry?.abort()
+export function tryNow(work: BackgroundWork, pageUrl: string): void {
+  running.get(work)?.get(pageUrl)?.retry?.abort()
 }
 
-export interface Order {
+export interface SendRequest {
   readonly mailing: Mailing
   readonly password: string
   /** If set, the e-mail is resent to this voter only. Otherwise the whole mailing is sent. */
-  readonly only?: Recipient
+  readonly only?: MailRecipient
 }
 
 /** Starts or resumes sending a mailing. If the mail server is busy, the mailing waits and then continues. */
-export async function startSending(request: PageRequest, mails: ElectionMail, order: Order): Promise<void> {
+export async function startSending(request: DeskPageRequest, mails: ElectionMail, order: SendRequest): Promise<void> {
   const { folder, work } = request
   const { mailing, password, only } = order
-  const place = placeOf(mails, mailing)
-  if (work.at(place)?.state === 'running') return
+  const pageUrl = mailingUrl(mails, mailing)
+  if (work.at(pageUrl)?.state === 'running') return
   const controls: Controls = { pause: new AbortController() }
-  running.set(work, (running.get(work) ?? new Map<string, Controls>()).set(place, controls))
+  running.set(work, (running.get(work) ?? new Map<string, Controls>()).set(pageUrl, controls))
   const text = await sentTextOf(request, mails, mailing)
   // The key can lock long before a mailing ends, so the codes are read now.
   const mailTo = await writerOf(mails, mailing, text)
-  await work.begin(place, async (reporter) => {
+  await work.begin(pageUrl, async (reporter) => {
     const ends = { pause: controls.pause.signal, stop: reporter.signal() }
     let current = mails
     for (;;) {
-      const book = bookOf(current.election.folder)
+      const book = mailLogOf(current.election.folder)
       const recipients = await recipientsOf(request, current, order, reporter)
       if (only !== undefined && recipients.length > 0)
         await book.note({ what: 'waiting', mailing, voter: only.voter })
@@ -99,7 +99,7 @@ export async function startSending(request: PageRequest, mails: ElectionMail, or
 }
 
 /** Waits before the next attempt. Returns false if the mailing was paused or stopped meanwhile. */
-async function waitForServer(controls: Controls, { pause, stop }: Ends, ms: number): Promise<boolean> {
+async function waitForServer(controls: Controls, { pause, stop }: StopSignals, ms: number): Promise<boolean> {
   controls.retry = new AbortController()
   const signal = AbortSignal.any([pause, stop, controls.retry.signal])
   await wait(ms, undefined, { signal }).catch(() => undefined)
@@ -112,7 +112,7 @@ async function waitForServer(controls: Controls, { pause, stop }: Ends, ms: numb
  * must not continue by itself: voting may be over, or the password may belong to another mail server.
  */
 async function reload(
-  request: PageRequest,
+  request: DeskPageRequest,
   before: ElectionMail,
   mailing: Mailing,
 ): Promise<ElectionMail | undefined> {
@@ -124,11 +124,11 @@ async function reload(
 
 /** Returns the recipients of a mailing: all voters, those who have not voted yet, or those with a ballot. */
 async function recipientsOf(
-  { network }: PageRequest,
+  { network }: DeskPageRequest,
   { election, recipients }: ElectionMail,
-  { mailing, only }: Order,
+  { mailing, only }: SendRequest,
   reporter: Reporter,
-): Promise<readonly Recipient[]> {
+): Promise<readonly MailRecipient[]> {
   const asked = only === undefined ? recipients : [only]
   // The e-mail `cast` would be false for a voter without a ballot, so even a single one is checked.
   if (mailing !== 'cast' && (mailing !== 'absent' || only !== undefined)) return asked
@@ -160,12 +160,12 @@ export async function writerOf(
   mailing: Mailing,
   text: MailText,
   falseCode?: string,
-): Promise<(recipient: Recipient) => Promise<MailText>> {
+): Promise<(recipient: MailRecipient) => Promise<MailText>> {
   const { election, page } = mails
   if (mailing !== 'codes')
     return async ({ name, papers = [] }) =>
       writeMail(text, { voter: name, papers: papers.map(quotedName).join('\n') })
-  const codes = await Codes.open(election.uuid, election.folder.credentials)
+  const codes = await RecipientCodes.open(election.uuid, election.folder.credentials)
   const mark = RIGHT_TO_LEFT.test(text.text) ? LEFT_TO_RIGHT_MARK : ''
   return async (recipient) => {
     const code = falseCode ?? (await codes.of(recipient))
@@ -176,15 +176,15 @@ export async function writerOf(
 
 /** Shows a mailing's progress and a button to pause it. Undefined if the mailing is not being sent. */
 export function progressScreen(
-  { texts, work }: PageRequest,
+  { texts, work }: DeskPageRequest,
   mails: ElectionMail,
   mailing: Mailing,
-): Screen | undefined {
-  const place = placeOf(mails, mailing)
-  if (work.at(place)?.state !== 'running') return undefined
+): DeskScreen | undefined {
+  const pageUrl = mailingUrl(mails, mailing)
+  if (work.at(pageUrl)?.state !== 'running') return undefined
   const t = texts.mail
   const { settled, voters } = mails.record.progressOf(mailing)
-  const isBusy = running.get(work)?.get(place)?.retry !== undefined
+  const isBusy = running.get(work)?.get(pageUrl)?.retry !== undefined
   return {
     title: t.sending,
     isWaiting: true,
@@ -200,7 +200,7 @@ export function progressScreen(
           ]),
       ]),
       mailingForm(mails, mailing, [
-        actions(button(t.pause, 'pause'), linkButton(place, texts.lookAgain, 'secondary')),
+        actions(button(t.pause, 'pause'), linkButton(pageUrl, texts.lookAgain, 'secondary')),
       ]),
     ],
   }

@@ -6,24 +6,24 @@
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { OfficeError } from '../../../office/error.ts'
 import type { Html } from '../../../office/html.ts'
-import { faultOf } from '../../../office/output/mail/answers.ts'
+import { classifyReply } from '../../../office/output/mail/answers.ts'
 import { isTenant } from '../../../office/output/mail/grants.ts'
 import { MAILS_PER_MINUTE_MAX } from '../../../office/output/mail/limits.ts'
 import { exposesToken, MailConnection, type MailServer } from '../../../office/output/mail/server.ts'
 import { addressIn } from '../../../office/reading/voters/addresses/mail-addresses.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { type ServerSettings, serverFile } from '../../store/mail.ts'
-import { type Form, isOutdated } from '../forms.ts'
+import { type SubmittedForm, isOutdated } from '../forms.ts'
 import { actions, block, details, linkButton, paragraph, stack } from '../frame/components.ts'
-import { button, choices, electionFileForm, type Field, field, hidden, VERBATIM } from '../frame/fields.ts'
+import { button, choices, electionFileForm, type FormField, field, hidden, VERBATIM } from '../frame/fields.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 import {
   missingSecret,
@@ -39,13 +39,13 @@ import {
  * The page for the mail server's settings, which apply to all elections. The query parameter `election` is
  * only used for the back link.
  */
-export const mailServerPage: Page = {
+export const mailServerPage: DeskPage = {
   path: 'mail-server',
   show: async (request) => {
     const { election = '', to = '' } = request.query
-    const place = placeOf(election, to)
+    const pageUrl = placeOf(election, to)
     const settings = await serverFile(request.folder).read()
-    return workingScreen(request, place) ?? screenOf(request, election, to, { settings, stored: settings })
+    return workingScreen(request, pageUrl) ?? screenOf(request, election, to, { settings, stored: settings })
   },
   submit,
 }
@@ -59,17 +59,17 @@ interface Shown {
 }
 
 function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: string,
   to: string,
   { settings, stored }: Shown,
   errors: FieldErrors = {},
-): Screen {
+): DeskScreen {
   const { texts, work } = request
   const t = texts.mailServer
   const back = linkTo('mail', { election })
-  const place = placeOf(election, to)
-  const hasArrived = to !== '' && work.at(place)?.state === 'done' && settings.isTested === true
+  const pageUrl = placeOf(election, to)
+  const hasArrived = to !== '' && work.at(pageUrl)?.state === 'done' && settings.isTested === true
   const editing = serverForm(request, election, { settings, stored }, to, errors)
   return {
     title: t.title,
@@ -81,13 +81,13 @@ function screenOf(
           actions(linkButton(back, t.arrived)),
           details(t.change, editing),
         ]
-      : [workReport(request, place), editing],
+      : [workReport(request, pageUrl), editing],
   }
 }
 
 /** Draws the form that saves the settings and sends a test e-mail to the address `to`. */
 export function serverForm(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: string,
   { settings, stored }: Shown,
   to = '',
@@ -116,11 +116,11 @@ function fieldsOf(texts: Texts, settings: MailServer, errors: FieldErrors): Html
   const t = texts.mailServer
   const { host, port, encryption, user, from, name, replyTo, pace } = settings
   const number = { type: 'number', more: { class: 'short', min: 1 } } as const
-  const first: readonly Field[] = [
+  const first: readonly FormField[] = [
     { name: 'host', label: t.host, hint: t.hostHint, value: host, more: VERBATIM },
     { name: 'port', label: t.port, hint: t.portHint, value: `${port}`, ...number },
   ]
-  const rest: readonly Field[] = [
+  const rest: readonly FormField[] = [
     { name: 'from', label: t.from, hint: t.fromHint, value: from, more: ADDRESS },
     { name: 'name', label: t.name, hint: t.nameHint, value: name },
     { name: 'replyTo', label: t.replyTo, hint: t.replyToHint, value: replyTo, more: ADDRESS },
@@ -153,7 +153,7 @@ function fieldsOf(texts: Texts, settings: MailServer, errors: FieldErrors): Html
 }
 
 /** Draws the ways to sign in. The style sheet shows only the fields of the chosen way. */
-function signInFields(request: PageRequest, settings: MailServer, errors: FieldErrors): Html {
+function signInFields(request: DeskPageRequest, settings: MailServer, errors: FieldErrors): Html {
   const t = request.texts.mailServer
   const microsoft = settings.oauth?.kind === 'microsoft' ? settings.oauth : undefined
   const ids = (['tenant', 'clientId'] as const).map((name) =>
@@ -180,7 +180,7 @@ function signInFields(request: PageRequest, settings: MailServer, errors: FieldE
   ])
 }
 
-async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const { texts, folder, work } = request
   const election = form.text('election')
   const to = form.text('to')
@@ -200,12 +200,12 @@ async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
     file.change((before) => ({ ...before, ...server, isTested }))
   await change(false)
   rememberSecret(folder, server, password)
-  const place = placeOf(election, to)
-  await work.begin(place, async () => {
+  const pageUrl = placeOf(election, to)
+  await work.begin(pageUrl, async () => {
     await sendTest(request, server, password, to)
     await change(true)
   })
-  return { goTo: place }
+  return { goTo: pageUrl }
 }
 
 /** Returns the settings in a fixed order, so that they can be compared. */
@@ -214,13 +214,13 @@ function valuesOf(server: MailServer): readonly unknown[] {
   return [host, port, user, encryption, from, name, replyTo, pace, oauth ?? null]
 }
 
-function oauthFrom(form: Form): MailServer['oauth'] {
+function oauthFrom(form: SubmittedForm): MailServer['oauth'] {
   const kind = form.text('signIn')
   if (kind === 'microsoft') return { kind, tenant: form.text('tenant'), clientId: form.text('clientId') }
   return kind === 'google' ? { kind } : undefined
 }
 
-function settingsFrom(form: Form): MailServer {
+function settingsFrom(form: SubmittedForm): MailServer {
   const oauth = oauthFrom(form)
   const encryption = form.text('encryption')
   return {
@@ -239,8 +239,8 @@ function settingsFrom(form: Form): MailServer {
 function mistakesOf(texts: Texts, server: MailServer, to: string): FieldErrors {
   const t = texts.mailServer.faults
   const { host, port, from, replyTo, pace, oauth } = server
-  const isNumber = (value: number, most: number): boolean =>
-    Number.isInteger(value) && value >= 1 && value <= most
+  const isNumber = (value: number, max: number): boolean =>
+    Number.isInteger(value) && value >= 1 && value <= max
   const isAddress = (text: string): boolean => addressIn(text) === text
   return {
     ...(!/^[\p{L}\p{N}.:-]+$/u.test(host) && { host: t.host }),
@@ -258,7 +258,7 @@ function mistakesOf(texts: Texts, server: MailServer, to: string): FieldErrors {
 }
 
 async function sendTest(
-  { texts, folder }: PageRequest,
+  { texts, folder }: DeskPageRequest,
   server: MailServer,
   password: string,
   to: string,
@@ -270,7 +270,7 @@ async function sendTest(
     if (outcome.what === 'handed') return
     const codes = { address: 'mail-recipient-refused', sender: 'mail-sender-refused', later: 'mail-busy' }
     const isAnswer = outcome.what === 'refused' || outcome.what === 'later'
-    const cause = outcome.what === 'refused' ? 'address' : faultOf(outcome.reason, 'message').cause
+    const cause = outcome.what === 'refused' ? 'address' : classifyReply(outcome.reason, 'message').cause
     const code = isAnswer ? codes[cause] : 'mail-unreachable'
     throw new OfficeError(code, `${server.host}: ${outcome.reason}`)
   } finally {

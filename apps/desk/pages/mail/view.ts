@@ -8,17 +8,17 @@ import { COMPLAINT_DAYS } from '../../../office/output/mail/limits.ts'
 import { type Mailing, type MailText, quotedName, withoutFields } from '../../../office/output/mail/text.ts'
 import { votersTexts } from '../../languages.ts'
 import { type ElectionMail, isEarly, isInTime } from '../../model/mail.ts'
-import type { PageRequest } from '../page.ts'
+import type { DeskPageRequest } from '../page.ts'
 
 /** Explains why nothing can be sent; undefined if sending is possible. */
-export function obstacleText({ texts }: PageRequest, { obstacle }: ElectionMail): string | undefined {
+export function obstacleText({ texts }: DeskPageRequest, { obstacle }: ElectionMail): string | undefined {
   if (obstacle === undefined) return undefined
   return obstacle === 'others' ? texts.mail.ofOthers : texts.elections.obstacles[obstacle]
 }
 
 /** Says what a mailing still waits for; undefined if its time has come or is over. */
 export function notYetText(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   mails: ElectionMail,
   mailing: Mailing,
 ): string | undefined {
@@ -28,7 +28,7 @@ export function notYetText(
 }
 
 /** Returns the text that the clerk wrote for a mailing, or else the default text in the voters' language. */
-export async function textOf(request: PageRequest, mails: ElectionMail, mailing: Mailing): Promise<MailText> {
+export async function textOf(request: DeskPageRequest, mails: ElectionMail, mailing: Mailing): Promise<MailText> {
   const { election, settings, page, contact } = mails
   const written = settings.texts[mailing]
   if (written !== undefined) return written
@@ -68,7 +68,7 @@ export function isWebPage({ page }: Pick<ElectionMail, 'page'>): boolean {
 
 /** Returns the text as it is sent. In a practice, subject and body say so, whatever the clerk has written. */
 export async function sentTextOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   mails: ElectionMail,
   mailing: Mailing,
 ): Promise<MailText> {

@@ -4,22 +4,22 @@
  */
 
 import { userText } from '../../../office/html.ts'
-import type { Recipient } from '../../../office/output/mail/recipients.ts'
+import type { MailRecipient } from '../../../office/output/mail/recipients.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
 import { addressIn } from '../../../office/reading/voters/addresses/mail-addresses.ts'
 import { type ElectionMail, isReady, loadMail, mailingOf } from '../../model/mail.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { bookOf } from '../../store/mail.ts'
+import { mailLogOf } from '../../store/mail.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, facts, paragraph } from '../frame/components.ts'
 import { button, electionFileForm, field, hidden } from '../frame/fields.ts'
-import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
+import type { FieldErrors, DeskPage, DeskPageRequest, PageResponse, DeskScreen } from '../page.ts'
 import { serverFirst } from './parts.ts'
-import { askForSecret, missingSecret, rememberSecret, secretFrom } from './secret.ts'
-import { placeOf, progressScreen, startSending } from './sending.ts'
+import { secretPrompt, missingSecret, rememberSecret, secretFrom } from './secret.ts'
+import { mailingUrl, progressScreen, startSending } from './sending.ts'
 
-export const mailVoterPage: Page = electionPage({
+export const mailVoterPage: DeskPage = electionPage({
   path: 'mail-voter',
   show: async (request, election) => {
     const { mailing = '', voter = '' } = request.query
@@ -33,7 +33,7 @@ export const mailVoterPage: Page = electionPage({
 interface Found {
   readonly mails: ElectionMail
   readonly mailing: Mailing
-  readonly recipient: Recipient
+  readonly recipient: MailRecipient
 }
 
 /**
@@ -41,7 +41,7 @@ interface Found {
  * then stop, because a mailing without a specific recipient goes to all voters.
  */
 async function find(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   name: string,
   voter: string,
@@ -52,11 +52,11 @@ async function find(
 }
 
 function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   { mails, mailing, recipient }: Found,
   errors: FieldErrors = {},
   typed = recipient.address ?? recipient.email ?? '',
-): Screen {
+): DeskScreen {
   const { texts } = request
   const t = texts.mail
   const { record, server } = mails
@@ -64,7 +64,7 @@ function screenOf(
   const more = { inputmode: 'email', spellcheck: 'false', autocomplete: 'off' }
   return {
     title: t.one,
-    back: [placeOf(mails, mailing), t.mailings[mailing]],
+    back: [mailingUrl(mails, mailing), t.mailings[mailing]],
     errors,
     body: [
       facts([
@@ -80,7 +80,7 @@ function screenOf(
               hidden('mailing', mailing),
               hidden('voter', voter),
               field({ name: 'address', label: t.address, hint: t.addressHint, value: typed, more }, errors),
-              askForSecret(request, server, errors),
+              secretPrompt(request, server, errors),
               paragraph(texts.signing.final, { class: 'effect' }),
               actions(button(t.sendTo({ name }))),
             ]),
@@ -88,14 +88,14 @@ function screenOf(
   }
 }
 
-async function submit(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
   const { texts, folder, work } = request
   const found = await find(request, election, form.text('mailing'), form.text('voter'))
   if (found === undefined) return unknownElection(request)
   const { mails, mailing, recipient } = found
   const { voter } = recipient
-  const place = placeOf(mails, mailing)
-  if (!isReady(mails, mailing) || work.at(place)?.state === 'running') return { goTo: place }
+  const pageUrl = mailingUrl(mails, mailing)
+  if (!isReady(mails, mailing) || work.at(pageUrl)?.state === 'running') return { goTo: pageUrl }
   const typed = form.text('address')
   const address = addressIn(typed)
   const password = await secretFrom(request, mails.server, form)
@@ -105,8 +105,8 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   }
   if (address === undefined || password === undefined) return screenOf(request, found, errors, typed)
   rememberSecret(folder, mails.server, password)
-  const book = bookOf(mails.election.folder)
+  const book = mailLogOf(mails.election.folder)
   if (address !== recipient.address) await book.note({ what: 'address', voter, address })
   await startSending(request, mails, { mailing, password, only: { ...recipient, address } })
-  return { goTo: place }
+  return { goTo: pageUrl }
 }

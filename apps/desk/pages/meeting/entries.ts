@@ -10,15 +10,15 @@ import {
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
-import type { ListedElection } from '../elections/poll.ts'
-import { linkTo, type Redirect } from '../page.ts'
+import type { ElectionListRow } from '../elections/poll.ts'
+import { linkTo, type RedirectResponse } from '../page.ts'
 
 /** Leaves only the roster of each meeting. The ledger abandons a roster at its end, which is no failure. */
 export async function withoutMotions(
   network: NetworkCache,
-  entries: readonly ListedElection[],
-): Promise<readonly ListedElection[]> {
-  const kept = entries.map(async (entry): Promise<readonly ListedElection[]> => {
+  entries: readonly ElectionListRow[],
+): Promise<readonly ElectionListRow[]> {
+  const kept = entries.map(async (entry): Promise<readonly ElectionListRow[]> => {
     const id = seriesIdIn(entry.id)
     const roster = id === undefined ? undefined : (await network.election(memberUuid(id, 0))).value?.record
     if (roster === undefined || !isRoster(roster)) return [entry]
@@ -40,7 +40,7 @@ export function isPastMeeting(record: ElectionRecord): boolean {
 }
 
 /** Leads from a motion or a past meeting to the meeting's page, because neither has tasks of its own. */
-export function toMeeting(record: ElectionRecord | undefined): Redirect | undefined {
+export function toMeeting(record: ElectionRecord | undefined): RedirectResponse | undefined {
   const member = record && membershipOf(record)
   if (member?.series.kind !== 'meeting' || (member.number === 0 && !isPastMeeting(record!))) return undefined
   return { goTo: linkTo('meeting', { election: memberUuid(member.id, 0) }) }

@@ -8,8 +8,8 @@
 import { failureLines, waitLines } from '../../../../client/changes/index.ts'
 import {
   isOnFloor,
-  type Motion,
-  type Proceedings,
+  type MeetingMotion,
+  type MeetingProceedings,
   readDescription,
   recordFigures,
   turnoutOf,
@@ -34,15 +34,15 @@ import { proseHtml } from '../../../office/output/report/drawing.ts'
 import { hashOfPlan } from '../../../office/plan.ts'
 import { type MotionAct, planMotion, requestsFor } from '../../../office/plans/meeting/acts.ts'
 import { unusualTerms } from '../../../office/plans/meeting/drafts.ts'
-import { standingOf } from '../../../office/plans/rolls/roll-transactions.ts'
+import { rollStatusOf } from '../../../office/plans/rolls/roll-transactions.ts'
 import type { RollFile } from '../../../office/register/codes/roll.ts'
 import { hasTooFewBallots } from '../../model/tasks/ending.ts'
-import { changeWords } from '../changes/parts.ts'
-import { draftWords, questionsHtml } from '../draft/preview.ts'
+import { loadChangeLocale } from '../changes/parts.ts'
+import { loadDraftLocale, questionsHtml } from '../draft/preview.ts'
 import {
   actions,
   block,
-  type Content,
+  type PageContent,
   details,
   lead,
   linkButton,
@@ -54,20 +54,20 @@ import {
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
-import { linkTo, type PageRequest } from '../page.ts'
+import { linkTo, type DeskPageRequest } from '../page.ts'
 import { resultHtml } from '../results/tables.ts'
 
 /** Marks a button that works only after a moment, so that the chair cannot swap a motion under a click. */
 const PAUSES = { 'data-pauses': true }
 
 /** Draws the wording as the network has it, or the verdict. */
-export async function motionHtml(texts: Texts, { record, stage }: Motion): Promise<Content> {
+export async function motionHtml(texts: Texts, { record, stage }: MeetingMotion): Promise<PageContent> {
   if (stage === 'decided') return resultHtml(texts, recordFigures(record))
   const { text } = readDescription(record.draft.description)
   const reason = cancellationOf(record)?.request.reason
   const wording = sheet([
     text !== '' && proseHtml(text),
-    questionsHtml(await draftWords(texts), record.draft.questions, companionOf(record).rules),
+    questionsHtml(await loadDraftLocale(texts), record.draft.questions, companionOf(record).rules),
   ])
   // After the signing, the wording is folded, so that turnout and buttons fit on a laptop's screen.
   return [
@@ -78,8 +78,8 @@ export async function motionHtml(texts: Texts, { record, stage }: Motion): Promi
 }
 
 /** Says why the count of a motion waits or has failed, and leads to the registrars' remedy. */
-async function waitHtml(texts: Texts, record: ElectionRecord): Promise<Content> {
-  const words = await changeWords(texts, record)
+async function waitHtml(texts: Texts, record: ElectionRecord): Promise<PageContent> {
+  const words = await loadChangeLocale(texts, record)
   const election = record.draft.uuid
   const remedy = hasTooFewBallots(record)
     ? linkButton(linkTo('change', { election, act: 'cancel' }), texts.meeting.cancel, 'secondary')
@@ -91,7 +91,7 @@ async function waitHtml(texts: Texts, record: ElectionRecord): Promise<Content> 
 }
 
 /** Draws the turnout, which the page updates without reloading. */
-export async function turnoutHtml(texts: Texts, { record, stage }: Motion): Promise<Content> {
+export async function turnoutHtml(texts: Texts, { record, stage }: MeetingMotion): Promise<PageContent> {
   if (stage !== 'open' && stage !== 'counting') return undefined
   const { roll = 0, voters } = turnoutOf(recordFigures(record))
   const { number } = formatOf(texts)
@@ -103,9 +103,9 @@ export async function turnoutHtml(texts: Texts, { record, stage }: Motion): Prom
 
 /** Names the registrars who ask to open, close or cancel the motion, with their reasons. */
 export async function requestsHtml(
-  { texts, network }: PageRequest,
-  { record, time }: Motion,
-): Promise<Content> {
+  { texts, network }: DeskPageRequest,
+  { record, time }: MeetingMotion,
+): Promise<PageContent> {
   const requests = openRequests(record, time)
   if (requests.length === 0) return undefined
   const offices = await network!.knownOffices()
@@ -122,19 +122,19 @@ export async function requestsHtml(
 }
 
 /** A registrar in front of a motion. */
-export interface Floor {
+export interface MotionFloor {
   readonly texts: Texts
-  readonly meeting: Proceedings
-  readonly motion: Motion
+  readonly meeting: MeetingProceedings
+  readonly motion: MeetingMotion
   readonly registrar: Uint8Array
   readonly roll: RollFile
 }
 
-export function buttonsHtml(floor: Floor): Content {
+export function buttonsHtml(floor: MotionFloor): PageContent {
   const { texts, motion, registrar } = floor
   if (!isOnFloor(motion)) return undefined
   const t = texts.meeting
-  const cancelling = (reason: string): Content => [
+  const cancelling = (reason: string): PageContent => [
     paragraph(t.cancelStory),
     formOf(floor, 'cancel', actions(button(t.cancel, 'cancel', 'secondary')), reason),
   ]
@@ -152,11 +152,11 @@ export function buttonsHtml(floor: Floor): Content {
 
 /** Draws the button of an act, with the hash of its plan. */
 function formOf(
-  { texts, meeting, motion, roll }: Floor,
+  { texts, meeting, motion, roll }: MotionFloor,
   act: MotionAct,
-  content: Content,
+  content: PageContent,
   reason: string = texts.meeting.reasons.usual,
-): Content {
+): PageContent {
   return electionForm('meeting', meeting.roster.record.draft.uuid, [
     hidden('number', `${motion.number}`),
     hidden('reason', reason),
@@ -165,18 +165,18 @@ function formOf(
   ])
 }
 
-function nextStep(floor: Floor): Content {
+function nextStep(floor: MotionFloor): PageContent {
   const { texts, meeting, motion, registrar, roll } = floor
   const t = texts.meeting
   const { record, stage, time } = motion
   const waiting = paragraph(t.waits, { class: 'waiting' })
-  const offer = (kind: 'open' | 'close'): Content => {
+  const offer = (kind: 'open' | 'close'): PageContent => {
     const { signed, unsigned } = requestsFor(record, kind, registrar, time)
     if (signed.length > 0 && unsigned.length === 0) return waiting
     const effect = kind === 'close' && paragraph(texts.signing.finalLater)
     return formOf(floor, kind, [effect, actions(button(t[kind], kind))], unsigned[0]?.reason)
   }
-  const standing = standingOf(record, roll)
+  const standing = rollStatusOf(record, roll)
   const outdated =
     record.roll !== undefined && standing?.accepted !== true && reminder(texts.errors['motion-outdated'])
   if (stage === 'open') {

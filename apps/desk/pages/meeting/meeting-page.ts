@@ -1,26 +1,26 @@
 /** The shared wrapper of the pages about a meeting. Their address names the roster, as `election`. */
 
-import { followMeeting, type Proceedings } from '../../../../client/index.ts'
+import { followMeeting, type MeetingProceedings } from '../../../../client/index.ts'
 import { closingOf, seriesIdIn } from '../../../../core/ledger/index.ts'
-import { openSession, type Session } from '../../../office/offices.ts'
-import { type Approved, approve, type Plan } from '../../../office/plan.ts'
+import { openSession, type SigningSession } from '../../../office/offices.ts'
+import { type ApprovedPlan, approve, type ActPlan } from '../../../office/plan.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { meetingKeys } from '../../model/meeting.ts'
 import { electionZone } from '../../model/situation.ts'
 import { type DeskOffice, keyPath } from '../../store/keys.ts'
 import { unknownElection } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { facts } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
-import { problemHtml } from '../frame/problem.ts'
+import { errorHtml } from '../frame/problem.ts'
 import { about } from '../frame/subject.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse, type Redirect } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse, type RedirectResponse } from '../page.ts'
 
 export function meetingPage(
   path: string,
-  show: (request: PageRequest, meeting: Proceedings) => Promise<PageResponse>,
-  submit: (request: PageRequest, meeting: Proceedings, form: Form) => Promise<PageResponse>,
-): Page {
+  show: (request: DeskPageRequest, meeting: MeetingProceedings) => Promise<PageResponse>,
+  submit: (request: DeskPageRequest, meeting: MeetingProceedings, form: SubmittedForm) => Promise<PageResponse>,
+): DeskPage {
   return {
     path,
     show: (request) => withMeeting(request, request.query.election ?? '', show),
@@ -30,14 +30,14 @@ export function meetingPage(
 }
 
 async function withMeeting(
-  request: PageRequest,
+  request: DeskPageRequest,
   uuid: string,
-  use: (request: PageRequest, meeting: Proceedings) => Promise<PageResponse>,
+  use: (request: DeskPageRequest, meeting: MeetingProceedings) => Promise<PageResponse>,
 ): Promise<PageResponse> {
   const id = seriesIdIn(uuid)
   if (id === undefined) return unknownElection(request)
   const { value, problem } = await request.network!.meeting(id)
-  if (value === undefined) return { title: request.texts.problem, body: problemHtml(request.texts, problem) }
+  if (value === undefined) return { title: request.texts.problem, body: errorHtml(request.texts, problem) }
   const { record } = value.roster
   if (record.roll === undefined) return { goTo: linkIn(value, 'election') }
   const subject = {
@@ -54,7 +54,7 @@ async function withMeeting(
 
 /** Returns the address of a page about the meeting or its roster. */
 export function linkIn(
-  { roster }: Proceedings,
+  { roster }: MeetingProceedings,
   path: string,
   more: Readonly<Record<string, string | number>> = {},
 ): string {
@@ -65,16 +65,16 @@ export function linkIn(
  * Plans an act with the meeting read anew, and signs it in the background if its hash is still the `shown` one.
  * Leads to the meeting's page, which shows how it ends.
  */
-export async function acting<P extends Plan>(
-  request: PageRequest,
-  known: Proceedings,
+export async function acting<P extends ActPlan>(
+  request: DeskPageRequest,
+  known: MeetingProceedings,
   office: DeskOffice,
   act: {
     readonly shown: string
-    readonly plan: (meeting: Proceedings) => P | Promise<P>
-    readonly sign: (plan: Approved<P>, session: Session) => Promise<unknown>
+    readonly plan: (meeting: MeetingProceedings) => P | Promise<P>
+    readonly sign: (plan: ApprovedPlan<P>, session: SigningSession) => Promise<unknown>
   },
-): Promise<Redirect> {
+): Promise<RedirectResponse> {
   const { work, network, folder } = request
   const goTo = linkIn(known, 'meeting')
   const key = (await meetingKeys(request, known))[office]

@@ -23,40 +23,40 @@ import { deleteDraft, suggestedFor } from '../../model/draft-editing.ts'
 import { planContext, takesRules } from '../../model/surroundings.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { acceptedList } from '../../model/voters/list.ts'
-import { offer } from '../../model/voters/offer.ts'
+import { offerList } from '../../model/voters/offer.ts'
 import { NO_DRAFT } from '../../store/draft.ts'
 import { filesForForm } from '../../store/draft-files.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { heldKey } from '../../store/keys.ts'
 import { organiserFile } from '../../store/profile.ts'
 import { organiserHtml, pictureIn } from '../appearance/parts.ts'
-import { plannedLook } from '../appearance/shown.ts'
-import { draftWords } from '../draft/preview.ts'
+import { plannedAppearance } from '../appearance/shown.ts'
+import { loadDraftLocale } from '../draft/preview.ts'
 import { fieldErrors } from '../draft/problems.ts'
 import { scaleField } from '../draft/share-fields.ts'
 import { newId } from '../elections/new.ts'
 import { rulesHtml } from '../elections/rules.ts'
 import { ballotHtml, termsHtml } from '../elections/terms.ts'
-import { type Form, formOf, withFields } from '../forms.ts'
+import { type SubmittedForm, formOf, withFields } from '../forms.ts'
 import { actions, details, heading, largePanel, paragraph, remark } from '../frame/components.ts'
 import { button, COUNT, checkbox, field, fileForm, hidden, hiddenFields, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { problemHtml } from '../frame/problem.ts'
-import { PLAN_FIELD, type Signing, signingPage } from '../frame/signing.ts'
+import { errorHtml } from '../frame/problem.ts'
+import { PLAN_FIELD, type SigningView, signingPage } from '../frame/signing.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 import { markedName } from '../practice/mark.ts'
 import { listFields, uploadedList } from '../voters/mapping/steps.ts'
 
-export const newMeetingPage: Page = {
+export const newMeetingPage: DeskPage = {
   path: 'new-meeting',
   show: async (request) => {
     const { from, sent, draft = '' } = request.query
@@ -88,18 +88,18 @@ const USUAL = { motions: USUAL_MOTIONS, leastVoters: MIN_EARLY_VOTERS, spares: 2
 /** The fields that neither the draft nor the review keeps. */
 const UNKEPT = ['passphrase', 'username', 'list', 'pasted', 'does', 'at', PLAN_FIELD]
 
-function typedIn(form: Form): Record<string, string> {
+function typedIn(form: SubmittedForm): Record<string, string> {
   return Object.fromEntries(
     form.names.filter((one) => !UNKEPT.includes(one)).map((one) => [one, form.text(one)]),
   )
 }
 
-const draftFolder = ({ folder }: PageRequest, form: Form): ElectionFolder =>
+const draftFolder = ({ folder }: DeskPageRequest, form: SubmittedForm): ElectionFolder =>
   new ElectionFolder(folder, form.text('election'))
 
 /** Returns a published meeting as the fields of the form, without its times; undefined if it is unknown. */
 async function copiedFields(
-  { network }: PageRequest,
+  { network }: DeskPageRequest,
   roster: string,
 ): Promise<Record<string, string> | undefined> {
   const record = isUuid(roster) ? (await network!.election(roster)).value?.record : undefined
@@ -115,7 +115,7 @@ async function copiedFields(
   }
 }
 
-async function screenOf(request: PageRequest, form: Form, errors: FieldErrors = {}): Promise<Screen> {
+async function screenOf(request: DeskPageRequest, form: SubmittedForm, errors: FieldErrors = {}): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.meeting
   const frame = { title: t.new, back: ['elections', texts.elections.title] as const, errors }
@@ -157,11 +157,11 @@ async function screenOf(request: PageRequest, form: Form, errors: FieldErrors = 
   return { ...frame, body: [paragraph(t.story), fileForm('new-meeting', fields)] }
 }
 
-async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const folder = draftFolder(request, form)
   const own = { folder, journal: await folder.journal.read() }
   const offered = await uploadedList(request, own, 'voters', form)
-  if (offered) await offer(own, offered)
+  if (offered) await offerList(own, offered)
   // A signature changes no field, and deletes the draft.
   if (offered || (form.text(PLAN_FIELD) === '' && (await folder.hasDraft())))
     await folder.draft.change((draft) => ({
@@ -173,7 +173,7 @@ async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
 }
 
 /** Shows the form's mistakes, or else the list that waits for the clerk, or else the review. */
-async function checked(request: PageRequest, form: Form): Promise<PageResponse> {
+async function checked(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const { texts, now } = request
   const folder = draftFolder(request, form)
   const journal = await folder.journal.read()
@@ -204,15 +204,15 @@ async function checked(request: PageRequest, form: Form): Promise<PageResponse> 
     return await review(request, file, form, voters.length)
   } catch (error) {
     const screen = await screenOf(request, form)
-    return { ...screen, body: [largePanel(problemHtml(texts, error)), screen.body] }
+    return { ...screen, body: [largePanel(errorHtml(texts, error)), screen.body] }
   }
 }
 
 /** Shows and signs the roster. Its nonce and its earliest closing come from the form, so that the plan stays the same. */
 async function review(
-  request: PageRequest,
+  request: DeskPageRequest,
   file: Readonly<Record<string, unknown>>,
-  form: Form,
+  form: SubmittedForm,
   voters: number,
 ): Promise<PageResponse> {
   const { texts } = request
@@ -229,11 +229,11 @@ async function review(
   }
   const record = { ...draft, draft, administrator: context.administrator }
   const fields = { ...typedIn(form), at: `${now}` }
-  const signing: Signing<PublicationPlan> = {
+  const signing: SigningView<PublicationPlan> = {
     title: texts.draft.steps.review,
     plan,
     summary: [
-      ballotHtml(await draftWords(texts), record, plannedLook(draft)),
+      ballotHtml(await loadDraftLocale(texts), record, plannedAppearance(draft)),
       termsHtml(texts, record, [
         voters > 0 && [texts.voters.count, voters],
         [texts.meeting.motions.label, `${file.motions}`],
@@ -257,16 +257,16 @@ async function review(
 }
 
 /** Gives the draft's list to the published roster, and deletes the draft. */
-async function finishDraft(request: PageRequest, form: Form, roster: string): Promise<void> {
+async function finishDraft(request: DeskPageRequest, form: SubmittedForm, roster: string): Promise<void> {
   const folder = draftFolder(request, form)
   if ((await folder.draft.read()).meeting === undefined) return
   await copyVoters(folder, new ElectionFolder(request.folder, roster))
   await deleteDraft(request.folder, folder, [])
 }
 
-function outcomeOf(request: PageRequest, sent: string): PageResponse {
-  const place = linkTo('new-meeting', { sent })
-  if (request.work.at(place)?.state === 'failed')
-    return { title: request.texts.meeting.new, body: workReport(request, place) }
-  return workingScreen(request, place) ?? { goTo: linkTo('election', { election: sent }) }
+function outcomeOf(request: DeskPageRequest, sent: string): PageResponse {
+  const pageUrl = linkTo('new-meeting', { sent })
+  if (request.work.at(pageUrl)?.state === 'failed')
+    return { title: request.texts.meeting.new, body: workReport(request, pageUrl) }
+  return workingScreen(request, pageUrl) ?? { goTo: linkTo('election', { election: sent }) }
 }

@@ -1,6 +1,6 @@
 /** The page of the chair and the registrars during a meeting. It follows the network by itself. */
 
-import { currentMotion, isOnFloor, type Motion, type Proceedings } from '../../../../client/index.ts'
+import { currentMotion, isOnFloor, type MeetingMotion, type MeetingProceedings } from '../../../../client/index.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 import { isVoid } from '../../../../core/ledger/index.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
@@ -16,11 +16,11 @@ import { meetingKeys, motionsOf, officesIn, rollOfMotion, rosterFolder, seatIn }
 import { loadElection } from '../../model/situation.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { saveMotions } from '../../store/motions.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
   block,
-  type Content,
+  type PageContent,
   details,
   heading,
   link,
@@ -42,17 +42,17 @@ import { workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 import { buttonsHtml, motionHtml, requestsHtml, turnoutHtml } from './floor.ts'
 import { acting, linkIn, meetingPage } from './meeting-page.ts'
 
-export const chairPage: Page = meetingPage('meeting', show, submit)
+export const chairPage: DeskPage = meetingPage('meeting', show, submit)
 
-async function show(request: PageRequest, meeting: Proceedings): Promise<PageResponse> {
+async function show(request: DeskPageRequest, meeting: MeetingProceedings): Promise<PageResponse> {
   const motions = request.query.file && (await motionsOf(request, meeting))
   return motions
     ? { content: motions.text, type: 'application/json', saveAs: MOTIONS_FILE }
@@ -60,23 +60,23 @@ async function show(request: PageRequest, meeting: Proceedings): Promise<PageRes
 }
 
 async function screenOf(
-  request: PageRequest,
-  meeting: Proceedings,
+  request: DeskPageRequest,
+  meeting: MeetingProceedings,
   errors: FieldErrors = {},
-): Promise<Screen> {
+): Promise<DeskScreen> {
   const { texts, work, network } = request
   const t = texts.meeting
   const { draft } = meeting.roster.record
-  const place = linkIn(meeting, 'meeting')
+  const pageUrl = linkIn(meeting, 'meeting')
   const motion = currentMotion(meeting.motions)
   const isOver = isVoid(meeting.roster.record) && !meeting.motions.some(isOnFloor)
   if (isOver) seatIn(request, meeting).keyring.lock()
-  const isWorking = work.at(place)?.state === 'running'
+  const isWorking = work.at(pageUrl)?.state === 'running'
   const { hall } = await loadResults(texts.tag)
   const stages = { ...hall.stages, ...t.stages }
   const above = [
     network!.silentSince !== undefined && panel(texts.errors['no-peer']),
-    workReport(request, place),
+    workReport(request, pageUrl),
     isOver && paragraph(hall.over),
     motion && [
       heading(`${hall.motion({ number: motion.number })} · ${stages[motion.stage]}`),
@@ -93,7 +93,7 @@ async function screenOf(
   ]
   const follows = {
     id: 'meeting',
-    'data-follows': place,
+    'data-follows': pageUrl,
     'data-version': versionOf(stack([above, below]).text),
   }
   return {
@@ -110,10 +110,10 @@ async function screenOf(
 
 /** Asks for what the clerk must give once: the passphrase, and then the file of the motions. */
 async function preparation(
-  request: PageRequest,
-  meeting: Proceedings,
+  request: DeskPageRequest,
+  meeting: MeetingProceedings,
   errors: FieldErrors,
-): Promise<Content> {
+): Promise<PageContent> {
   const { texts } = request
   const t = texts.meeting
   const { uuid } = meeting.roster.record.draft
@@ -136,10 +136,10 @@ async function preparation(
 }
 
 async function controls(
-  request: PageRequest,
-  meeting: Proceedings,
-  motion: Motion | undefined,
-): Promise<Content> {
+  request: DeskPageRequest,
+  meeting: MeetingProceedings,
+  motion: MeetingMotion | undefined,
+): Promise<PageContent> {
   const { texts } = request
   const { administrator, registrar } = await meetingKeys(request, meeting)
   const roll = registrar && motion && (await rollOfMotion(request, meeting, motion))
@@ -149,7 +149,7 @@ async function controls(
   ]
 }
 
-function wordingLinks({ texts }: PageRequest, meeting: Proceedings, motion: Motion | undefined): Content {
+function wordingLinks({ texts }: DeskPageRequest, meeting: MeetingProceedings, motion: MeetingMotion | undefined): PageContent {
   const t = texts.meeting
   if (meeting.motions.length === meeting.uuids.length) return remark(texts.errors['motions-used'])
   const to = (kind: string): string => linkIn(meeting, 'motion', { kind })
@@ -163,10 +163,10 @@ function wordingLinks({ texts }: PageRequest, meeting: Proceedings, motion: Moti
 }
 
 function motionList(
-  { texts }: PageRequest,
-  { motions, uuids }: Proceedings,
-  stages: Readonly<Record<Motion['stage'], string>>,
-): Content {
+  { texts }: DeskPageRequest,
+  { motions, uuids }: MeetingProceedings,
+  stages: Readonly<Record<MeetingMotion['stage'], string>>,
+): PageContent {
   const t = texts.meeting
   const rows = motions.map(({ record: { draft }, stage }) => {
     const page = stage === 'decided' ? 'result' : 'changes'
@@ -179,7 +179,7 @@ function motionList(
 }
 
 /** Leads to the declaration of all results that are provisional, and to the sheets of the declared ones. */
-function endingLinks({ texts, now }: PageRequest, meeting: Proceedings, isOver: boolean): Content {
+function endingLinks({ texts, now }: DeskPageRequest, meeting: MeetingProceedings, isOver: boolean): PageContent {
   const { tasks } = texts.elections
   const records = meeting.motions.map(({ record }) => record)
   const isDue = requestsOf(records, now).some(({ kind }) => kind === 'declare')
@@ -190,7 +190,7 @@ function endingLinks({ texts, now }: PageRequest, meeting: Proceedings, isOver: 
   )
 }
 
-async function moreLinks(request: PageRequest, meeting: Proceedings): Promise<Content> {
+async function moreLinks(request: DeskPageRequest, meeting: MeetingProceedings): Promise<PageContent> {
   const { texts } = request
   const t = texts.meeting
   const { keyring } = seatIn(request, meeting)
@@ -216,7 +216,7 @@ async function moreLinks(request: PageRequest, meeting: Proceedings): Promise<Co
 }
 
 /** Offers the file of the motions for a registrar who has not got it with the roll. */
-async function fileHtml(request: PageRequest, meeting: Proceedings): Promise<Content> {
+async function fileHtml(request: DeskPageRequest, meeting: MeetingProceedings): Promise<PageContent> {
   const t = request.texts.meeting
   const { uuid, registrars } = meeting.roster.record.draft
   const { keyring } = seatIn(request, meeting)
@@ -230,7 +230,7 @@ async function fileHtml(request: PageRequest, meeting: Proceedings): Promise<Con
   return details(t.file.label, content)
 }
 
-async function submit(request: PageRequest, meeting: Proceedings, form: Form): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, meeting: MeetingProceedings, form: SubmittedForm): Promise<PageResponse> {
   const does = form.text('does')
   // The file outlasts the voting codes from which this desk may have derived it.
   const motions = await motionsOf(request, meeting)
@@ -271,9 +271,9 @@ async function submit(request: PageRequest, meeting: Proceedings, form: Form): P
 
 /** Stores another registrar's file, encrypted or plain, if it fits. */
 async function bring(
-  request: PageRequest,
-  meeting: Proceedings,
-  form: Form,
+  request: DeskPageRequest,
+  meeting: MeetingProceedings,
+  form: SubmittedForm,
 ): Promise<FieldErrors | undefined> {
   let bytes = (await form.file('motions'))?.bytes
   if (bytes && isHandover(bytes)) {

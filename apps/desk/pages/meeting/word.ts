@@ -1,12 +1,12 @@
 /** The page on which the chair words a motion or a choice of persons, or rewords the one on the floor. */
 
-import { isOnFloor, type Proceedings } from '../../../../client/index.ts'
+import { isOnFloor, type MeetingProceedings } from '../../../../client/index.ts'
 import { companionOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import { textOf } from '../../../office/message.ts'
-import type { Session } from '../../../office/offices.ts'
-import { type Approved, coveredBy, hashOfPlan } from '../../../office/plan.ts'
+import type { SigningSession } from '../../../office/offices.ts'
+import { type ApprovedPlan, coveredBy, hashOfPlan } from '../../../office/plan.ts'
 import {
   planMotion,
   planWording,
@@ -14,7 +14,7 @@ import {
   signWording,
   type WordingPlan,
 } from '../../../office/plans/meeting/acts.ts'
-import { motionDraft, type Wording, writtenQuestion } from '../../../office/plans/meeting/drafts.ts'
+import { motionDraft, type MotionWording, writtenQuestion } from '../../../office/plans/meeting/drafts.ts'
 import { readRuled } from '../../../office/reading/drafts/rules.ts'
 import { wholeIn } from '../../../office/reading/drafts/shares.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
@@ -22,20 +22,20 @@ import { meetingKeys, rollOfMotion, seatIn } from '../../model/meeting.ts'
 import { linesOf } from '../../store/draft.ts'
 import { fieldErrors } from '../draft/problems.ts'
 import { shareFields, shareFrom } from '../draft/share-fields.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, largePanel, paragraph } from '../frame/components.ts'
 import { button, COUNT, electionForm, field, hidden } from '../frame/fields.ts'
-import { problemHtml } from '../frame/problem.ts'
-import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
+import { errorHtml } from '../frame/problem.ts'
+import type { FieldErrors, DeskPage, DeskPageRequest, PageResponse, DeskScreen } from '../page.ts'
 import { markedName } from '../practice/mark.ts'
 import { acting, linkIn, meetingPage } from './meeting-page.ts'
 
-export const motionPage: Page = meetingPage('motion', show, submit)
+export const motionPage: DeskPage = meetingPage('motion', show, submit)
 
 /** The names under which `fieldErrors` reports the fields of the first question. */
 const [MAJORITY, NEEDS, SEATS] = ['majority-1-1', 'needs-1', 'places-1'] as const
 
-async function show(request: PageRequest, meeting: Proceedings): Promise<PageResponse> {
+async function show(request: DeskPageRequest, meeting: MeetingProceedings): Promise<PageResponse> {
   const { worded } = seatIn(request, meeting)
   const keys = await meetingKeys(request, meeting)
   if (keys.administrator === undefined) return { goTo: linkIn(meeting, 'meeting') }
@@ -50,11 +50,11 @@ async function show(request: PageRequest, meeting: Proceedings): Promise<PageRes
 }
 
 async function screenOf(
-  { texts }: PageRequest,
-  meeting: Proceedings,
-  wording: Wording,
+  { texts }: DeskPageRequest,
+  meeting: MeetingProceedings,
+  wording: MotionWording,
   errors: FieldErrors = {},
-): Promise<Screen> {
+): Promise<DeskScreen> {
   const { meeting: t, decision, draft } = texts
   const { question, description = '', answers, seats, majority: written, quorum } = wording
   const number = meeting.motions.length + 1
@@ -95,7 +95,7 @@ async function screenOf(
   }
 }
 
-function wordingFrom(form: Form, request: PageRequest): Wording {
+function wordingFrom(form: SubmittedForm, request: DeskPageRequest): MotionWording {
   const { texts } = request
   const common = {
     question: markedName(request, linesOf(form.text('question')).join(' ')),
@@ -112,7 +112,7 @@ function wordingFrom(form: Form, request: PageRequest): Wording {
   return { ...common, answers: linesOf(form.text('candidates')), seats, majority: shareFrom(form, NEEDS) }
 }
 
-function mistakesIn(wording: Wording, texts: Texts, { roster }: Proceedings): FieldErrors {
+function mistakesIn(wording: MotionWording, texts: Texts, { roster }: MeetingProceedings): FieldErrors {
   const { question, answers, seats = 1, quorum } = wording
   const isShort = answers.length < seats || new Set(answers.map(nameKey)).size < answers.length
   // With placeholders for what the chair types, the rules are checked even if the wording is wrong.
@@ -129,7 +129,7 @@ function mistakesIn(wording: Wording, texts: Texts, { roster }: Proceedings): Fi
   }
 }
 
-async function submit(request: PageRequest, meeting: Proceedings, form: Form): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, meeting: MeetingProceedings, form: SubmittedForm): Promise<PageResponse> {
   const { texts } = request
   const wording = wordingFrom(form, request)
   const errors = mistakesIn(wording, texts, meeting)
@@ -138,7 +138,7 @@ async function submit(request: PageRequest, meeting: Proceedings, form: Form): P
     motionDraft(meeting, wording)
   } catch (error) {
     const screen = await screenOf(request, meeting, wording)
-    return { ...screen, body: [largePanel(problemHtml(texts, error)), screen.body] }
+    return { ...screen, body: [largePanel(errorHtml(texts, error)), screen.body] }
   }
   // The clerk has typed the wording, and has seen only which number it gets.
   const reason = texts.meeting.reasons.reworded
@@ -151,7 +151,7 @@ async function submit(request: PageRequest, meeting: Proceedings, form: Form): P
 }
 
 /** Drafts the motion. A chair who is also a registrar signs it, and signs the cancellation of the earlier one. */
-async function put(request: PageRequest, plan: Approved<WordingPlan>, session: Session): Promise<void> {
+async function put(request: DeskPageRequest, plan: ApprovedPlan<WordingPlan>, session: SigningSession): Promise<void> {
   const { meeting, content } = plan
   seatIn(request, meeting).worded = content.wording
   const motion = await signWording(plan, session)

@@ -3,12 +3,12 @@
  * deceived or stopped, because the desk by itself only extends its checkpoint.
  */
 import { dictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
-import type { Form } from '../forms.ts'
-import { actions, type Content, details, paragraph } from '../frame/components.ts'
+import type { SubmittedForm } from '../forms.ts'
+import { actions, type PageContent, details, paragraph } from '../frame/components.ts'
 import { button, field, postForm, VERBATIM } from '../frame/fields.ts'
-import type { FieldErrors, PageRequest } from '../page.ts'
+import type { FieldErrors, DeskPageRequest } from '../page.ts'
 
-export function checkpointForm({ texts }: PageRequest, errors: FieldErrors, form?: Form): Content {
+export function checkpointForm({ texts }: DeskPageRequest, errors: FieldErrors, form?: SubmittedForm): PageContent {
   const t = texts.network
   const more = { ...VERBATIM, class: 'id' }
   const id = {
@@ -31,8 +31,8 @@ export function checkpointForm({ texts }: PageRequest, errors: FieldErrors, form
 
 /** Takes the checkpoint whose id the clerk has typed. Returns the errors if no peer shows one. */
 export async function renewCheckpoint(
-  { texts, network, folder }: PageRequest,
-  form: Form,
+  { texts, network, folder }: DeskPageRequest,
+  form: SubmittedForm,
 ): Promise<FieldErrors | undefined> {
   const t = texts.network
   const found = await dictatedTrust(network!.trust, network!.peers, form.text('present'))

@@ -10,9 +10,9 @@ import { knownPeers } from '../../../office/network.ts'
 import { dictatedTrust, hasOtherValidators, presentId } from '../../../office/plans/founding/checkpoint.ts'
 import { readSite } from '../../../office/site.ts'
 import { idText } from '../../../office/text.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import {
-  type Attributes,
+  type TagAttributes,
   actions,
   details,
   facts,
@@ -25,21 +25,21 @@ import {
 import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { codeOf } from '../frame/problem.ts'
-import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
+import type { FieldErrors, DeskPage, DeskPageRequest, PageResponse, DeskScreen } from '../page.ts'
 import { entranceForm } from '../practice/entrance.ts'
 import { checkpointForm, renewCheckpoint } from './checkpoint.ts'
 import { risksHtml } from './risks.ts'
 
-export const networkPage: Page = { path: 'network', needsNoNetwork: true, show, submit }
+export const networkPage: DeskPage = { path: 'network', needsNoNetwork: true, show, submit }
 
-async function show(request: PageRequest): Promise<Screen> {
+async function show(request: DeskPageRequest): Promise<DeskScreen> {
   return request.network === undefined ? choosing(request, {}) : chosen(request)
 }
 
-async function choosing(request: PageRequest, errors: FieldErrors, form?: Form): Promise<Screen> {
+async function choosing(request: DeskPageRequest, errors: FieldErrors, form?: SubmittedForm): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.network
-  const typed = (name: 'address' | 'id', lines: number, own: Attributes): Html => {
+  const typed = (name: 'address' | 'id', lines: number, own: TagAttributes): Html => {
     const [value, more] = [form?.text(name) ?? '', { ...VERBATIM, ...own }]
     return field({ name, label: t[name], hint: t[`${name}Hint`], value, lines, more }, errors)
   }
@@ -70,7 +70,7 @@ async function choosing(request: PageRequest, errors: FieldErrors, form?: Form):
   }
 }
 
-async function chosen(request: PageRequest, errors: FieldErrors = {}, form?: Form): Promise<Screen> {
+async function chosen(request: DeskPageRequest, errors: FieldErrors = {}, form?: SubmittedForm): Promise<DeskScreen> {
   const { texts, network, folder, now } = request
   const t = texts.network
   const { trust, addresses } = network!
@@ -123,7 +123,7 @@ async function chosen(request: PageRequest, errors: FieldErrors = {}, form?: For
   }
 }
 
-async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   if (request.network !== undefined) {
     // An old tab may send the form that chooses a network again.
     const errors = form.text('present') === '' ? undefined : await renewCheckpoint(request, form)
@@ -131,7 +131,7 @@ async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
   }
   const { texts, folder } = request
   const t = texts.network
-  const wrong = (errors: FieldErrors): Promise<Screen> => choosing(request, errors, form)
+  const wrong = (errors: FieldErrors): Promise<DeskScreen> => choosing(request, errors, form)
   const file = await form.file('genesis')
   const address = form.text('address')
   const typed = form.text('id')

@@ -23,7 +23,7 @@ import {
   makeAttendance,
 } from '../../store/attendance.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, facts, linkButton, NEW_TAB, paragraph, stack, table } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { button, electionForm, field } from '../frame/fields.ts'
@@ -32,13 +32,13 @@ import { unlocked, unlockField } from '../frame/unlock.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 
-export const attendancePage: Page = electionPage({
+export const attendancePage: DeskPage = electionPage({
   path: 'attendance',
   show: screenOf,
   actions: { destroy },
@@ -49,7 +49,7 @@ export const attendancePage: Page = electionPage({
  * Downloads the list of people who have voted as a spreadsheet. With the parameter `print`, shows the list
  * for printing.
  */
-export const attendanceFilePage: Page = electionPage({
+export const attendanceFilePage: DeskPage = electionPage({
   path: 'attendance-file',
   show: async (request, election) => {
     const { query, folder: desk } = request
@@ -72,7 +72,7 @@ thead th { border-bottom: 1pt solid #111 } tr { break-inside: avoid }
 `
 
 async function printed(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   { name, folder }: DeskElection,
   list: Uint8Array,
 ): Promise<string> {
@@ -94,11 +94,11 @@ async function printed(
 }
 
 async function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
-  form?: Form,
-): Promise<Screen> {
+  form?: SubmittedForm,
+): Promise<DeskScreen> {
   const { texts } = request
   const { uuid, folder, situation } = election
   const t = texts.attendance
@@ -148,7 +148,7 @@ async function screenOf(
 }
 
 async function madeHtml(
-  { texts, now }: PageRequest,
+  { texts, now }: DeskPageRequest,
   { uuid, folder }: DeskElection,
   until: string,
 ): Promise<Html> {
@@ -184,19 +184,19 @@ async function madeHtml(
   ])
 }
 
-async function destroy({ now }: PageRequest, { folder }: DeskElection): Promise<undefined> {
+async function destroy({ now }: DeskPageRequest, { folder }: DeskElection): Promise<undefined> {
   if ((await attendanceUntil(folder)) !== undefined) await deleteAttendance(folder, now)
 }
 
-async function make(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+async function make(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
   const { texts, network, work, now } = request
   const { uuid, folder, situation } = election
   const t = texts.attendance
-  const place = linkTo('attendance', { election: uuid })
+  const pageUrl = linkTo('attendance', { election: uuid })
   const isThere = (await attendanceUntil(folder)) !== undefined
   const register = await registerOf(election)
   const mayMake = hasCountBegun(situation.slowest?.record) && isRegistrar(situation)
-  if (isThere || register === undefined || !mayMake) return { goTo: place }
+  if (isThere || register === undefined || !mayMake) return { goTo: pageUrl }
   const [reason, until] = [form.text('reason'), form.text('until')]
   const opened = await unlocked(request, 'registrar', form)
   const errors = {
@@ -208,10 +208,10 @@ async function make(request: PageRequest, election: DeskElection, form: Form): P
   const { client } = await network!.connection()
   const { voters, voting } = texts
   const words = { name: voters.name, number: voters.id, email: voters.email, way: t.wayColumn, ways: voting }
-  await work.begin(place, (reporter) =>
+  await work.begin(pageUrl, (reporter) =>
     makeAttendance(folder, { reason, until }, async (out) =>
       saveAttendance(out, await participationIn(client, election, reporter), words),
     ),
   )
-  return { goTo: place }
+  return { goTo: pageUrl }
 }

@@ -6,13 +6,13 @@
  * network about that person only. Names are sent in POST requests, to keep them out of the browser's history.
  */
 
-import type { VoterStanding } from '../../../../client/index.ts'
+import type { CertifiedVoter } from '../../../../client/index.ts'
 import { fromHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { hasLettersLeft, isFromSpareLetter } from '../../../office/register/codes/validity.ts'
-import { type BallotBox, credentialIn, currentCodeIn } from '../../../office/register/codes/voter-register.ts'
+import { type RegisterElection, credentialIn, currentCodeIn } from '../../../office/register/codes/voter-register.ts'
 import { recordsOf } from '../../model/members.ts'
 import { boxesOf } from '../../model/paper/boxes.ts'
 import { type DeskElectorate, peopleOf } from '../../model/paper/people.ts'
@@ -20,7 +20,7 @@ import { findPeople, looksLikeCode } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
   heading,
@@ -36,7 +36,7 @@ import {
   withDetail,
 } from '../frame/components.ts'
 import { button, electionForm, field } from '../frame/fields.ts'
-import { type FieldErrors, linkTo, type PageRequest } from '../page.ts'
+import { type FieldErrors, linkTo, type DeskPageRequest } from '../page.ts'
 import { callsLink } from '../return-codes/calls.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 
@@ -51,7 +51,7 @@ export interface SearchResult {
 
 /** Draws the search form and its results. */
 export async function helpHtml(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   help: SearchResult,
 ): Promise<Html> {
@@ -88,9 +88,9 @@ export function searchForm(
  * Handles the search form: searches for a name, or shows the state of the selected person.
  */
 export async function takeHelp(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  form: Form,
+  form: SubmittedForm,
 ): Promise<SearchResult> {
   const t = request.texts.voting
   const { people = [], absent = [] } = (await peopleOf(election)) ?? {}
@@ -124,7 +124,7 @@ export async function takeHelp(
  * Without this note, the clerk might mistakenly select another person with the same name.
  */
 export function absentHtml(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   absent: DeskElectorate['absent'],
   text: string,
 ): Html | undefined {
@@ -150,7 +150,7 @@ export function voterButton({ name, about, credential }: KnownVoter): Html {
   )
 }
 
-async function standingHtml(request: PageRequest, election: DeskElection, voter: KnownVoter): Promise<Html> {
+async function standingHtml(request: DeskPageRequest, election: DeskElection, voter: KnownVoter): Promise<Html> {
   const parts = [subheading(withDetail(userText(voter.name), userText(voter.about)))]
   for (const box of await boxesOf(election))
     if (credentialIn(box, fromHex(voter.credential)!))
@@ -159,14 +159,14 @@ async function standingHtml(request: PageRequest, election: DeskElection, voter:
 }
 
 /** Links to the spare codes, if any are left. */
-function sparesLink({ texts }: PageRequest, election: DeskElection): Html | undefined {
+function sparesLink({ texts }: DeskPageRequest, election: DeskElection): Html | undefined {
   if (!recordsOf(election).some(hasLettersLeft)) return undefined
   return paragraph(linkButton(linkTo('spares', { election: election.uuid }), texts.spares.title, 'secondary'))
 }
 
 async function standingIn(
-  box: BallotBox,
-  request: PageRequest,
+  box: RegisterElection,
+  request: DeskPageRequest,
   election: DeskElection,
   voter: KnownVoter,
 ): Promise<Html> {
@@ -202,7 +202,7 @@ const REPRINT = 3
 const ON_PAPER = 4
 
 function adviceFor(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   standing: VoterCase,
   record: ElectionRecord,
   hasSpare: boolean,
@@ -225,7 +225,7 @@ function adviceFor(
   return offer.length > 0 ? [again, ...offer, onPaper] : [again, onPaper, late]
 }
 
-function sayHtml({ texts }: PageRequest, sentences: readonly string[]): Html {
+function sayHtml({ texts }: DeskPageRequest, sentences: readonly string[]): Html {
   return stack([paragraph(texts.voting.whatToSay), list(sentences)])
 }
 
@@ -244,7 +244,7 @@ type VoterCase = 'not-on-roll' | 'on-paper' | 'ticked' | 'voted' | 'not-voted'
  * paper.
  */
 function caseOf(
-  { isOnRoll, isStruckOff, tracker }: Pick<VoterStanding, 'isOnRoll' | 'isStruckOff' | 'tracker'>,
+  { isOnRoll, isStruckOff, tracker }: Pick<CertifiedVoter, 'isOnRoll' | 'isStruckOff' | 'tracker'>,
   isTicked: boolean,
 ): VoterCase {
   if (!isOnRoll) return 'not-on-roll'

@@ -22,10 +22,10 @@ import type { DeskElection } from '../../model/situation.ts'
 import { heldExchanges } from '../../model/tasks/enrolment.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
-  type Content,
+  type PageContent,
   details,
   list,
   paragraph,
@@ -38,7 +38,7 @@ import { button, electionFileForm, electionForm, field, hidden } from '../frame/
 import { formatOf } from '../frame/format.ts'
 import { handoverDownload, handoverForm, handoverParts } from '../frame/handover.ts'
 import { unlockField } from '../frame/unlock.ts'
-import { type FieldErrors, linkTo, type Page, type PageRequest } from '../page.ts'
+import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest } from '../page.ts'
 
 const PLAIN_NAME = 'voters-on-paper.csv'
 const STEP = 'strikes'
@@ -59,24 +59,24 @@ async function sentCsv(election: DeskElection): Promise<Uint8Array> {
 }
 
 /** Downloads the file without encryption, for registrars who use commands or an older desk. */
-export const paperFilePage: Page = electionPage({
+export const paperFilePage: DeskPage = electionPage({
   path: 'paper-file',
   show: async (_, election) => savedFile(PLAIN_NAME, await sentCsv(election), 'csv'),
 })
 
 export async function saveFile(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  form: Form,
+  form: SubmittedForm,
 ): ReturnType<typeof handoverDownload> {
   return handoverDownload(request, election, form, STEP, { [PLAIN_NAME]: await sentCsv(election) })
 }
 
 export async function saveHtml(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors,
-): Promise<Content> {
+): Promise<PageContent> {
   const t = request.texts.paper
   const plain = withLink(t.fileStory, linkTo('paper-file', { election: election.uuid }), PLAIN_NAME)
   return [
@@ -86,7 +86,7 @@ export async function saveHtml(
 }
 
 /** Draws the form that imports another registrar's file. */
-export async function takeOverHtml(request: PageRequest, uuid: string, errors: FieldErrors): Promise<Html> {
+export async function takeOverHtml(request: DeskPageRequest, uuid: string, errors: FieldErrors): Promise<Html> {
   const t = request.texts.paper
   return electionFileForm('paper', uuid, [
     field({ name: 'file', label: request.texts.registrarFile, type: 'file' }, errors),
@@ -99,7 +99,7 @@ export async function takeOverHtml(request: PageRequest, uuid: string, errors: F
  * Offers to remove each imported file whose voters are not struck off yet. Shows the first few voters of each
  * file, so that the clerk can recognise it.
  */
-export function sourcesHtml({ texts }: PageRequest, uuid: string, file: PaperFile): Html | undefined {
+export function sourcesHtml({ texts }: DeskPageRequest, uuid: string, file: PaperFile): Html | undefined {
   const sources = sourcesIn(file)
   if (sources.length === 0) return undefined
   const t = texts.paper
@@ -131,10 +131,10 @@ export function sourceHtml({ paper }: Texts, sources: readonly string[], source:
  * register (`people`). With return codes, also rejects a file that has a code from a phone.
  */
 export async function takeOver(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   { people, absent }: DeskElectorate,
-  form: Form,
+  form: SubmittedForm,
 ): Promise<FieldErrors> {
   const { texts, network } = request
   const t = texts.paper

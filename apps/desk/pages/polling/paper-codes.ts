@@ -26,12 +26,12 @@ import { ticked } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, panel, paragraph } from '../frame/components.ts'
 import { button, choices, electionForm, field } from '../frame/fields.ts'
-import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 
-export const paperCodesPage: Page = electionPage({ path: 'paper-codes', show: screenOf, submit })
+export const paperCodesPage: DeskPage = electionPage({ path: 'paper-codes', show: screenOf, submit })
 
 /**
  * Whether the desk has accepted a scanned code whose owner is not among `people`. Ticking voters off by name
@@ -48,7 +48,7 @@ function hasNames({ waiting, sent, unclear }: PaperFile): boolean {
 }
 
 async function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   { uuid, folder, situation }: DeskElection,
   errors: FieldErrors = {},
   { station = '', only = '' } = request.query,
@@ -90,7 +90,7 @@ async function screenOf(
   }
 }
 
-async function submit(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
   const { uuid, folder, situation } = election
   const t = request.texts.paperCodes
   const station = form.text('station').trim()

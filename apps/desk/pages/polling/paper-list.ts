@@ -3,11 +3,11 @@
  * voter, and which are unclear. If a correction has ruled out paper ballots, it asks when the voters voted.
  */
 
-import { type Html, type Part, userText } from '../../../office/html.ts'
-import { type Message, textOf } from '../../../office/message.ts'
+import { type Html, type HtmlPart, userText } from '../../../office/html.ts'
+import { type TranslatableMessage, textOf } from '../../../office/message.ts'
 import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
 import { labelOf } from '../../../office/register/codes/compare.ts'
-import { type Doubt, matchPaperList, readingDoubtsOf } from '../../../office/register/turnout/paper-list.ts'
+import { type UnmatchedReason, matchPaperList, readingWarnings } from '../../../office/register/turnout/paper-list.ts'
 import { recordsOf } from '../../model/members.ts'
 import { copiesAmong } from '../../model/paper/copies.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
@@ -18,7 +18,7 @@ import type { DeskElection } from '../../model/situation.ts'
 import { rememberColumns } from '../../model/voters/mapping.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
   countedLines,
@@ -31,13 +31,13 @@ import {
 } from '../frame/components.ts'
 import { button, electionFileForm, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
-import type { FieldErrors, PageRequest, Screen } from '../page.ts'
+import type { FieldErrors, DeskPageRequest, DeskScreen } from '../page.ts'
 import { rowsTexts } from '../voters/mapping/rows.ts'
 import {
-  answerQuestion,
+  submitMapping,
   importOf,
   listFields,
-  questionScreen,
+  mappingScreen,
   uploadedList,
   waysBack,
 } from '../voters/mapping/steps.ts'
@@ -47,8 +47,8 @@ interface Matches {
   /** The matched voters, without duplicates. */
   readonly voters: readonly RegisteredVoter[]
   /** The lines that do not clearly identify one voter. `name` includes the voter number or address. */
-  readonly unclear: readonly { readonly name: string; readonly doubt: Doubt }[]
-  readonly warnings: readonly Message[]
+  readonly unclear: readonly { readonly name: string; readonly doubt: UnmatchedReason }[]
+  readonly warnings: readonly TranslatableMessage[]
 }
 
 function matchesOf(electorate: DeskElectorate, list: VoterList): Matches {
@@ -61,7 +61,7 @@ function matchesOf(electorate: DeskElectorate, list: VoterList): Matches {
     if ('voter' in row) voters.add(row.voter)
     else unclear.push({ name: labelOf(row.written), doubt: row.doubt })
   }
-  return { voters: [...voters], unclear, warnings: readingDoubtsOf(rows) }
+  return { voters: [...voters], unclear, warnings: readingWarnings(rows) }
 }
 
 function doubtText({ paper: t }: LocalTexts, { name, doubt }: Matches['unclear'][number]): string {
@@ -77,7 +77,7 @@ function doubtText({ paper: t }: LocalTexts, { name, doubt }: Matches['unclear']
 }
 
 /** Draws the form that imports a list. */
-export function bringHtml({ texts }: PageRequest, uuid: string, errors: FieldErrors): Html {
+export function importFormHtml({ texts }: DeskPageRequest, uuid: string, errors: FieldErrors): Html {
   const t = texts.paper
   return details(
     t.byList,
@@ -115,24 +115,24 @@ const NAMES_SHOWN = 12
 
 /** Returns the preview of a list that the clerk has not accepted yet. */
 export async function previewScreen(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   electorate: DeskElectorate,
   paper: PaperFile,
-): Promise<Screen> {
+): Promise<DeskScreen> {
   const { texts } = request
   const { uuid, situation } = election
   const { offered } = paper
   const t = texts.paper
   const current = await importOf(request, election, 'paper', offered!)
-  if (current.ready === undefined) return questionScreen(current)
+  if (current.ready === undefined) return mappingScreen(current)
   const isTicked = tickedIn(paper, copiesAmong(recordsOf(situation)))
   const starts = await startsIn(request, election, paper)
   const periods = periodsOf(election, starts)
   const { voters, unclear, warnings } = matchesOf(electorate, current.ready)
   const added = voters.filter((voter) => !isTicked(voter))
   const count = voters.length - added.length
-  const some = (all: readonly Part[]): Html => countedLines(all, NAMES_SHOWN)
+  const some = (all: readonly HtmlPart[]): Html => countedLines(all, NAMES_SHOWN)
   const names = added.map((one) => withDetail(userText(one.name), userText(one.about)))
   const found = stack([
     facts([
@@ -155,24 +155,24 @@ export async function previewScreen(
 
 /** Handles an answer about the columns of a list. Returns the screen again if the answer is not saved. */
 export async function mapList(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  form: Form,
-): Promise<Screen | undefined> {
+  form: SubmittedForm,
+): Promise<DeskScreen | undefined> {
   const paper = paperFileOf(election.folder)
   const { offered } = await paper.read()
   if (offered === undefined) return undefined
-  return answerQuestion(await importOf(request, election, 'paper', offered), form, (next) =>
+  return submitMapping(await importOf(request, election, 'paper', offered), form, (next) =>
     paper.change((before) => ({ ...before, offered: next })),
   )
 }
 
 /** Handles the forms that upload, discard or accept a list. Returns the error messages. */
 export async function takeList(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   electorate: DeskElectorate,
-  form: Form,
+  form: SubmittedForm,
 ): Promise<FieldErrors> {
   const { texts } = request
   const { folder } = election

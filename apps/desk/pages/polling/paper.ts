@@ -20,7 +20,7 @@ import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
 import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
 import { copiesAmong, dated, uncopiedVoters, votingNow } from '../../model/paper/copies.ts'
-import { doubtfulIn, lapsedIn, lateIn, lookForTwice } from '../../model/paper/late.ts'
+import { unconfirmedIn, lapsedIn, lateIn, findDoubleVoters } from '../../model/paper/late.ts'
 import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
 import { countersOf, type PaperStatus, type PaperStep, paperStatus } from '../../model/paper/status.ts'
@@ -40,11 +40,11 @@ import { isRegistrar } from '../../model/tasks/task.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { otherListHtml } from '../enrolment/agreement.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
   attributesOf,
-  type Content,
+  type PageContent,
   details,
   facts,
   heading,
@@ -63,18 +63,18 @@ import { button, electionForm, hidden, rowButton } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { leftText } from '../frame/time-left.ts'
 import {
-  type DeskNotice,
+  type ScreenNotice,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { absentHtml, FOUND_MAX, nameHtml, type SearchResult, searchForm, voterButton } from './look-up.ts'
 import { saveFile, saveHtml, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
 import { hasNamelessCodes } from './paper-codes.ts'
-import { bringHtml, mapList, previewScreen, takeList } from './paper-list.ts'
+import { importFormHtml, mapList, previewScreen, takeList } from './paper-list.ts'
 import { canRetract, lapsedHtml } from './retract.ts'
 import { rankingsHtml } from './strike.ts'
 import { searchScreen, unclearHtml } from './unclear.ts'
@@ -89,7 +89,7 @@ const COUNTDOWN_MS = 48 * 3_600_000
 /** Maximum number of recently ticked voters that the page shows. */
 const LATEST = 5
 
-export const paperPage: Page = electionPage({ path: 'paper', show: screenOf, submit })
+export const paperPage: DeskPage = electionPage({ path: 'paper', show: screenOf, submit })
 
 /** The page shows one task: ticking off, opening a registrar's file, or saving the own one. */
 const VIEWS = ['tick', 'take-over', 'handover'] as const
@@ -103,11 +103,11 @@ const VIEW_OF_STEP: Partial<Record<PaperStep, View>> = {
 }
 
 async function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   outcome: SearchResult = {},
   wanted: string | undefined = request.query.view,
-): Promise<Screen> {
+): Promise<DeskScreen> {
   const { texts, now } = request
   const { uuid, reading, situation, folder } = election
   const { errors = {} } = outcome
@@ -135,7 +135,7 @@ async function screenOf(
     return previewScreen(request, election, electorate, file)
   const asOf =
     reading.problem && texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })
-  const notices: DeskNotice[] = [
+  const notices: ScreenNotice[] = [
     riskNotice(texts, election, status),
     { rank: 'know', when: asOf !== undefined, content: paragraph(asOf) },
   ]
@@ -195,7 +195,7 @@ async function screenOf(
 }
 
 /** Reads the status. While strikes wait for signatures, also looks for lapses that the counters hide. */
-async function checkedStatus(request: PageRequest, election: DeskElection): Promise<PaperStatus> {
+async function checkedStatus(request: DeskPageRequest, election: DeskElection): Promise<PaperStatus> {
   const { uuid, slowest, takenBack } = election
   const status = await paperStatus(request, uuid, recordsOf(election), slowest!.time, takenBack)
   const isWaiting = status.step === 'awaits-me' || status.step === 'awaits-others'
@@ -208,7 +208,7 @@ function riskNotice(
   texts: Texts,
   { situation }: DeskElection,
   { step, atRisk, deadline, sent }: PaperStatus,
-): DeskNotice {
+): ScreenNotice {
   const { record } = situation.slowest!
   const format = formatOf(texts)
   const others = registrarsOf(record).filter((key) => !equalBytes(key, situation.registrar!))
@@ -238,12 +238,12 @@ function riskNotice(
 }
 
 async function tickHtml(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   file: PaperFile,
   { deadline = Infinity }: PaperStatus,
   { found, errors = {} }: SearchResult,
-): Promise<Content> {
+): Promise<PageContent> {
   const { texts, now } = request
   const { uuid, situation } = election
   const t = texts.paper
@@ -264,14 +264,14 @@ async function tickHtml(
     unclearHtml(request, uuid, file),
     waitingHtml(request, uuid, file, people),
     sourcesHtml(request, uuid, file),
-    people && bringHtml(request, uuid, errors),
+    people && importFormHtml(request, uuid, errors),
     offersCodes && paragraph(link(linkTo('paper-codes', { election: uuid }), texts.paperCodes.title)),
     !provisionsOf(situation.slowest!.record).reconcile && remark(t.margin({ minutes: MARGIN_MINUTES })),
   ]
 }
 
 function waitingHtml(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   uuid: string,
   file: PaperFile,
   people: readonly RegisteredVoter[] | undefined,
@@ -299,7 +299,7 @@ function waitingHtml(
   ])
 }
 
-async function submit(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
   const { uuid, folder, situation } = election
   const goTo = linkTo('paper', { election: uuid })
   const record = situation.slowest?.record
@@ -310,7 +310,7 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
     if (does !== 'twice') return { goTo }
     // Reading the register asks for the passphrase, which work in the background cannot do.
     await paperPeopleOf(election)
-    await request.work.begin(goTo, (reporter) => lookForTwice(request, election, reporter))
+    await request.work.begin(goTo, (reporter) => findDoubleVoters(request, election, reporter))
     return { goTo }
   }
   const { texts } = request
@@ -367,10 +367,10 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
 
 /** Searches for people by name, so that the clerk can select the right person and tick that person off. */
 async function find(
-  request: PageRequest,
+  request: DeskPageRequest,
   { uuid, folder, situation }: DeskElection,
   { people, absent }: DeskElectorate,
-  form: Form,
+  form: SubmittedForm,
 ): Promise<SearchResult> {
   const { texts } = request
   const t = texts.paper
@@ -411,7 +411,7 @@ async function find(
 }
 
 /** Shows, after the closing, the voters who were not struck off in time. */
-async function lateHtml(request: PageRequest, election: DeskElection, file: PaperFile): Promise<Content> {
+async function lateHtml(request: DeskPageRequest, election: DeskElection, file: PaperFile): Promise<PageContent> {
   const { texts } = request
   const t = texts.paper
   const { waiting, sent, twice } = file
@@ -426,7 +426,7 @@ async function lateHtml(request: PageRequest, election: DeskElection, file: Pape
     election.uuid,
     actions(button(count ? t.lookTwice : texts.continue, 'twice')),
   )
-  if (count === 0) return [paragraph(t.allDone), !twice && doubtfulIn(election, file).length > 0 && form]
+  if (count === 0) return [paragraph(t.allDone), !twice && unconfirmedIn(election, file).length > 0 && form]
   if (twice === undefined) return [lead(t.late({ count })), form]
   if (twice.length === 0) return paragraph(t.noneTwice)
   const unchecked = new Set(uncheckedAmong(twice, await paperPeopleOf(election)))

@@ -9,16 +9,16 @@ import { planTickRetraction, signTickRetraction } from '../../model/paper/strike
 import { tickOf } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { electionPage } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, lead, link, linkButton, paragraph, stack } from '../frame/components.ts'
 import { button, choices, electionForm } from '../frame/fields.ts'
-import { type Signing, signingPage } from '../frame/signing.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { type SigningView, signingPage } from '../frame/signing.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { nameHtml } from './look-up.ts'
 
 const PATH = 'retract-strike'
 
-export const retractStrikePage: Page = electionPage({
+export const retractStrikePage: DeskPage = electionPage({
   path: PATH,
   show: answer,
   submit: answer,
@@ -41,7 +41,7 @@ export function lapsedHtml({ unstrike: t }: Texts, election: string): Html {
   ])
 }
 
-async function answer(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+async function answer(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
   const { texts } = request
   const { uuid } = election
   const t = texts.unstrike
@@ -59,7 +59,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
     ]
     return { ...frame, errors, body: electionForm(PATH, uuid, fields) }
   }
-  const signing: Signing<StrikePlan> = {
+  const signing: SigningView<StrikePlan> = {
     ...frame,
     plan: await planTickRetraction(request, election, voter),
     summary: [lead(nameHtml(texts, voter, false)), paragraph(t.effect)],

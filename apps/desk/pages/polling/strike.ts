@@ -17,22 +17,22 @@ import { planTicks, signTicks, type TicksPlan, untickUnchecked } from '../../mod
 import type { DeskElection } from '../../model/situation.ts'
 import { paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, facts, heading, list, paragraph } from '../frame/components.ts'
 import { button, hiddenFields, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { type Signing, signingPage } from '../frame/signing.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { type SigningView, signingPage } from '../frame/signing.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { nameHtml } from './look-up.ts'
 
-export const strikePage: Page = electionPage({
+export const strikePage: DeskPage = electionPage({
   path: 'strike',
   show: signing,
   submit: signing,
   waitsFor: ['paper'],
 })
 
-async function signing(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+async function signing(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
   const { texts } = request
   const t = texts.paper
   const isAgain = (form?.text('again') ?? request.query.again) === 'yes'
@@ -54,7 +54,7 @@ async function signing(request: PageRequest, election: DeskElection, form?: Form
   const deadline = requestDeadline('strikes', records)
   const format = formatOf(texts)
   const signers = userText(format.names(registrars.map(election.situation.nameOf)))
-  const page: Signing<TicksPlan> = {
+  const page: SigningView<TicksPlan> = {
     ...common,
     plan,
     summary: [

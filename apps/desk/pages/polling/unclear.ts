@@ -4,11 +4,11 @@ import { type Html, userText } from '../../../office/html.ts'
 import type { PaperFile } from '../../store/paper.ts'
 import { heading, list, stack } from '../frame/components.ts'
 import { electionForm, hidden, rowButton } from '../frame/fields.ts'
-import { linkTo, type PageRequest, type Screen } from '../page.ts'
+import { linkTo, type DeskPageRequest, type DeskScreen } from '../page.ts'
 import { type SearchResult, searchForm } from './look-up.ts'
 
 /** Lists the unclear names. A search leaves out the details, so that it finds all people with the name. */
-export function unclearHtml({ texts }: PageRequest, uuid: string, { unclear }: PaperFile): Html | undefined {
+export function unclearHtml({ texts }: DeskPageRequest, uuid: string, { unclear }: PaperFile): Html | undefined {
   if (unclear.length === 0) return undefined
   const t = texts.paper
   return stack([
@@ -36,7 +36,7 @@ export function searchScreen(
   uuid: string,
   unclear: string,
   { found, errors = {} }: SearchResult,
-): Screen {
+): DeskScreen {
   const search = searchForm(texts, 'paper', uuid, errors, texts.voting.find, hidden('unclear', unclear))
   return {
     title: texts.paper.stillUnclear,

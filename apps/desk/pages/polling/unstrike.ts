@@ -1,7 +1,7 @@
 /** The page on which registrars take back a strike that is made. Each finds the voter in its own register. */
 
 import { listed } from '../../../office/html.ts'
-import { Impossible } from '../../../office/impossible.ts'
+import { ImpossibleError } from '../../../office/impossible.ts'
 import { textOf } from '../../../office/message.ts'
 import { type AnyPlan, changePlan } from '../../../office/plans/changes/plan.ts'
 import { planUnstrike, takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
@@ -18,18 +18,18 @@ import type { DeskElection } from '../../model/situation.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { askedFor, signingAt } from '../ending/parts.ts'
-import type { Form } from '../forms.ts'
-import { type Content, facts, list, paragraph } from '../frame/components.ts'
+import { pendingRequestsFor, signingAt } from '../ending/parts.ts'
+import type { SubmittedForm } from '../forms.ts'
+import { type PageContent, facts, list, paragraph } from '../frame/components.ts'
 import { electionForm } from '../frame/fields.ts'
-import { type Signing, signingPage } from '../frame/signing.ts'
-import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { type SigningView, signingPage } from '../frame/signing.ts'
+import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { FOUND_MAX, nameHtml, searchForm, voterButton } from './look-up.ts'
 
 const PATH = 'unstrike'
 
-export const unstrikePage: Page = electionPage({
+export const unstrikePage: DeskPage = electionPage({
   path: PATH,
   show: answer,
   submit: answer,
@@ -37,7 +37,7 @@ export const unstrikePage: Page = electionPage({
   waitsFor: ['election'],
 })
 
-async function answer(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+async function answer(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
   const { texts, query, now } = request
   const { uuid, situation } = election
   const t = texts.unstrike
@@ -45,7 +45,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
     return { title: t.agreed, body: paragraph(texts.plans.nothing) }
   const id = form?.text('request') ?? query.request
   if (id) return cosigning(request, election, id, form)
-  const search = (errors: FieldErrors, found?: Content): PageResponse => ({
+  const search = (errors: FieldErrors, found?: PageContent): PageResponse => ({
     title: t.agreed,
     errors,
     body: [paragraph(t.who), searchForm(texts, PATH, uuid, errors), found],
@@ -82,13 +82,13 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
     )
     return await signing(request, election, { plan, voters: [voter], fields }, form)
   } catch (error) {
-    if (error instanceof Impossible) return search({ name: textOf(error.words, texts.tag) })
+    if (error instanceof ImpossibleError) return search({ name: textOf(error.words, texts.tag) })
     throw error
   }
 }
 
 function openRequests(election: DeskElection): readonly AnyStatus[] {
-  return askedFor('unstrike', recordsOf(election), election).open.flat()
+  return pendingRequestsFor('unstrike', recordsOf(election), election).open.flat()
 }
 
 /** Returns for each ballot paper a request that awaits this clerk, and names no other voters than these. */
@@ -105,10 +105,10 @@ async function requestsAbout(
 }
 
 async function cosigning(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   id: string,
-  form?: Form,
+  form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts } = request
   const asked = openRequests(election).find((one) => idOf(one) === id)
@@ -128,15 +128,15 @@ async function cosigning(
 }
 
 async function signing(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  { plan, voters, fields }: Pick<Signing<AnyPlan>, 'plan' | 'fields'> & { voters: readonly KnownVoter[] },
-  form?: Form,
+  { plan, voters, fields }: Pick<SigningView<AnyPlan>, 'plan' | 'fields'> & { voters: readonly KnownVoter[] },
+  form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts } = request
   const t = texts.unstrike
   const unchecked = uncheckedAmong(voters, await paperPeopleOf(election))
-  const page: Signing<AnyPlan> = {
+  const page: SigningView<AnyPlan> = {
     ...signingAt(PATH, election, plan, fields),
     title: t.agreed,
     summary: [

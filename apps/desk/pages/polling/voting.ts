@@ -25,13 +25,13 @@ import { facts, link, paragraph, stack } from '../frame/components.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { callsLink } from '../return-codes/calls.ts'
 import { paperLinks, seriesOfPaper } from '../series/parts.ts'
 import { helpHtml, type SearchResult, takeHelp } from './look-up.ts'
 import { turnoutOf, turnoutText } from './turnout.ts'
 
-export const votingPage: Page = electionPage({
+export const votingPage: DeskPage = electionPage({
   path: 'voting',
   show: screenOf,
   submit: async (request, election, form) =>
@@ -39,7 +39,7 @@ export const votingPage: Page = electionPage({
 })
 
 async function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   help: SearchResult = {},
 ): Promise<PageResponse> {
@@ -76,7 +76,7 @@ async function screenOf(
 
 /** Draws the turnout, and a text about it for the website. */
 async function turnoutHtml(
-  request: PageRequest,
+  request: DeskPageRequest,
   { uuid, journal }: DeskElection,
   { record, time }: CertifiedElection,
 ): Promise<Html> {

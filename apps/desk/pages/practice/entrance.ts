@@ -4,11 +4,11 @@ import { PRACTICE } from '../../model/practice/practice.ts'
 import { electionsIn } from '../../store/election.ts'
 import { actions, heading, paragraph } from '../frame/components.ts'
 import { button, postForm } from '../frame/fields.ts'
-import { problemHtml } from '../frame/problem.ts'
-import type { Page, PageRequest } from '../page.ts'
+import { errorHtml } from '../frame/problem.ts'
+import type { DeskPage, DeskPageRequest } from '../page.ts'
 import { beginSample, OVERVIEW } from './overview.ts'
 
-export const entrancePage: Page = {
+export const entrancePage: DeskPage = {
   path: 'try',
   needsNoNetwork: true,
   show: async (request) => {
@@ -18,7 +18,7 @@ export const entrancePage: Page = {
       title: t.title,
       back: ['network', texts.network.title],
       body: [
-        practice.problem !== undefined && [paragraph(t.stopped), problemHtml(texts, practice.problem)],
+        practice.problem !== undefined && [paragraph(t.stopped), errorHtml(texts, practice.problem)],
         await entranceForm(request),
         (await practice.exists()) &&
           postForm('try', [
@@ -43,6 +43,6 @@ export const entrancePage: Page = {
 }
 
 /** Says what the practice is, and draws the button that leads into it. */
-export async function entranceForm({ texts: { practice: t }, practice }: PageRequest): Promise<Html> {
+export async function entranceForm({ texts: { practice: t }, practice }: DeskPageRequest): Promise<Html> {
   return postForm('try', [paragraph(t.story), actions(button((await practice.exists()) ? t.resume : t.try))])
 }

@@ -4,17 +4,17 @@
  */
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import type { DraftContent } from '../../store/draft.ts'
-import type { PageRequest } from '../page.ts'
+import type { DeskPageRequest } from '../page.ts'
 
 /** Appends "(Practice)" to a name, once. A real desk and an empty name get no mark. */
-export function markedName({ network, texts }: PageRequest, name: string): string {
+export function markedName({ network, texts }: DeskPageRequest, name: string): string {
   if (!network?.trust.genesis.practice || name === '') return name
   const mark = `(${texts.practice.title})`
   return nameKey(name).includes(nameKey(mark)) ? name : `${name} ${mark}`
 }
 
 /** Marks the names of a draft and of its ballot papers. */
-export function markedDraft(request: PageRequest, draft: DraftContent): DraftContent {
+export function markedDraft(request: DeskPageRequest, draft: DraftContent): DraftContent {
   const paperHeads = draft.paperHeads?.map((head) => ({ ...head, name: markedName(request, head.name) }))
   return { ...draft, name: markedName(request, draft.name), paperHeads }
 }

@@ -6,9 +6,9 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html } from '../../../office/html.ts'
 import { languageOf } from '../../languages.ts'
 import { actions, heading, linkButton, list, paragraph, sheet, stack } from '../frame/components.ts'
-import { linkTo, type Page } from '../page.ts'
+import { linkTo, type DeskPage } from '../page.ts'
 
-export const operatorPage: Page = {
+export const operatorPage: DeskPage = {
   path: 'operator',
   needsNoNetwork: true,
   show: async ({ texts, query }) => {

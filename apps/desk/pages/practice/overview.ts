@@ -18,7 +18,7 @@ import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import {
   actions,
   block,
-  type Content,
+  type PageContent,
   heading,
   link,
   linkButton,
@@ -31,12 +31,12 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, postForm } from '../frame/fields.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
-import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type DeskScreen } from '../page.ts'
 import { turnoutOf } from '../polling/turnout.ts'
 
 export const OVERVIEW = 'overview'
 
-export const overviewPage: Page = {
+export const overviewPage: DeskPage = {
   path: OVERVIEW,
   show: async (request) => workingScreen(request, OVERVIEW) ?? screenOf(request),
   submit: async (request, form) => {
@@ -51,11 +51,11 @@ export const overviewPage: Page = {
 }
 
 /** Starts the work on a new sample election, whose progress this page shows. */
-export function beginSample(request: PageRequest): Promise<void> {
+export function beginSample(request: DeskPageRequest): Promise<void> {
   return request.work.begin(OVERVIEW, (reporter) => holdSample(request, reporter))
 }
 
-async function screenOf(request: PageRequest): Promise<Screen> {
+async function screenOf(request: DeskPageRequest): Promise<DeskScreen> {
   const { texts, folder, network } = request
   const t = texts.practice
   const readings = await Promise.all((await electionsIn(folder)).map((uuid) => network!.election(uuid)))
@@ -88,7 +88,7 @@ async function screenOf(request: PageRequest): Promise<Screen> {
 }
 
 /** Draws one election: how many people have voted, and the clerk's next step. */
-export async function electionSection(request: PageRequest, record: ElectionRecord): Promise<Html> {
+export async function electionSection(request: DeskPageRequest, record: ElectionRecord): Promise<Html> {
   const t = request.texts.practice
   const { draft } = record
   const { electronic, paper } = turnoutOf(record)
@@ -116,10 +116,10 @@ export async function electionSection(request: PageRequest, record: ElectionReco
 }
 
 async function votingStep(
-  { texts, folder: desk }: PageRequest,
+  { texts, folder: desk }: DeskPageRequest,
   { draft, voted }: ElectionRecord,
   page: string,
-): Promise<Content> {
+): Promise<PageContent> {
   const t = texts.practice
   const { uuid } = draft
   const folder = new ElectionFolder(desk, uuid)
@@ -139,7 +139,7 @@ async function votingStep(
   ]
 }
 
-function closingStep({ texts: { practice: t }, now }: PageRequest, record: ElectionRecord): Content {
+function closingStep({ texts: { practice: t }, now }: DeskPageRequest, record: ElectionRecord): PageContent {
   if (faultOfChange(record, { kind: 'close' }, now) !== undefined) return remark(t.cannotClose)
   return electionForm(OVERVIEW, record.draft.uuid, [
     subheading(t.second),

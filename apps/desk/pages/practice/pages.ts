@@ -4,7 +4,7 @@ import { sampleVoters } from '../../model/practice/town.ts'
 import { paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { PAGES } from '../index.ts'
-import type { Page } from '../page.ts'
+import type { DeskPage } from '../page.ts'
 import { overviewPage } from './overview.ts'
 
 /** The pages that take or give out keys and cards, or choose a network. */
@@ -21,7 +21,7 @@ const WITHHELD = [
   'operator',
 ]
 
-export const PRACTICE_PAGES: readonly Page[] = [
+export const PRACTICE_PAGES: readonly DeskPage[] = [
   ...PAGES.filter(({ path }) => !WITHHELD.includes(path)),
   overviewPage,
   {

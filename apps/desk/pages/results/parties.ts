@@ -7,11 +7,11 @@ import { recordsOf } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import { heading, paragraph, stack, table } from '../frame/components.ts'
-import type { PageRequest } from '../page.ts'
+import type { DeskPageRequest } from '../page.ts'
 
 const PARTIES = ['registrars', 'printer', 'administrator', 'trustees', 'network', 'voters'] as const
 
-export function partiesHtml({ texts }: PageRequest, election: DeskElection): Html {
+export function partiesHtml({ texts }: DeskPageRequest, election: DeskElection): Html {
   const t = texts.afterwards.putAway.parties
   const rows = PARTIES.filter((id) => id !== 'printer' || hasDigits(election.situation)).map((id) => {
     const { name, keeps, destroys } = t[id]

@@ -17,14 +17,14 @@ import { savedFile } from '../frame/downloads.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
-import { problemHtml } from '../frame/problem.ts'
+import { errorHtml } from '../frame/problem.ts'
 import { about } from '../frame/subject.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { recountDownload, recountFilesHtml } from './recount-files.ts'
 import { announcementHtml } from './result.ts'
 import { noticeText, oneLine, resultTable, summaryHtml } from './tables.ts'
 
-export const pollResultPage: Page = { path: 'poll-result', show }
+export const pollResultPage: DeskPage = { path: 'poll-result', show }
 
 /**
  * Returns warnings about a poll's electorates (groups of voters). The warnings name each electorate that has
@@ -47,20 +47,20 @@ export function gapsOf(
   ].map(oneLine)
 }
 
-async function show(request: PageRequest): Promise<PageResponse> {
+async function show(request: DeskPageRequest): Promise<PageResponse> {
   const { texts, network, query } = request
   const t = texts.afterwards.result
   const id = query.poll ?? ''
   if (!isPollId(id)) return unknownElection(request)
   const { value: poll, problem } = await network!.poll(id)
   const back = [linkTo('election', { election: id }), poll?.name ?? texts.elections.title] as const
-  if (poll === undefined) return { title: t.ofAll, back, body: problemHtml(texts, problem) }
+  if (poll === undefined) return { title: t.ofAll, back, body: errorHtml(texts, problem) }
   const { record } = poll.electorates[0]!.read
   const subject = { name: poll.name, timeZone: await electionZone(request, record.draft.uuid, record) }
   return about(request, subject, async (local) => ({ back, ...(await resultOf(local, id, poll)) }))
 }
 
-async function resultOf(request: PageRequest, id: string, poll: CertifiedPoll): Promise<PageResponse> {
+async function resultOf(request: DeskPageRequest, id: string, poll: CertifiedPoll): Promise<PageResponse> {
   const { texts, query } = request
   const t = texts.afterwards.result
   if (poll.otherQuestions !== undefined)

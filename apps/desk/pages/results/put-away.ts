@@ -6,26 +6,26 @@
 import { isoTime } from '../../../../core/base/index.ts'
 import { closingOf, type ElectionRecord, isBeforeCount, isVoid } from '../../../../core/ledger/index.ts'
 import { type Html, html } from '../../../office/html.ts'
-import { KEPT, type KeptFile, type KeptId, keptFiles, zippedFiles, zipWith } from '../../model/kept.ts'
+import { PUBLIC_FILES, type PublicFile, type PublicFileId, publicFiles, zippedFiles, zipWith } from '../../model/kept.ts'
 import { ownRecord } from '../../model/members.ts'
-import { foldersToClear, placesLeftIn } from '../../model/safekeeping/deletion.ts'
+import { foldersToClear, fileGroupsLeftIn } from '../../model/safekeeping/deletion.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { letters } from '../../model/tasks/before.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/digits.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import {
-  type Afterwards,
+  type ClosingSteps,
   afterwardsFile,
   checkedFigures,
   contestDay,
-  destroyPlace,
+  destroyFileGroup,
   isCurrent,
 } from '../../store/afterwards.ts'
 import type { ElectionFolder } from '../../store/election.ts'
-import type { PlaceId } from '../../store/files.ts'
-import { PLACES } from '../../store/places.ts'
-import { electionPage, type Handled, unknownElection } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import type { FileGroupId } from '../../store/files.ts'
+import { FILE_GROUPS } from '../../store/places.ts'
+import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
+import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
   heading,
@@ -44,17 +44,17 @@ import { isPastMeeting } from '../meeting/entries.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 import { paperLinks } from '../series/parts.ts'
 import { partiesHtml } from './parties.ts'
 import { recordHtml } from './result.ts'
 import { resultTable } from './tables.ts'
 
-export const putAwayPage: Page = electionPage({
+export const archivingPage: DeskPage = electionPage({
   path: 'put-away',
   show: screenOf,
   actions: {
@@ -65,7 +65,7 @@ export const putAwayPage: Page = electionPage({
 })
 
 /** Downloads one of the files for the town's archive, or a zip of all these files. */
-export const keptPage: Page = electionPage({
+export const publicFilePage: DeskPage = electionPage({
   path: 'kept',
   show: async (request, election) => {
     const { query } = request
@@ -89,17 +89,17 @@ export const keptPage: Page = electionPage({
 })
 
 async function filesOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   record: ElectionRecord,
-): Promise<readonly KeptFile[]> {
+): Promise<readonly PublicFile[]> {
   const table = await resultTable(request.texts, await checkedFigures(election.folder, record))
-  return keptFiles(request, election, table)
+  return publicFiles(request, election, table)
 }
 
 /** Describes the files of the zip. If the recount has found a fault, names the fault instead. */
 async function readMeOf(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   { folder }: DeskElection,
   record: ElectionRecord,
 ): Promise<string> {
@@ -109,7 +109,7 @@ async function readMeOf(
   return putAway.readMe({ election: record.draft.name, ended: formatOf(texts).time(closingOf(record)) })
 }
 
-async function* piecesOf(content: KeptFile['content']): AsyncGenerator<Uint8Array> {
+async function* piecesOf(content: PublicFile['content']): AsyncGenerator<Uint8Array> {
   yield* content
 }
 
@@ -117,7 +117,7 @@ async function* piecesOf(content: KeptFile['content']): AsyncGenerator<Uint8Arra
  * The page that asks the clerk to confirm the deletion of a group of private files, and says what will be
  * lost.
  */
-export const destroyPage: Page = electionPage({
+export const destroyPage: DeskPage = electionPage({
   path: 'destroy',
   show: async (request, election) => {
     const id = placeIn(request.query.what)
@@ -126,8 +126,8 @@ export const destroyPage: Page = electionPage({
   submit: destroy,
 })
 
-function placeIn(text: string | undefined): PlaceId | undefined {
-  return (Object.keys(PLACES) as readonly PlaceId[]).find((id) => id === text)
+function placeIn(text: string | undefined): FileGroupId | undefined {
+  return (Object.keys(FILE_GROUPS) as readonly FileGroupId[]).find((id) => id === text)
 }
 
 /** Whether voting is over. From then on, the voting codes and the lists of voters may be deleted. */
@@ -139,7 +139,7 @@ function isOver(record: ElectionRecord | undefined): record is ElectionRecord {
  * Whether a group of files may be deleted. The codes may go as soon as all voters have theirs, and the
  * trustees have the key of the return codes, which is deleted with them.
  */
-function mayDelete({ slowest, situation }: DeskElection, id: PlaceId): boolean {
+function mayDelete({ slowest, situation }: DeskElection, id: FileGroupId): boolean {
   if (isOver(slowest?.record)) return true
   return id === 'codes' && letters(situation)?.state === 'done' && withoutReturnKey(situation).length === 0
 }
@@ -150,20 +150,20 @@ function mayBeContested(record: ElectionRecord): boolean {
 }
 
 /** Returns the day from which a group of private files can be deleted, such as `2027-06-14`. */
-async function dayOf(id: PlaceId, folder: ElectionFolder, record: ElectionRecord): Promise<string> {
-  const own = await PLACES[id].until?.(folder)
+async function dayOf(id: FileGroupId, folder: ElectionFolder, record: ElectionRecord): Promise<string> {
+  const own = await FILE_GROUPS[id].until?.(folder)
   if (own !== undefined && own !== '') return own
-  if (mayBeContested(record) && PLACES[id].isEvidence)
+  if (mayBeContested(record) && FILE_GROUPS[id].isEvidence)
     return contestDay(await afterwardsFile(folder).read(), record)
   const end = isVoid(record) ? (record.course?.cancelledAt ?? record.draft.opensAt) : closingOf(record)
   return isoTime(end).slice(0, 10)
 }
 
 async function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
-): Promise<Screen> {
+): Promise<DeskScreen> {
   const { texts } = request
   const { slowest, folder } = election
   const t = texts.afterwards.putAway
@@ -183,7 +183,7 @@ async function screenOf(
   }
 }
 
-function stillNeeded(request: PageRequest, election: DeskElection): string {
+function stillNeeded(request: DeskPageRequest, election: DeskElection): string {
   const { texts } = request
   const record = election.slowest?.record
   return record === undefined
@@ -192,10 +192,10 @@ function stillNeeded(request: PageRequest, election: DeskElection): string {
 }
 
 async function keeping(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   record: ElectionRecord,
-  after: Afterwards,
+  after: ClosingSteps,
 ): Promise<Html> {
   const { texts } = request
   const { uuid } = election
@@ -204,7 +204,7 @@ async function keeping(
     return stack([paragraph(t.recountFirst), recordHtml(request, uuid, record, after)])
   const files = await filesOf(request, election, record)
   const zipped = zippedFiles(files)
-  const row = (id: KeptId): Html | undefined => {
+  const row = (id: PublicFileId): Html | undefined => {
     const file = files.find((one) => one.id === id)
     return (
       file &&
@@ -217,7 +217,7 @@ async function keeping(
   const isArchived = after.archivedAt !== undefined
   return stack([
     after.record?.problem === undefined ? paragraph(t.keepStory) : recordHtml(request, uuid, record, after),
-    list([...KEPT.map(row), withDetailBelow(link('keys', t.keys), t.keysStory)], 'rows'),
+    list([...PUBLIC_FILES.map(row), withDetailBelow(link('keys', t.keys), t.keysStory)], 'rows'),
     zipped.length < files.length && paragraph(t.tooLarge),
     paragraph(linkButton(linkTo('kept', { election: uuid, file: 'all' }), t.saveAll)),
     electionForm('put-away', uuid, [
@@ -228,17 +228,17 @@ async function keeping(
 }
 
 async function destroying(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   record: ElectionRecord,
-  after: Afterwards,
+  after: ClosingSteps,
   errors: FieldErrors,
 ): Promise<Html> {
   const { texts } = request
   const t = texts.afterwards.putAway
   const { uuid, folder } = election
-  const left = await placesLeftIn(await foldersToClear(request, election))
-  const rows = (Object.keys(PLACES) as readonly PlaceId[]).map(async (id) => {
+  const left = await fileGroupsLeftIn(await foldersToClear(request, election))
+  const rows = (Object.keys(FILE_GROUPS) as readonly FileGroupId[]).map(async (id) => {
     const name = texts.afterwards.places[id].name
     const deletedAt = after.destroyed[id]
     if (left.includes(id))
@@ -253,7 +253,7 @@ async function destroying(
   return stack([
     paragraph(left.length === 0 ? t.nothingLeft : t.destroyStory),
     list(await Promise.all(rows), 'rows'),
-    left.some((id) => PLACES[id].isEvidence) &&
+    left.some((id) => FILE_GROUPS[id].isEvidence) &&
       mayBeContested(record) &&
       electionForm('put-away', uuid, [
         field(
@@ -273,18 +273,18 @@ async function destroying(
   ])
 }
 
-async function remember({ folder }: DeskElection, changes: Partial<Afterwards>): Promise<undefined> {
+async function remember({ folder }: DeskElection, changes: Partial<ClosingSteps>): Promise<undefined> {
   await afterwardsFile(folder).change((after) => ({ ...after, ...changes }))
 }
 
-async function setContestDay(request: PageRequest, election: DeskElection, form: Form): Handled {
+async function setContestDay(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
   const until = form.text('until')
   if (!/^\d{4}-\d\d-\d\d$/.test(until) || Number.isNaN(Date.parse(until)))
     return screenOf(request, election, { until: request.texts.afterwards.putAway.noDay })
   return remember(election, { contestUntil: until })
 }
 
-async function asking(request: PageRequest, election: DeskElection, id: PlaceId): Promise<Screen> {
+async function asking(request: DeskPageRequest, election: DeskElection, id: FileGroupId): Promise<DeskScreen> {
   const { uuid, folder, slowest } = election
   const { texts, now } = request
   const t = texts.afterwards.putAway
@@ -314,11 +314,11 @@ async function asking(request: PageRequest, election: DeskElection, id: PlaceId)
   }
 }
 
-async function destroy(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+async function destroy(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
   const id = placeIn(form.text('what'))
   if (id === undefined) return unknownElection(request)
   if (!mayDelete(election, id)) return asking(request, election, id)
-  for (const folder of await foldersToClear(request, election)) await destroyPlace(folder, id, request.now)
+  for (const folder of await foldersToClear(request, election)) await destroyFileGroup(folder, id, request.now)
   const isArchiving = id !== 'codes' || findTask(election.situation, 'put-away')?.obstacle === undefined
   return { goTo: linkTo(isArchiving ? 'put-away' : 'election', { election: election.uuid }) }
 }

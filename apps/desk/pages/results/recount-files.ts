@@ -1,5 +1,5 @@
 /** Offers the files with which other programs can count rankings, grades and budgets again. */
-import type { Figures } from '../../../../client/index.ts'
+import type { ElectionFigures } from '../../../../client/index.ts'
 import { type DecidedQuestion, decide } from '../../../../client/verdict/index.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -20,7 +20,7 @@ interface RecountFile {
 /** Lists the files as links; undefined if there are none. `addressOf` gets the name of a file. */
 export function recountFilesHtml(
   texts: Texts,
-  figures: Figures,
+  figures: ElectionFigures,
   addressOf: (name: string) => string,
 ): Html | undefined {
   const links = recountFiles(figures).map(
@@ -32,13 +32,13 @@ export function recountFilesHtml(
 }
 
 /** Returns the download of a file; undefined if the result has no file of this name. */
-export function recountDownload(figures: Figures, name: string | undefined): PageResponse | undefined {
+export function recountDownload(figures: ElectionFigures, name: string | undefined): PageResponse | undefined {
   if (name === undefined) return undefined
   const file = recountFiles(figures).find((one) => one.name === name)
   return file && savedFile(file.name, utf8(file.write()))
 }
 
-function recountFiles(figures: Figures): readonly RecountFile[] {
+function recountFiles(figures: ElectionFigures): readonly RecountFile[] {
   return decide(figures).questions.flatMap((one, i) =>
     Object.entries(writersOf(one, figures)).map(([ending, write]) => ({
       name: `question-${i + 1}.${ending}`,
@@ -52,7 +52,7 @@ function recountFiles(figures: Figures): readonly RecountFile[] {
  * Returns the writers of a question's files, by their endings. A question without a verdict has none, because
  * another program would name winners from them.
  */
-function writersOf(one: DecidedQuestion, figures: Figures): Readonly<Record<string, RecountFile['write']>> {
+function writersOf(one: DecidedQuestion, figures: ElectionFigures): Readonly<Record<string, RecountFile['write']>> {
   const { verdict } = one
   const title = one.question.question
   if (one.kind === 'numbers') {

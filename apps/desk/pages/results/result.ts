@@ -25,13 +25,13 @@ import { recountElection } from '../../model/recount.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { areTotalsDue } from '../../model/tasks/after.ts'
 import { findTask, type TaskId, tasksOf } from '../../model/tasks/index.ts'
-import { type Afterwards, afterwardsFile, checkedFigures, isCurrent } from '../../store/afterwards.ts'
+import { type ClosingSteps, afterwardsFile, checkedFigures, isCurrent } from '../../store/afterwards.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { addressOf, awaitedHtml } from '../elections/task-parts.ts'
 import {
   actions,
-  type Content,
+  type PageContent,
   details,
   heading,
   link,
@@ -46,14 +46,14 @@ import {
 import { button, electionForm, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { callsOf } from '../return-codes/calls.ts'
 import { recountDownload, recountFilesHtml } from './recount-files.ts'
 import { noticeText, summaryHtml } from './tables.ts'
 
-export const resultPage: Page = electionPage({ path: 'result', show, submit })
+export const resultPage: DeskPage = electionPage({ path: 'result', show, submit })
 
-async function show(request: PageRequest, election: DeskElection): Promise<PageResponse> {
+async function show(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { texts } = request
   const { uuid, situation, folder } = election
   const t = texts.afterwards.result
@@ -110,8 +110,8 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
 export function announcementHtml(
   texts: Texts,
   records: readonly ElectionRecord[],
-  content: Content,
-): Content {
+  content: PageContent,
+): PageContent {
   const isProvisional = records.some((one) => applies('endings', one) && statusOf(one) === 'tallied')
   return isProvisional
     ? details(texts.ending.announceProvisional, content)
@@ -119,7 +119,7 @@ export function announcementHtml(
 }
 
 /** Draws the button of the next task after the count; nothing if none can start. */
-export function onwardHtml(texts: Texts, election: DeskElection): Content {
+export function onwardHtml(texts: Texts, election: DeskElection): PageContent {
   const later: readonly TaskId[] = ['lot', 'declare', 'declaration', 'put-away']
   const task = tasksOf(election.situation).find(({ id, state }) => later.includes(id) && state === 'todo')
   return task && actions(linkButton(addressOf(election, task)!, texts.elections.tasks[task.id]))
@@ -127,10 +127,10 @@ export function onwardHtml(texts: Texts, election: DeskElection): Content {
 
 /** Offers to fetch and recount the public record, or says how the recount ended. */
 export function recordHtml(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   uuid: string,
   record: ElectionRecord,
-  after: Afterwards,
+  after: ClosingSteps,
 ): Html {
   const t = texts.afterwards.result
   const kept = after.record
@@ -187,13 +187,13 @@ export function isUnproven(record: ElectionRecord): boolean {
   return proven < record.decryptions.length && record.draft.questions.some(isNumbers)
 }
 
-async function submit(request: PageRequest, election: DeskElection): Promise<undefined> {
+async function submit(request: DeskPageRequest, election: DeskElection): Promise<undefined> {
   if (ownRecord(election)?.result) await beginRecount(request, election, 'result', recountElection)
 }
 
 /** Starts a recount, as the background work of the page at `path`. */
 export async function beginRecount(
-  { network, work, texts, folder: desk }: PageRequest,
+  { network, work, texts, folder: desk }: DeskPageRequest,
   election: DeskElection,
   path: string,
   run: (...args: Parameters<typeof recountElection>) => Promise<unknown>,

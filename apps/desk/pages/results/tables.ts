@@ -3,21 +3,21 @@
 import type { CountPart } from '../../../../client/counting/index.ts'
 import { drawQuestion, paragraphs } from '../../../../client/drawing/index.ts'
 import {
-  type Amounts,
-  type Figures,
+  type VoteAmounts,
+  type ElectionFigures,
   inChoiceOrder,
   lacksPaperTotals,
   type ResultTurnout,
   rowName,
 } from '../../../../client/index.ts'
 import {
-  type Decision,
+  type DecidedElection,
   decide,
   finalityLines,
   type ResultView,
   resultView,
   turnoutShare,
-  type VerdictWords,
+  type VerdictLocale,
   type VotesTable,
 } from '../../../../client/verdict/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -32,27 +32,27 @@ import { details, heading, stack } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 
 /** Loads the words of verdicts in the desk's language. */
-export async function verdictWords(texts: LocalTexts, name: (name: string) => string): Promise<VerdictWords> {
+export async function loadDeskVerdictLocale(texts: LocalTexts, name: (name: string) => string): Promise<VerdictLocale> {
   return { ...(await loadVerdictTexts(texts.tag)), format: formatOf(texts), name }
 }
 
 async function viewOf(
   texts: LocalTexts,
-  decision: Decision,
+  decision: DecidedElection,
   name: (name: string) => string,
 ): Promise<ResultView> {
-  return resultView(decision, await verdictWords(texts, name))
+  return resultView(decision, await loadDeskVerdictLocale(texts, name))
 }
 
 /** Draws each question's verdict and figures, and then the turnout. */
-export async function resultHtml(texts: Texts, figures: Figures): Promise<Html> {
+export async function resultHtml(texts: Texts, figures: ElectionFigures): Promise<Html> {
   return decisionHtml(texts, decide(figures))
 }
 
 /** Draws the table of a vote that has one result, and folds its other figures away. */
-export async function summaryHtml(texts: Texts, figures: Figures): Promise<Html> {
+export async function summaryHtml(texts: Texts, figures: ElectionFigures): Promise<Html> {
   const decision = decide(figures)
-  const verdicts = await verdictWords(texts, isolated)
+  const verdicts = await loadDeskVerdictLocale(texts, isolated)
   return stack([
     overviewHtml([{ decision }], { verdicts }),
     drawingHtml(paragraphs(finalityLines(decision, verdicts))),
@@ -60,7 +60,7 @@ export async function summaryHtml(texts: Texts, figures: Figures): Promise<Html>
   ])
 }
 
-export async function decisionHtml(texts: Texts, decision: Decision): Promise<Html> {
+export async function decisionHtml(texts: Texts, decision: DecidedElection): Promise<Html> {
   const view = await viewOf(texts, decision, isolated)
   const questions = view.questions.map(
     (one) => html`<h2>${userText(one.question)}</h2>${drawingHtml(drawQuestion(one))}`,
@@ -77,7 +77,7 @@ export function oneLine(text: string): string {
 /**
  * Returns two labelled rows for the workbook: the number of ballots, and the number of people who voted.
  */
-function peopleOf(texts: Texts, { ballots, voters }: ResultTurnout): readonly (readonly [string, Amounts])[] {
+function peopleOf(texts: Texts, { ballots, voters }: ResultTurnout): readonly (readonly [string, VoteAmounts])[] {
   const t = texts.afterwards.result
   return [
     [t.ballots, ballots],
@@ -86,7 +86,7 @@ function peopleOf(texts: Texts, { ballots, voters }: ResultTurnout): readonly (r
 }
 
 /** Returns a warning if the result does not include the paper ballots. */
-function paperNotes(texts: Texts, figures: Figures): readonly string[] {
+function paperNotes(texts: Texts, figures: ElectionFigures): readonly string[] {
   return lacksPaperTotals(figures) ? [texts.afterwards.result.noticeWithoutPaper] : []
 }
 
@@ -96,14 +96,14 @@ function paperNotes(texts: Texts, figures: Figures): readonly string[] {
  */
 export async function resultTable(
   texts: Texts,
-  figures: Figures,
+  figures: ElectionFigures,
   notes: readonly string[] = paperNotes(texts, figures),
 ): Promise<Uint8Array> {
   const t = texts.afterwards.result
   const decision = decide(figures)
   const { turnout } = decision
   const view = await viewOf(texts, decision, oneLine)
-  const cells = ({ electronic, paper, sum }: Amounts, scale = 1): readonly (string | number)[] =>
+  const cells = ({ electronic, paper, sum }: VoteAmounts, scale = 1): readonly (string | number)[] =>
     [electronic, paper, sum].map((one) => (one === undefined ? '' : Number(one) / scale))
   const votes = decision.questions.flatMap((one, i) => {
     const { question, headline } = view.questions[i]!
@@ -140,7 +140,7 @@ export async function resultTable(
  */
 export async function noticeText(
   texts: Texts,
-  figures: Figures,
+  figures: ElectionFigures,
   ended: string,
   page?: string,
 ): Promise<string> {

@@ -6,22 +6,22 @@ import { statedMethod } from '../../../../core/election/internal.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
-import { PAPER_FAULTS_MAX } from '../../../office/limits.ts'
+import { PAPER_ERRORS_MAX } from '../../../office/limits.ts'
 import { textOf } from '../../../office/message.ts'
 import {
   ballotParts,
   ballotsIn,
   kindOf,
   labelParts,
-  type Row,
+  type TotalsRow,
   rowScale,
 } from '../../../office/reading/ballots/paper-figures.ts'
-import { doubtsAbout, isRefused } from '../../../office/reading/chain/paper-standing.ts'
-import { type Counting, formVersions } from '../../model/paper/counting.ts'
+import { totalsWarnings, isRefused } from '../../../office/reading/chain/paper-standing.ts'
+import { type TotalsProgress, formVersions } from '../../model/paper/counting.ts'
 import {
   numberIn,
   personOf,
-  type Ranked,
+  type RankedField,
   rankedLeft,
   rankedOf,
   rowsLeft,
@@ -37,12 +37,12 @@ import {
   linesIn,
 } from '../../model/paper/typed-lines.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import type { Fields } from '../../store/totals.ts'
+import type { TotalsFields } from '../../store/totals.ts'
 import {
   actions,
   block,
-  type Content,
-  type Fact,
+  type PageContent,
+  type LabelledValue,
   facts,
   heading,
   largePanel,
@@ -53,15 +53,15 @@ import {
   withDetailBelow,
 } from '../frame/components.ts'
 import { button, electionForm, field, fieldGroup, foldedFields, hiddenFields } from '../frame/fields.ts'
-import type { FieldErrors, PageRequest } from '../page.ts'
+import type { FieldErrors, DeskPageRequest } from '../page.ts'
 import { broughtHtml, paperHeading } from './totals-parts.ts'
-import { type Cells, differencesTable, placeOf } from './totals-tables.ts'
+import { type LabelledNumbers, differencesTable, rowLabel } from './totals-tables.ts'
 
 /** Draws the form with what this person has typed so far. It omits all on which the two people agree. */
-export function typing(
-  { texts }: PageRequest,
+export function typingScreen(
+  { texts }: DeskPageRequest,
   { uuid }: DeskElection,
-  papers: readonly Counting[],
+  papers: readonly TotalsProgress[],
   errors: FieldErrors,
 ): Html {
   const t = texts.paperTotals
@@ -98,11 +98,11 @@ export function typing(
   ])
 }
 
-function sheetFields(texts: Texts, { sheet, typed, prefix }: Counting, errors: FieldErrors): Content {
+function sheetFields(texts: Texts, { sheet, typed, prefix }: TotalsProgress, errors: FieldErrors): PageContent {
   const t = texts.paperTotals
   const rows = rowsLeft(sheet, typed)
   const fields = typed.drafts?.[personOf(typed)] ?? {}
-  const fieldOf = (row: Row): Html => {
+  const fieldOf = (row: TotalsRow): Html => {
     const label = labelParts(sheet, row, t).join()
     // Turn off autocomplete, so that the browser does not suggest what the other person typed.
     const more = { class: 'short', inputmode: rowScale(sheet, row) ? 'text' : 'numeric', autocomplete: 'off' }
@@ -122,7 +122,7 @@ function sheetFields(texts: Texts, { sheet, typed, prefix }: Counting, errors: F
 }
 
 /** Draws the field for the ballots of a ranked or graded question, below an example with its answers. */
-function linesField(texts: Texts, { key, question }: Ranked, value: string, errors: FieldErrors): Html {
+function linesField(texts: Texts, { key, question }: RankedField, value: string, errors: FieldErrors): Html {
   const t = texts.paperTotals
   const kind = kindOf(question) ?? 'places'
   // This example cannot be misread as a list of answers in the order of preference.
@@ -131,7 +131,7 @@ function linesField(texts: Texts, { key, question }: Ranked, value: string, erro
   const example = question.answers.map((_, i) => start[i] ?? 0)
   const labels = labelsOf(question)
   const boxes = boxesOf(example, labels)
-  const shown = (line: string, meaning: Html | string): Fact => [
+  const shown = (line: string, meaning: Html | string): LabelledValue => [
     html`<code dir="ltr">${line}</code>`,
     meaning,
   ]
@@ -156,11 +156,11 @@ function linesField(texts: Texts, { key, question }: Ranked, value: string, erro
 }
 
 /** Returns the name of the field for a question's ballot file. */
-export function fileKey({ index }: Ranked): string {
+export function fileKey({ index }: RankedField): string {
   return `file-${index + 1}`
 }
 
-function fileFields({ paperTotals: t }: Texts, papers: readonly Counting[], errors: FieldErrors): Content {
+function fileFields({ paperTotals: t }: Texts, papers: readonly TotalsProgress[], errors: FieldErrors): PageContent {
   const fields = papers.flatMap(({ sheet, typed, prefix, record }) =>
     (takesFiles(sheet, typed) ? rankedOf(sheet) : []).map((one) => {
       const label = (prefix && `${record.draft.name}: `) + one.question.question
@@ -172,15 +172,15 @@ function fileFields({ paperTotals: t }: Texts, papers: readonly Counting[], erro
 }
 
 /** Names the numbers and ballots on which the two people disagreed. */
-function disagreement(texts: Texts, { sheet, typed }: Counting): Content {
+function disagreement(texts: Texts, { sheet, typed }: TotalsProgress): PageContent {
   const t = texts.paperTotals
   const { compared, settled } = typed
   // Release 0.5 stored only the settled numbers.
   if (compared === undefined && (sheet.hasDetails || Object.keys(settled).length === 0)) return undefined
-  const places = rowsLeft(sheet, typed).map((row) => placeOf(texts, sheet, row))
+  const places = rowsLeft(sheet, typed).map((row) => rowLabel(texts, sheet, row))
   const tables = rankedLeft(sheet, typed).map(({ key, question }) => {
     const differences = lineDifferences(question, compared?.first?.[key] ?? '', compared?.second?.[key] ?? '')
-    const rows = differences.map(({ numbers, people }): Cells => {
+    const rows = differences.map(({ numbers, people }): LabelledNumbers => {
       const label = withDetailBelow(
         listed(ballotParts(question, numbers, t.blank)),
         userText(boxesOf(numbers, labelsOf(question))),
@@ -199,7 +199,7 @@ function disagreement(texts: Texts, { sheet, typed }: Counting): Content {
 }
 
 /** Returns error messages for what one person has typed, if it is unreadable or impossible. */
-export function mistakesIn(texts: Texts, counting: Counting, fields: Fields): FieldErrors {
+export function typingErrors(texts: Texts, counting: TotalsProgress, fields: TotalsFields): FieldErrors {
   const t = texts.paperTotals
   const { sheet, typed } = counting
   const errors: Record<string, string> = {}
@@ -210,7 +210,7 @@ export function mistakesIn(texts: Texts, counting: Counting, fields: Fields): Fi
   }
   for (const { key, question } of rankedLeft(sheet, typed)) {
     const unread = linesIn(question, fields[key] ?? '').filter(({ pile }) => pile === undefined)
-    const named = unread.slice(0, PAPER_FAULTS_MAX).map(({ line, text }) => t.unreadLine({ line, text }))
+    const named = unread.slice(0, PAPER_ERRORS_MAX).map(({ line, text }) => t.unreadLine({ line, text }))
     const count = question.answers.length
     const labels = labelsOf(question)
     const needs = arePositions(labels)
@@ -224,14 +224,14 @@ export function mistakesIn(texts: Texts, counting: Counting, fields: Fields): Fi
 
 function impossibleIn(
   { paperTotals: t, tag }: Texts,
-  { record, sheet, typed }: Counting,
+  { record, sheet, typed }: TotalsProgress,
   totals: PaperTotals,
 ): FieldErrors {
   const rows = rowsLeft(sheet, typed)
   const left = rankedLeft(sheet, typed)
   const keyOf = (question?: number): string =>
     (left.find(({ index }) => index === question) ?? rows.find((row) => row.question === question))?.key ?? ''
-  const refused = doubtsAbout(record, totals).filter(isRefused)
+  const refused = totalsWarnings(record, totals).filter(isRefused)
   const found = refused.map(({ field: path, message }) => {
     const question = path && Number(path[1])
     if (question === undefined || !rankedOf(sheet).some(({ index }) => index === question))

@@ -13,29 +13,29 @@ import {
   type TotalsPlan,
 } from '../../../office/plans/paper/paper-count.ts'
 import { ballotsIn } from '../../../office/reading/ballots/paper-figures.ts'
-import { fateOf, lastTotals } from '../../../office/reading/chain/paper-standing.ts'
-import type { Counting } from '../../model/paper/counting.ts'
+import { totalsOutcome, lastTotals } from '../../../office/reading/chain/paper-standing.ts'
+import type { TotalsProgress } from '../../model/paper/counting.ts'
 import { rankedOf, totalsOf } from '../../model/paper/typed.ts'
 import { pilesIn } from '../../model/paper/typed-lines.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { familyIn } from '../../model/tasks/task.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
-import type { Form } from '../forms.ts'
-import { type Content, details, heading, lead, list, paragraph, stack } from '../frame/components.ts'
+import type { SubmittedForm } from '../forms.ts'
+import { type PageContent, details, heading, lead, list, paragraph, stack } from '../frame/components.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
-import { type Signing, signingPage } from '../frame/signing.ts'
-import { linkTo, type PageRequest, type PageResponse } from '../page.ts'
+import { type SigningView, signingPage } from '../frame/signing.ts'
+import { linkTo, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { differencesHtml, totalsHtml } from './totals-tables.ts'
 
 /** Names a ballot paper, if the vote has several. */
-export function paperHeading({ record, prefix }: Counting): Content {
+export function paperHeading({ record, prefix }: TotalsProgress): PageContent {
   return prefix !== '' && heading(userText(record.draft.name))
 }
 
 /** Says how each ballot file was read. */
-export function broughtHtml({ paperTotals: t }: LocalTexts, { sheet, typed }: Counting): Html {
+export function broughtHtml({ paperTotals: t }: LocalTexts, { sheet, typed }: TotalsProgress): Html {
   const notes = rankedOf(sheet).map(({ key, question }) => {
     const file = typed.files?.[key]
     if (file === undefined) return undefined
@@ -53,14 +53,14 @@ export function broughtHtml({ paperTotals: t }: LocalTexts, { sheet, typed }: Co
 
 /** Shows the typed totals for signing, or signs them. */
 export function signing(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  all: readonly Counting[],
-  form?: Form,
+  all: readonly TotalsProgress[],
+  form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts, now } = request
   const t = texts.paperTotals
-  const namesOf = (some: readonly Counting[]): readonly string[] =>
+  const namesOf = (some: readonly TotalsProgress[]): readonly string[] =>
     some.map(({ record }) => record.draft.name)
   const papers = all.filter(({ step }) => step === 'sign')
   const later = all.filter(({ step }) => step === 'first')
@@ -70,7 +70,7 @@ export function signing(
   const hasFiles = papers.some(({ typed }) => typed.files !== undefined)
   const story = papers.every(({ isOnce }) => isOnce) ? t.compare : t.same
   const fields = { election: election.uuid }
-  const page: Signing<JointTotalsPlan> = {
+  const page: SigningView<JointTotalsPlan> = {
     title: texts.elections.tasks.totals,
     plan: {
       ...joinTotals(plans, namesOf(papers)),
@@ -114,13 +114,13 @@ export function signing(
 export function restartForm(
   { paperTotals: t }: Texts,
   { uuid }: DeskElection,
-  { record, prefix, isOnce }: Counting,
+  { record, prefix, isOnce }: TotalsProgress,
 ): Html {
   const text = [isOnce ? t.correct : t.restart, prefix && html` (${userText(record.draft.name)})`]
   return electionForm('totals', uuid, [hidden('paper', prefix), button(text, 'restart', 'plain')])
 }
 
-function othersAgreedHtml(texts: Texts, { sheet }: Counting, { agreed }: TotalsPlan): Content {
+function othersAgreedHtml(texts: Texts, { sheet }: TotalsProgress, { agreed }: TotalsPlan): PageContent {
   return agreed && [paragraph(texts.paperTotals.othersAgreed), totalsHtml(texts, sheet, agreed)]
 }
 
@@ -128,13 +128,13 @@ function othersAgreedHtml(texts: Texts, { sheet }: Counting, { agreed }: TotalsP
  * Draws this registrar's totals, and says which other registrars have signed different totals or have yet to
  * sign.
  */
-export function standing(request: PageRequest, election: DeskElection, papers: readonly Counting[]): Html {
+export function totalsStatusHtml(request: DeskPageRequest, election: DeskElection, papers: readonly TotalsProgress[]): Html {
   const { texts } = request
   const t = texts.paperTotals
   const { situation } = election
   const parts = papers.map((one) => {
     const own = lastTotals(one.record, one.registrar, situation.now)!
-    const fate = fateOf(one.record, own)
+    const fate = totalsOutcome(one.record, own)
     const plan = planTotals(one.record, one.registrar, own.totals, situation.now)
     return { one, totals: own.totals, fate, plan, isDisputed: fate !== 'agreed' && plan.rivals.length > 0 }
   })
@@ -169,9 +169,9 @@ export function standing(request: PageRequest, election: DeskElection, papers: r
 function rivalsHtml(
   texts: Texts,
   { situation }: DeskElection,
-  counting: Counting,
+  counting: TotalsProgress,
   plan: TotalsPlan,
-): Content {
+): PageContent {
   return plan.rivals.map((stated) => {
     const name = situation.nameOf(registrarsOf(counting.record)[stated.registrar]!)
     return differencesHtml(texts, counting.sheet, plan.content.totals, stated.totals, name)

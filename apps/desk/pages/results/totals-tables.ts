@@ -3,24 +3,24 @@
 import { votesText } from '../../../../client/format/index.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, listed, type Part, userText } from '../../../office/html.ts'
+import { type Html, html, listed, type HtmlPart, userText } from '../../../office/html.ts'
 import { PAPER_DIFFERENCES_MAX } from '../../../office/limits.ts'
 import {
   type CountingSheet,
   differencesOf,
   figuresOf,
   labelParts,
-  type Row,
+  type TotalsRow,
   rowScale,
 } from '../../../office/reading/ballots/paper-figures.ts'
 import { paragraph, stack } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
 
 /** A row's label and its numbers. */
-export type Cells = readonly [label: Part, ...numbers: readonly Part[]]
+export type LabelledNumbers = readonly [label: HtmlPart, ...numbers: readonly HtmlPart[]]
 
 /** Draws a table whose first column has the labels. */
-export function numbersTable([first, ...columns]: Cells, rows: readonly Cells[]): Html {
+export function numbersTable([first, ...columns]: LabelledNumbers, rows: readonly LabelledNumbers[]): Html {
   const heads = columns.map((name) => html`<th scope="col" class="number">${name}</th>`)
   const body = rows.map(([label, ...numbers]) => {
     const cells = numbers.map((number) => html`<td class="number">${number}</td>`)
@@ -31,7 +31,7 @@ export function numbersTable([first, ...columns]: Cells, rows: readonly Cells[])
 }
 
 /** Draws the first differences as a table, and says how many more there are. */
-export function differencesTable(texts: Texts, columns: Cells, rows: readonly Cells[]): Html {
+export function differencesTable(texts: Texts, columns: LabelledNumbers, rows: readonly LabelledNumbers[]): Html {
   const count = rows.length - PAPER_DIFFERENCES_MAX
   return stack([
     numbersTable(columns, rows.slice(0, PAPER_DIFFERENCES_MAX)),
@@ -40,7 +40,7 @@ export function differencesTable(texts: Texts, columns: Cells, rows: readonly Ce
 }
 
 /** Returns the label of a row, preceded by the text of its question. */
-export function placeOf(texts: Texts, sheet: CountingSheet, row: Row): Html {
+export function rowLabel(texts: Texts, sheet: CountingSheet, row: TotalsRow): Html {
   const question = sheet.questions[row.question ?? -1]
   const label = listed(labelParts(sheet, row, texts.paperTotals))
   return question === undefined ? label : html`${userText(question.question)} ${label}`
@@ -54,7 +54,7 @@ function valueText(texts: Texts, value: bigint | undefined, scale: bigint | unde
 export function totalsHtml(texts: Texts, sheet: CountingSheet, totals: PaperTotals): Html {
   const t = texts.paperTotals
   const figures = figuresOf(sheet, totals)
-  const cellsOf = (question: number | undefined): readonly Cells[] =>
+  const cellsOf = (question: number | undefined): readonly LabelledNumbers[] =>
     figures
       .filter((figure) => figure.question === question)
       .map((figure) => [
@@ -80,8 +80,8 @@ export function differencesHtml(
 ): Html {
   const t = texts.paperTotals
   const rows = differencesOf(sheet, own, other).map(
-    (row): Cells => [
-      placeOf(texts, sheet, row),
+    (row): LabelledNumbers => [
+      rowLabel(texts, sheet, row),
       ...[row.value, row.other].map((value) => valueText(texts, value, rowScale(sheet, row))),
     ],
   )

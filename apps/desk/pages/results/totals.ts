@@ -3,11 +3,11 @@
  * the same totals. A registrar sees the figures of the others only after typing its own.
  */
 
-import { Turns } from '../../../../core/base/index.ts'
+import { Mutex } from '../../../../core/base/index.ts'
 import { agreedTotals, statusOf } from '../../../../core/ledger/index.ts'
 import { readPaperRankings } from '../../../office/reading/ballots/paper-files.ts'
 import { lastTotals } from '../../../office/reading/chain/paper-standing.ts'
-import { type Counting, countingsOf, formVersions, papersToType } from '../../model/paper/counting.ts'
+import { type TotalsProgress, countingsOf, formVersions, papersToType } from '../../model/paper/counting.ts'
 import { hasNoPaper } from '../../model/paper/strike.ts'
 import {
   areBlank,
@@ -26,17 +26,17 @@ import { linesOf } from '../../model/paper/typed-lines.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { versionOf } from '../../store/json-file.ts'
-import type { BroughtFile, Fields } from '../../store/totals.ts'
-import { electionPage, type Handled } from '../elections/election-page.ts'
+import type { BroughtFile, TotalsFields } from '../../store/totals.ts'
+import { electionPage, type FormOutcome } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { paragraph } from '../frame/components.ts'
-import { quietAnswer } from '../frame/downloads.ts'
-import type { FieldErrors, Page, PageRequest, PageResponse } from '../page.ts'
-import { fileKey, mistakesIn, typing } from './totals-form.ts'
-import { restartForm, signing, standing } from './totals-parts.ts'
+import { autosaveResponse } from '../frame/downloads.ts'
+import type { FieldErrors, DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
+import { fileKey, typingErrors, typingScreen } from './totals-form.ts'
+import { restartForm, signing, totalsStatusHtml } from './totals-parts.ts'
 
-export const totalsPage: Page = electionPage({
+export const totalsPage: DeskPage = electionPage({
   path: 'totals',
   show: screenOf,
   actions: { restart, sign, quietly },
@@ -44,10 +44,10 @@ export const totalsPage: Page = electionPage({
 })
 
 /** An autosave and a button can send the form at the same time, and it changes a file for each paper. */
-const mutex = new Turns()
+const mutex = new Mutex()
 
 async function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
 ): Promise<PageResponse> {
@@ -80,15 +80,15 @@ async function screenOf(
     errors,
     notices: [{ rank: 'know', when: areAgreed, content: paragraph(t.agreed) }],
     body: [
-      open.length > 0 && typing(request, election, open, errors),
+      open.length > 0 && typingScreen(request, election, open, errors),
       open.map((one) => hasEntries(one.typed) && restartForm(texts, election, one)),
-      stated.length > 0 && standing(request, election, stated),
+      stated.length > 0 && totalsStatusHtml(request, election, stated),
     ],
   }
 }
 
-function restart({ folder }: PageRequest, { situation }: DeskElection, form: Form): Handled {
-  return mutex.take(async () => {
+function restart({ folder }: DeskPageRequest, { situation }: DeskElection, form: SubmittedForm): FormOutcome {
+  return mutex.runExclusive(async () => {
     const counting = (await countingsOf(folder, situation)).find(
       ({ prefix }) => prefix === form.text('paper'),
     )
@@ -101,42 +101,42 @@ function restart({ folder }: PageRequest, { situation }: DeskElection, form: For
 
 /** Returns the papers of a form; none if another window has taken a step since the form was drawn. */
 async function papersSeen(
-  { folder }: PageRequest,
+  { folder }: DeskPageRequest,
   { situation }: DeskElection,
-  form: Form,
-): Promise<readonly Counting[]> {
+  form: SubmittedForm,
+): Promise<readonly TotalsProgress[]> {
   const open = papersToType(await countingsOf(folder, situation))
   return form.text('seen') === formVersions(open).seen ? open : []
 }
 
-function fieldsOf({ sheet, typed, prefix }: Counting, form: Form): Fields {
+function fieldsOf({ sheet, typed, prefix }: TotalsProgress, form: SubmittedForm): TotalsFields {
   const open = [...rowsLeft(sheet, typed), ...rankedLeft(sheet, typed)]
   return Object.fromEntries(open.map(({ key }) => [key, form.exact(prefix + key)]))
 }
 
 /** Saves the form while a person types. The answer has no version if another window has saved since. */
-function quietly(request: PageRequest, election: DeskElection, form: Form): Handled {
-  return mutex.take(async () => {
+function quietly(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
+  return mutex.runExclusive(async () => {
     const open = await papersSeen(request, election, form)
-    if (open.length === 0 || form.text('version') !== formVersions(open).version) return quietAnswer()
+    if (open.length === 0 || form.text('version') !== formVersions(open).version) return autosaveResponse()
     const saved = open.map(async (one) => {
       const typed = withDraft(one.typed, fieldsOf(one, form))
       if (versionOf(typed) !== versionOf(one.typed)) await one.file.change(() => typed)
       return { ...one, typed }
     })
-    return quietAnswer(formVersions(await Promise.all(saved)).version)
+    return autosaveResponse(formVersions(await Promise.all(saved)).version)
   })
 }
 
-async function takeTyped(request: PageRequest, election: DeskElection, form: Form): Handled {
-  const errors = await mutex.take(async () =>
+async function takeTyped(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
+  const errors = await mutex.runExclusive(async () =>
     saveForm(request, await papersSeen(request, election, form), form),
   )
   return Object.keys(errors).length === 0 ? undefined : screenOf(request, election, errors)
 }
 
 /** Saves the form. Then reads its files if it has any, or ends the person's turn. Returns the mistakes. */
-async function saveForm(request: PageRequest, open: readonly Counting[], form: Form): Promise<FieldErrors> {
+async function saveForm(request: DeskPageRequest, open: readonly TotalsProgress[], form: SubmittedForm): Promise<FieldErrors> {
   const parts = await Promise.all(
     open.map(async (one) => ({
       ...one,
@@ -152,7 +152,7 @@ async function saveForm(request: PageRequest, open: readonly Counting[], form: F
   const errors: Record<string, string> = {}
   for (const part of parts.filter((one) => !skipped.includes(one))) {
     const { prefix, record, fields, refused } = part
-    for (const [key, text] of Object.entries(isDone ? mistakesIn(request.texts, part, fields) : refused))
+    for (const [key, text] of Object.entries(isDone ? typingErrors(request.texts, part, fields) : refused))
       errors[key && prefix + key] ??= prefix === '' ? text : `${record.draft.name}: ${text}`
   }
   const endsTurn = isDone && Object.keys(errors).length === 0
@@ -171,10 +171,10 @@ async function saveForm(request: PageRequest, open: readonly Counting[], form: F
 
 /** Reads the ballot files of a form. */
 async function filesIn(
-  { texts }: PageRequest,
-  { record, sheet, typed, prefix }: Counting,
-  form: Form,
-): Promise<{ piles: Fields; files: Record<string, BroughtFile>; refused: FieldErrors }> {
+  { texts }: DeskPageRequest,
+  { record, sheet, typed, prefix }: TotalsProgress,
+  form: SubmittedForm,
+): Promise<{ piles: TotalsFields; files: Record<string, BroughtFile>; refused: FieldErrors }> {
   const refused: Record<string, string> = {}
   const piles: Record<string, string> = {}
   const files: Record<string, BroughtFile> = {}
@@ -191,7 +191,7 @@ async function filesIn(
   return { refused, piles, files }
 }
 
-async function sign(request: PageRequest, election: DeskElection, form: Form): Handled {
+async function sign(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
   const all = await countingsOf(request.folder, election.situation)
   return all.some(({ step }) => step === 'sign') ? signing(request, election, all, form) : undefined
 }

@@ -14,16 +14,16 @@ import type { DeskElection } from '../../model/situation.ts'
 import { hasDigits, printsDigits } from '../../model/tasks/digits.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
-import { type Action, electionPage } from '../elections/election-page.ts'
+import { type FormAction, electionPage } from '../elections/election-page.ts'
 import { actions, heading, lead, linkButton, list, paragraph, stack } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { seriesOfPaper } from '../series/parts.ts'
 
 const PATH = 'calls'
 
-export const callsPage: Page = electionPage({
+export const callsPage: DeskPage = electionPage({
   path: PATH,
   show,
   actions: { count: counting(1), undo: counting(-1) },
@@ -45,7 +45,7 @@ export async function callsOf({ folder, situation }: DeskElection): Promise<numb
   return calls ?? (printsDigits(situation) ? 0 : undefined)
 }
 
-async function show({ texts }: PageRequest, election: DeskElection): Promise<PageResponse> {
+async function show({ texts }: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { uuid, folder, situation } = election
   if (!hasDigits(situation)) return { goTo: linkTo('election', { election: uuid }) }
   const t = texts.digits.calls
@@ -87,7 +87,7 @@ function counterHtml(texts: Texts, uuid: string, records: readonly ElectionRecor
   ])
 }
 
-function counting(step: 1 | -1): Action {
+function counting(step: 1 | -1): FormAction {
   return async (_, { uuid, folder, situation }) => {
     if (!hasDigits(situation)) return undefined
     await afterwardsFile(folder).change((after) => ({

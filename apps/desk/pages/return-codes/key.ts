@@ -9,17 +9,17 @@ import type { DeskElection } from '../../model/situation.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, linkButton, paragraph } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { signingPage } from '../frame/signing.ts'
 import { letterKind } from '../letters/ready.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 
 const PATH = 'return-key'
 
-export const returnKeyPage: Page = electionPage({
+export const returnKeyPage: DeskPage = electionPage({
   path: PATH,
   show,
   actions: { test },
@@ -27,14 +27,14 @@ export const returnKeyPage: Page = electionPage({
   readsAnew: true,
 })
 
-async function show(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+async function show(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
   const { texts, now } = request
   const { uuid } = election
   const t = texts.digits.key
   const tasks = linkTo('election', { election: uuid })
   const task = findTask(election.situation, PATH)
   if (task === undefined) return { goTo: tasks }
-  const place = linkTo(PATH, { election: uuid })
+  const pageUrl = linkTo(PATH, { election: uuid })
   const title = texts.elections.tasks['return-key']
   if (task.state === 'todo') {
     const { client } = await request.network!.connection()
@@ -48,12 +48,12 @@ async function show(request: PageRequest, election: DeskElection, form?: Form): 
         path: PATH,
         fields: { election: uuid },
         sign: (plan, session) => signReturnKeys(plan, session, pagesOf(election)),
-        next: place,
+        next: pageUrl,
       },
       form,
     )
   }
-  const last = request.work.at(place)
+  const last = request.work.at(pageUrl)
   return {
     title,
     body: [
@@ -79,7 +79,7 @@ function pagesOf({ journal: { letters } }: DeskElection): readonly string[] {
 }
 
 /** Asks each trustee to prove that it has its part of the key. */
-async function test({ network, work }: PageRequest, election: DeskElection): Promise<undefined> {
+async function test({ network, work }: DeskPageRequest, election: DeskElection): Promise<undefined> {
   const { uuid, members } = election
   if (findTask(election.situation, PATH)?.state !== 'done') return
   const keyed = members.filter(({ record }) => record.returnKey !== undefined && !isVoid(record))

@@ -4,13 +4,13 @@ import { isoTime } from '../../../../core/base/index.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { makeBackup } from '../../model/safekeeping/backup.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { actions, type Content, linkButton, paragraph } from '../frame/components.ts'
+import { actions, type PageContent, linkButton, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
-import { type FieldErrors, linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
+import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest, type DeskScreen } from '../page.ts'
 
-export const saveCodesPage: Page = electionPage({
+export const saveCodesPage: DeskPage = electionPage({
   path: 'save-codes',
   show: screenOf,
   submit: async (request, election, form) => {
@@ -25,10 +25,10 @@ export const saveCodesPage: Page = electionPage({
 })
 
 async function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   { uuid }: DeskElection,
   errors: FieldErrors = {},
-): Promise<Screen> {
+): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.safekeeping.backup
   const onward = linkButton(linkTo('election', { election: uuid }), texts.continue, 'secondary')
@@ -44,7 +44,7 @@ async function screenOf(
 }
 
 /** Offers the backup on another page. A practice needs none. */
-export function backupForm({ texts, network }: PageRequest, { uuid }: DeskElection): Content {
+export function backupForm({ texts, network }: DeskPageRequest, { uuid }: DeskElection): PageContent {
   const t = texts.safekeeping.backup
   return (
     !network!.trust.genesis.practice &&

@@ -6,7 +6,7 @@
 import { equalBytes } from '../../../../core/base/index.ts'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import { openKey } from '../../../../node/keys/keys.ts'
-import { faultOfPassphrase, normalisePassphrase } from '../../../../node/keys/keystore.ts'
+import { passphraseError, normalisePassphrase } from '../../../../node/keys/keystore.ts'
 import { isFailure } from '../../../office/error.ts'
 import { claimsOf, openHandover } from '../../../office/handover.ts'
 import { knownPeers } from '../../../office/network.ts'
@@ -25,14 +25,14 @@ import {
   OFFICES,
   storeKey,
 } from '../../store/keys.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, paragraph } from '../frame/components.ts'
 import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
-import { codeOf, problemText } from '../frame/problem.ts'
-import type { FieldErrors, Page, PageRequest, Redirect, Screen } from '../page.ts'
+import { codeOf, errorText } from '../frame/problem.ts'
+import type { FieldErrors, DeskPage, DeskPageRequest, RedirectResponse, DeskScreen } from '../page.ts'
 import { restoring } from './restore.ts'
 
-export const recoverPage: Page = {
+export const recoverPage: DeskPage = {
   path: 'recover',
   needsNoNetwork: true,
   show: async (request) => (request.network ? { goTo: 'elections' } : screenOf(request)),
@@ -43,14 +43,14 @@ export const recoverPage: Page = {
       return 'goTo' in answer ? answer : screenOf(request, answer.errors, form)
     } catch (error) {
       if (!isFailure(error)) throw error
-      return screenOf(request, { '': problemText(request.texts, error) }, form)
+      return screenOf(request, { '': errorText(request.texts, error) }, form)
     }
   },
 }
 
 type Refused = { readonly errors: FieldErrors }
 
-function screenOf({ texts }: PageRequest, errors: FieldErrors = {}, form?: Form): Screen {
+function screenOf({ texts }: DeskPageRequest, errors: FieldErrors = {}, form?: SubmittedForm): DeskScreen {
   const { recover: t, restore } = texts.safekeeping
   const id = { value: form?.text('id') ?? '', lines: 2, more: { ...VERBATIM, class: 'id' } }
   return {
@@ -74,7 +74,7 @@ function screenOf({ texts }: PageRequest, errors: FieldErrors = {}, form?: Form)
   }
 }
 
-async function recover(request: PageRequest, form: Form): Promise<Redirect | Refused> {
+async function recover(request: DeskPageRequest, form: SubmittedForm): Promise<RedirectResponse | Refused> {
   const { texts, folder, keyring } = request
   const file = await form.file('file')
   if (file === undefined) return { errors: { file: texts.noFile } }
@@ -114,11 +114,11 @@ async function recover(request: PageRequest, form: Form): Promise<Redirect | Ref
 
 /** Opens the chosen key files. One of them must be a registrar's. */
 async function keysIn(
-  { texts }: PageRequest,
-  form: Form,
+  { texts }: DeskPageRequest,
+  form: SubmittedForm,
   passphrase: string,
 ): Promise<ReadonlyMap<DeskOffice, SigningKey> | Refused> {
-  if (faultOfPassphrase(passphrase) !== undefined)
+  if (passphraseError(passphrase) !== undefined)
     return { errors: { passphrase: texts.keys.shortPassphrase } }
   const files = await form.files('keys')
   const keys = new Map<DeskOffice, SigningKey>()
@@ -140,7 +140,7 @@ async function keysIn(
 }
 
 async function trustedNetwork(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   file: Uint8Array,
   key: SigningKey,
   id: string,

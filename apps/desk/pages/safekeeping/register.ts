@@ -9,10 +9,10 @@ import { electionPage } from '../elections/election-page.ts'
 import { details, heading, link, paragraph, withLink } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { handoverDownload, handoverForm } from '../frame/handover.ts'
-import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { backupForm } from './backup.ts'
 
-export const registerPage: Page = electionPage({
+export const registerPage: DeskPage = electionPage({
   path: 'register',
   show: async (request, election) => {
     const { plain } = request.query
@@ -30,7 +30,7 @@ export const registerPage: Page = electionPage({
 })
 
 async function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
 ): Promise<PageResponse> {

@@ -6,7 +6,7 @@ import { recoverTicks } from '../../model/paper/recovered.ts'
 import { takeRegisters } from '../../model/safekeeping/registers.ts'
 import { restoreVote } from '../../model/safekeeping/restore.ts'
 import { electionPage } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, details, paragraph, withLink } from '../frame/components.ts'
 import { button, checkbox, electionFileForm, field } from '../frame/fields.ts'
 import { codeOf } from '../frame/problem.ts'
@@ -14,24 +14,24 @@ import { unlocked, unlockField } from '../frame/unlock.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Redirect,
+  type RedirectResponse,
 } from '../page.ts'
 import { plainFields, plainParts } from '../voters/plain-parts.ts'
 
-export const restorePage: Page = electionPage({ path: 'restore', show: screenOf, submit, readsAnew: true })
+export const restorePage: DeskPage = electionPage({ path: 'restore', show: screenOf, submit, readsAnew: true })
 
 /** Says that this desk lacks the register, and leads here. */
-export function noRegisterHtml({ texts }: PageRequest, { uuid }: DeskElection): Html {
+export function noRegisterHtml({ texts }: DeskPageRequest, { uuid }: DeskElection): Html {
   return paragraph(
     withLink(texts.noRegister, linkTo('restore', { election: uuid }), texts.elections.tasks.restore),
   )
 }
 
 async function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
 ): Promise<PageResponse> {
@@ -62,7 +62,7 @@ async function screenOf(
   }
 }
 
-async function submit(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+async function submit(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
   const { uuid } = election
   const given = (await form.file('file')) ?? (await plainParts(request, election, form))
   if ('errors' in given) return screenOf(request, election, given.errors)
@@ -83,16 +83,16 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
 
 /** Waits for `restore`, and leads to the vote's tasks, or to this page with the error. */
 export async function restoring(
-  { work }: PageRequest,
+  { work }: DeskPageRequest,
   election: string,
   restore: () => Promise<void>,
-): Promise<Redirect> {
-  const place = linkTo('restore', { election })
+): Promise<RedirectResponse> {
+  const pageUrl = linkTo('restore', { election })
   let running: Promise<void> | undefined
-  await work.begin(place, () => (running = restore()))
+  await work.begin(pageUrl, () => (running = restore()))
   const isDone = await running?.then(
     () => true,
     () => false,
   )
-  return { goTo: isDone ? linkTo('election', { election }) : place }
+  return { goTo: isDone ? linkTo('election', { election }) : pageUrl }
 }

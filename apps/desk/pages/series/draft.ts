@@ -10,8 +10,8 @@ import { nameKey } from '../../../office/reading/voters/names.ts'
 import { valueKey } from '../../../office/reading/voters/values.ts'
 import type { WardColumn } from '../../model/voters/wards.ts'
 import { beginsPaper, type DraftContent, linesOf, NEW_HEAD, type PaperHead } from '../../store/draft.ts'
-import type { Form } from '../forms.ts'
-import { attributesOf, block, type Content, details, quiet, stack } from '../frame/components.ts'
+import type { SubmittedForm } from '../forms.ts'
+import { attributesOf, block, type PageContent, details, quiet, stack } from '../frame/components.ts'
 import { checkbox, errorAt, field, hidden } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 
@@ -23,7 +23,7 @@ export interface PaperFieldsView {
 }
 
 /** Draws the fields that name the paper of question `number` and its voters, if there are several papers. */
-export function paperFields(texts: Texts, view: PaperFieldsView, number: number): Content {
+export function paperFields(texts: Texts, view: PaperFieldsView, number: number): PageContent {
   const t = texts.papers
   const { draft, errors, wards = [] } = view
   if (draft.paperHeads === undefined) return undefined
@@ -87,7 +87,7 @@ function withChosen(wards: readonly WardColumn[], { column, values }: PaperHead)
 }
 
 /** Reads the fields of question `number`. Ticks in several columns give no column, which is a mistake. */
-export function paperHeadFrom(form: Form, number: number): PaperHead {
+export function paperHeadFrom(form: SubmittedForm, number: number): PaperHead {
   const name = form.text(`paper-${number}`)
   const ticks = form.names.filter((one) => one.startsWith(`ward-${number}-`) && form.text(one) !== '')
   const headings = [...new Set(ticks.map((one) => form.text(`heading-${number}-${one.split('-')[2]}`)))]

@@ -2,13 +2,13 @@
 import { seriesIdIn, statusOf } from '../../../../core/ledger/index.ts'
 import { PROGRESS, papersAt } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
-import type { ListedElection } from '../elections/poll.ts'
+import type { ElectionListRow } from '../elections/poll.ts'
 
 /** Replaces the entries of each complete series of papers by one, in the status of its slowest paper. */
 export async function withPapersJoined(
   network: NetworkCache,
-  entries: readonly ListedElection[],
-): Promise<readonly ListedElection[]> {
+  entries: readonly ElectionListRow[],
+): Promise<readonly ElectionListRow[]> {
   let joined = entries
   for (const id of new Set(entries.flatMap((entry) => seriesIdIn(entry.id) ?? []))) {
     const { value } = await papersAt(network, id)

@@ -2,22 +2,22 @@
 import type { PaperSeries } from '../../../../core/election/rules/index.ts'
 import { type ElectionRecord, membershipOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, type Part, userText } from '../../../office/html.ts'
+import { type Html, html, type HtmlPart, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import type { CertifiedPapers } from '../../../office/reading/chain/papers.ts'
 import { type Allotment, audienceOf } from '../../../office/register/rolls/series/allot.ts'
-import { type Members, ownRecord } from '../../model/members.ts'
+import { type VoteMembers, ownRecord } from '../../model/members.ts'
 import { heading, list, panelOf, rowLink, stack, table } from '../frame/components.ts'
 import { linkTo } from '../page.ts'
 
 /** Returns the id of the series if an election is one of its ballot papers. */
-export function seriesOfPaper(election: Members): string | undefined {
+export function seriesOfPaper(election: VoteMembers): string | undefined {
   const record = ownRecord(election)
   const member = record && membershipOf(record)
   return member?.series.kind === 'papers' ? member.id : undefined
 }
 
-export function audienceHtml(texts: Texts, series: PaperSeries, paper: number): Part {
+export function audienceHtml(texts: Texts, series: PaperSeries, paper: number): HtmlPart {
   const audience = audienceOf(series, paper)
   if (audience === undefined) return texts.table.title
   // A value can have a comma.
@@ -48,7 +48,7 @@ export function paperLinks(
   texts: Texts,
   { papers }: CertifiedPapers,
   path: string,
-  about: (record: ElectionRecord) => Part,
+  about: (record: ElectionRecord) => HtmlPart,
 ): Html {
   const rows = papers.map(({ record }) =>
     rowLink(linkTo(path, { election: record.draft.uuid }), userText(record.draft.name), about(record)),

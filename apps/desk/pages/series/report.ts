@@ -3,19 +3,19 @@
 import { recountSeries, storedSeriesReport } from '../../model/recount.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
-import { electionPage, type Handled } from '../elections/election-page.ts'
+import { electionPage, type FormOutcome } from '../elections/election-page.ts'
 import { actions, linkButton, NEW_TAB, paragraph } from '../frame/components.ts'
 import { printable } from '../frame/downloads.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { beginRecount } from '../results/result.ts'
 
 const PATH = 'series-report'
 
-export const seriesReportPage: Page = electionPage({ path: PATH, show, submit })
+export const seriesReportPage: DeskPage = electionPage({ path: PATH, show, submit })
 
-async function show(request: PageRequest, { uuid, folder }: DeskElection): Promise<PageResponse> {
+async function show(request: DeskPageRequest, { uuid, folder }: DeskElection): Promise<PageResponse> {
   const { texts, query } = request
   const t = texts.afterwards.result
   const written = await storedSeriesReport(folder)
@@ -38,6 +38,6 @@ async function show(request: PageRequest, { uuid, folder }: DeskElection): Promi
   }
 }
 
-function submit(request: PageRequest, election: DeskElection): Handled {
+function submit(request: DeskPageRequest, election: DeskElection): FormOutcome {
   return beginRecount(request, election, PATH, recountSeries)
 }

@@ -1,6 +1,6 @@
 /** The page with the results of all ballot papers. One button recounts them all. */
 
-import { type Figures, lacksPaperTotals } from '../../../../client/index.ts'
+import { type ElectionFigures, lacksPaperTotals } from '../../../../client/index.ts'
 import { closingOf, type ElectionRecord, isVoid, leftOutCount } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { userText } from '../../../office/html.ts'
@@ -13,10 +13,10 @@ import { afterwardsFile, checkedFigures, isCurrent, stateOf } from '../../store/
 import { ElectionFolder } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import { statusText } from '../elections/poll.ts'
-import { overviewWords } from '../ending/overview.ts'
+import { loadOverviewLocale } from '../ending/overview.ts'
 import {
   actions,
-  type Content,
+  type PageContent,
   details,
   heading,
   lead,
@@ -30,17 +30,17 @@ import {
 import { button, electionForm, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { announcementHtml, beginRecount, isUnproven, onwardHtml } from '../results/result.ts'
 import { noticeText, oneLine, resultHtml } from '../results/tables.ts'
 
-export const papersResultPage: Page = electionPage({
+export const papersResultPage: DeskPage = electionPage({
   path: 'papers-result',
   show,
   submit: (request, election) => beginRecount(request, election, 'papers-result', recountSeries),
 })
 
-async function show(request: PageRequest, election: DeskElection): Promise<PageResponse> {
+async function show(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { uuid, papers, journal } = election
   if (papers === undefined) return unknownElection(request)
   const { texts } = request
@@ -48,7 +48,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
   const own = await votersTexts(request, journal.letters)
   const records = papers.papers.map(({ record }) => record)
   const results = await Promise.all(records.map((record) => resultOf(request, own, record)))
-  const words = await overviewWords(texts, records[0]!)
+  const words = await loadOverviewLocale(texts, records[0]!)
   const rows = results.map(({ figures }, i) => overviewPaper(records[i]!, words, figures))
   const counted = results.flatMap(({ figures }) => figures ?? [])
   const parts = counted.map(async (figures) =>
@@ -87,10 +87,10 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
 
 /** Offers the recount. After it, says how it ended, and leads to the report and the next task. */
 async function recountHtml(
-  { texts, folder }: PageRequest,
+  { texts, folder }: DeskPageRequest,
   election: DeskElection,
   records: readonly ElectionRecord[],
-): Promise<Content> {
+): Promise<PageContent> {
   const t = texts.afterwards.result
   const { uuid } = election
   const ballots = formatOf(texts).number(
@@ -125,10 +125,10 @@ async function recountHtml(
 
 /** Returns a paper's figures, and its part of the announcement in the voters' language `own`. */
 async function resultOf(
-  { folder, network }: PageRequest,
+  { folder, network }: DeskPageRequest,
   own: Texts,
   record: ElectionRecord,
-): Promise<{ readonly figures?: Figures; readonly notice: string }> {
+): Promise<{ readonly figures?: ElectionFigures; readonly notice: string }> {
   const { uuid, name } = record.draft
   if (record.result === undefined) {
     const why = isVoid(record) ? statusText(own, record) : own.afterwards.result.notYet

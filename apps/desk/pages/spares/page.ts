@@ -17,23 +17,23 @@ import type { DeskElection } from '../../model/situation.ts'
 import { votersHomeOf } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { type Form, formOf, withFields } from '../forms.ts'
+import { type SubmittedForm, formOf, withFields } from '../forms.ts'
 import { actions, details, heading, lead, list, paragraph, withLink } from '../frame/components.ts'
 import { button, checkbox, choices, electionForm, field, hidden } from '../frame/fields.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 import { FOUND_MAX } from '../polling/look-up.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { foundText, searchFields } from '../voters/search.ts'
-import { type Cause, signersRegister, takeDecision } from './sign.ts'
+import { type VoterChangeCause, signersRegister, takeDecision } from './sign.ts'
 
-export const sparesPage: Page = electionPage({
+export const sparesPage: DeskPage = electionPage({
   path: 'spares',
   show,
   actions: { find },
@@ -42,7 +42,7 @@ export const sparesPage: Page = electionPage({
   readsAnew: true,
 })
 
-async function show(request: PageRequest, election: DeskElection): Promise<PageResponse> {
+async function show(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const [record] = recordsOf(election)
   const home = record && (await votersHomeOf(request, record))
   if (home && home !== election.uuid) return { goTo: linkTo('spares', { election: home }) }
@@ -62,11 +62,11 @@ function isJoinable({ state, kind, person }: VoterChangeRow): boolean {
 }
 
 async function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
-  form?: Form,
-): Promise<Screen> {
+  form?: SubmittedForm,
+): Promise<DeskScreen> {
   const { texts } = request
   const { uuid } = election
   const { title, ...t } = texts.spares
@@ -112,11 +112,11 @@ async function screenOf(
 }
 
 function additionForm(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   { uuid, papers }: DeskElection,
   { elections }: VoterRegister,
   errors: FieldErrors,
-  form?: Form,
+  form?: SubmittedForm,
 ): Html {
   const typed = (name: 'person' | 'number' | 'weight'): Html =>
     field(
@@ -137,7 +137,7 @@ function additionForm(
   ])
 }
 
-async function find(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+async function find(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
   const { texts } = request
   const { voting, spares: t } = texts
   const name = form.text('name')
@@ -145,7 +145,7 @@ async function find(request: PageRequest, election: DeskElection, form: Form): P
   const found = findPeople((await paperPeopleOf(election)) ?? [], name)
   const count = found.length
   if (count === 0) return screenOf(request, election, { name: name === '' ? voting.noName : voting.nobody })
-  const causes: readonly Cause[] = recordsOf(election).some(givesCodes)
+  const causes: readonly VoterChangeCause[] = recordsOf(election).some(givesCodes)
     ? ['lost', 'stolen', 'proxy', 'remove']
     : ['stolen', 'remove']
   return {

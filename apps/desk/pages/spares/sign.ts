@@ -1,10 +1,10 @@
 /** Shows the clerk what a change of one voter does, and signs exactly the change that was shown. */
 import { toHex } from '../../../../core/base/index.ts'
-import { Impossible } from '../../../office/impossible.ts'
+import { ImpossibleError } from '../../../office/impossible.ts'
 import { textOf } from '../../../office/message.ts'
 import { mayHidePaperBallot } from '../../../office/output/text/code-change.ts'
-import { type Decision, planVoterChange } from '../../../office/plans/voters/code-change.ts'
-import { cleanName, faultOfName } from '../../../office/reading/voters/names.ts'
+import { type VoterDecision, planVoterChange } from '../../../office/plans/voters/code-change.ts'
+import { cleanName, voterNameError } from '../../../office/reading/voters/names.ts'
 import { weightIn } from '../../../office/reading/voters/weights.ts'
 import { notePerson } from '../../../office/register/codes/changes/added.ts'
 import { givesCodes } from '../../../office/register/codes/validity.ts'
@@ -14,23 +14,23 @@ import { registerOf } from '../../model/paper/people.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { knownRegisters } from '../../model/spares.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
-import { keptRegister } from '../../model/voters/kept-register.ts'
+import { storedRegister } from '../../model/voters/kept-register.ts'
 import { paperFileOf } from '../../store/paper.ts'
 import { changeSigningPage } from '../changes/signing.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { details, lead, paragraph } from '../frame/components.ts'
-import { type FieldErrors, linkTo, type PageRequest, type PageResponse } from '../page.ts'
+import { type FieldErrors, linkTo, type DeskPageRequest, type PageResponse } from '../page.ts'
 
 /**
  * The fixed public reasons, and the change that each calls for. Free text could reveal a name for ever. Wrong
  * check numbers have no reason of their own, because a complaint can depend on the vote.
  */
 const KINDS = { lost: 'replace', stolen: 'replace', proxy: 'proxy', add: 'add', remove: 'remove' } as const
-export type Cause = keyof typeof KINDS
+export type VoterChangeCause = keyof typeof KINDS
 
 /** Loads the register for signing; undefined if this desk has none. Throws if it lacks that of a paper. */
 export async function signersRegister(election: DeskElection): Promise<VoterRegister | undefined> {
-  const all = (await registerOf(election)) ?? (await keptRegister(election))
+  const all = (await registerOf(election)) ?? (await storedRegister(election))
   if (all === undefined || !isRegistrar(election.situation)) return undefined
   return loadVoterRegister(
     await (election.papers ? papersRegisters(election) : knownRegisters(election, all)),
@@ -39,14 +39,14 @@ export async function signersRegister(election: DeskElection): Promise<VoterRegi
 
 /** Handles the form of a change. `refuse` draws the page with errors. */
 export async function takeDecision(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  form: Form,
+  form: SubmittedForm,
   refuse: (errors: FieldErrors) => Promise<PageResponse>,
 ): Promise<PageResponse> {
   const { texts } = request
   const { uuid, situation } = election
-  const cause = form.text('cause') as Cause
+  const cause = form.text('cause') as VoterChangeCause
   let register = await signersRegister(election)
   if (register === undefined || !Object.hasOwn(KINDS, cause)) return refuse({})
   const decision =
@@ -84,22 +84,22 @@ export async function takeDecision(
     }
     return await changeSigningPage(request, election, signing, form)
   } catch (error) {
-    if (error instanceof Impossible) return refuse({ '': textOf(error.words, texts.tag) })
+    if (error instanceof ImpossibleError) return refuse({ '': textOf(error.words, texts.tag) })
     throw error
   }
 }
 
-type Typed = Decision | { readonly errors: FieldErrors }
+type Typed = VoterDecision | { readonly errors: FieldErrors }
 
 function additionIn(
-  { texts: { spares: t } }: PageRequest,
+  { texts: { spares: t } }: DeskPageRequest,
   election: DeskElection,
   { elections, weightScale }: VoterRegister,
-  form: Form,
+  form: SubmittedForm,
 ): Typed {
   const [name, id] = [cleanName(form.text('person')), cleanName(form.text('number'))]
-  if (faultOfName(name) !== undefined) return { errors: { person: t.wrong } }
-  if (id !== '' && faultOfName(id) !== undefined) return { errors: { number: t.wrong } }
+  if (voterNameError(name) !== undefined) return { errors: { person: t.wrong } }
+  if (id !== '' && voterNameError(id) !== undefined) return { errors: { number: t.wrong } }
   const weight = weightIn(form.text('weight') || '1', weightScale)
   if (!weight) return { errors: { weight: t.wrong } }
   const papers = elections
@@ -110,11 +110,11 @@ function additionIn(
 }
 
 async function choiceIn(
-  { texts }: PageRequest,
+  { texts }: DeskPageRequest,
   { folder }: DeskElection,
   { people, elections }: VoterRegister,
-  form: Form,
-  cause: Cause,
+  form: SubmittedForm,
+  cause: VoterChangeCause,
 ): Promise<Typed> {
   const chosen = form.text('voter')
   const person = people.find((one) => toHex(one.credentialOf()) === chosen)

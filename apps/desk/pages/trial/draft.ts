@@ -2,9 +2,9 @@
  * Converts a draft into the election that the voters' page shows in a trial run. Missing parts get
  * placeholders.
  */
-import { methodOf, shownQuestion } from '../../../../client/index.ts'
+import { methodOf, toApiQuestion } from '../../../../client/index.ts'
 import type { AnyQuestion } from '../../../../core/election/index.ts'
-import { faultOfLines } from '../../../../core/election/return-codes/index.ts'
+import { returnLinesError } from '../../../../core/election/return-codes/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { isYes } from '../../../office/reading/drafts/provisions.ts'
 import { type RuledQuestions, splitRule } from '../../../office/reading/drafts/rules.ts'
@@ -43,7 +43,7 @@ export function trialElection(draft: DraftContent, now: number, texts: Texts): T
   const read = questions.map((one, i) => readUnfinished(one, i, texts))
   const asked = read.flatMap((one) => one.questions)
   // The trial can show check numbers only for questions that can have them.
-  const hasDigits = isYes(draft.returnCodes) && faultOfLines(asked) === undefined
+  const hasDigits = isYes(draft.returnCodes) && returnLinesError(asked) === undefined
   return {
     uuid,
     description,
@@ -89,7 +89,7 @@ function trialRules(draft: DraftContent, read: readonly RuledQuestions[]): Pick<
 
 /** Returns a question as voters will see it, with its counting method if it has one. */
 export function trialQuestion(question: AnyQuestion): TrialQuestion {
-  const shown = shownQuestion(question)
+  const shown = toApiQuestion(question)
   const method = methodOf(shown)
   return method === undefined ? shown : { ...shown, method }
 }

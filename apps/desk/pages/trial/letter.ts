@@ -15,15 +15,15 @@ import { paperPlaceOf } from '../../../office/reading/drafts/provisions.ts'
 import { readPages } from '../../../office/register/codes/voters-page.ts'
 import { votersTexts } from '../../languages.ts'
 import type { DraftContent } from '../../store/draft.ts'
-import type { Journal } from '../../store/election.ts'
+import type { ElectionProgress } from '../../store/election.ts'
 import { contactOf } from '../../store/profile.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { printable } from '../frame/downloads.ts'
-import type { Page, PageRequest } from '../page.ts'
+import type { DeskPage, DeskPageRequest } from '../page.ts'
 import { TRIAL_CODE, trialElection } from './draft.ts'
 import { VOTERS_PAGE } from './voters-page.ts'
 
-export const trialLetterPage: Page = electionPage({
+export const trialLetterPage: DeskPage = electionPage({
   path: 'trial-letter',
   show: async (request, election) => {
     const { folder, journal } = election
@@ -43,8 +43,8 @@ export const trialLetterPage: Page = electionPage({
 })
 
 async function contentOf(
-  { texts, folder, address }: PageRequest,
-  { letters }: Journal,
+  { texts, folder, address }: DeskPageRequest,
+  { letters }: ElectionProgress,
   { uuid, name, questions, opensAt, closesAt, provisions }: ReturnType<typeof trialElection>,
   draft: DraftContent,
 ): Promise<LetterContent> {

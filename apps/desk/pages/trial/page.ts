@@ -13,11 +13,11 @@ import { electionPage } from '../elections/election-page.ts'
 import { actions, heading, lead, linkButton, NEW_TAB, paragraph, remark, stack } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
-import { linkTo, type Page } from '../page.ts'
+import { linkTo, type DeskPage } from '../page.ts'
 import { TRIAL_CODE } from './draft.ts'
 import { VOTERS_PAGE } from './voters-page.ts'
 
-export const trialPage: Page = electionPage({
+export const trialPage: DeskPage = electionPage({
   path: 'trial',
   show: async (request, election) => {
     const { texts, now, address } = request

@@ -10,9 +10,9 @@ import { type Html, html } from '../../../office/html.ts'
 import type { TrialFile } from '../../../pages/index.ts'
 import { languageOf } from '../../languages.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
-import { documentDownload, draftLook } from '../appearance/shown.ts'
+import { documentDownload, draftAppearance } from '../appearance/shown.ts'
 import { heading, linkButton, paragraph, section } from '../frame/components.ts'
-import { type Download, linkTo, type Page, type PageRequest } from '../page.ts'
+import { type DownloadResponse, linkTo, type DeskPage, type DeskPageRequest } from '../page.ts'
 import { TRIAL_CODE, trialElection } from './draft.ts'
 
 /** The folder of the page, relative to the other pages of the desk. */
@@ -35,14 +35,14 @@ const POLICY = [
   "trusted-types 'none'",
 ].join('; ')
 
-export const votersTrialPage: Page = {
+export const votersTrialPage: DeskPage = {
   path: VOTERS_PAGE,
   show: async ({ texts }) =>
     documentOf(texts, html`<noscript>${paragraph(texts.trial.needsScript)}</noscript>`, 'voters.js'),
 }
 
 /** A placeholder for the results page. The voters' page links to it, but a trial has no results. */
-export const trialResultsPage: Page = {
+export const trialResultsPage: DeskPage = {
   path: `${VOTERS_PAGE}results.html`,
   show: async ({ texts, query: { election } }) => {
     const { noResults, noResultsStory } = texts.trial
@@ -52,7 +52,7 @@ export const trialResultsPage: Page = {
   },
 }
 
-function documentOf(texts: Texts, body: Html, script?: string): Download {
+function documentOf(texts: Texts, body: Html, script?: string): DownloadResponse {
   const program = script && html`<script type="module" src="../${script}"></script>`
   const content = html`<!DOCTYPE html>
 <html${languageOf(texts)}>
@@ -74,7 +74,7 @@ ${body}
 }
 
 /** Serves the requested draft, or all drafts of this desk, to the voters' page. */
-export const trialDraftsPage: Page = {
+export const trialDraftsPage: DeskPage = {
   path: `${VOTERS_PAGE}drafts.json`,
   show: async (request) => {
     const { folder, query } = request
@@ -90,7 +90,7 @@ export const trialDraftsPage: Page = {
   },
 }
 
-async function readDraft({ folder, now, texts }: PageRequest, uuid: string): Promise<TrialFile['elections']> {
+async function readDraft({ folder, now, texts }: DeskPageRequest, uuid: string): Promise<TrialFile['elections']> {
   const election = new ElectionFolder(folder, uuid)
   // Published drafts have no trial run. Neither do the groups of a poll, because their folders are only
   // created when the poll is published.
@@ -98,18 +98,18 @@ async function readDraft({ folder, now, texts }: PageRequest, uuid: string): Pro
   if ((await election.journal.read()).isPublishing) return []
   const draft = await election.draft.read()
   const trial = trialElection(draft, now, texts)
-  const { appearance } = await draftLook(election, draft)
+  const { appearance } = await draftAppearance(election, draft)
   // The trial leaves out a question that it cannot read. The pictures would then stand at other answers.
   return [appearance && trial.questions.length === draft.questions.length ? { ...trial, appearance } : trial]
 }
 
 /** Serve the files of a draft as the network will. */
-export const trialFilePages: readonly Page[] = (['logo', 'booklet', 'document'] as const).map((kind) => ({
+export const trialFilePages: readonly DeskPage[] = (['logo', 'booklet', 'document'] as const).map((kind) => ({
   path: `${VOTERS_PAGE}${kind}`,
   show: async ({ folder, query }) => {
     const election = new ElectionFolder(folder, query.election ?? '')
     const question = Number(query.question)
-    const { appearance = {}, files } = await draftLook(election, await election.draft.read())
+    const { appearance = {}, files } = await draftAppearance(election, await election.draft.read())
     const { organiser, booklet, questions } = appearance
     const references = { logo: organiser?.logo, booklet, document: questions?.[question]?.document?.file }
     const content = fileAmong(files, references[kind])

@@ -9,7 +9,7 @@ import { replacementProblems } from '../../../office/plans/rolls/maker.ts'
 import { ownRecord } from '../../model/members.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { foreignRolls, hasCodesElsewhere, mayMakeCodes, type Task, tasksOf } from '../../model/tasks/index.ts'
+import { othersRolls, hasCodesElsewhere, mayMakeCodes, type ClerkTask, tasksOf } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
 import { hasCodesFor, planCodes, publishCodes, publishedRolls } from '../../model/voters/codes.ts'
 import { partsOf, readPart } from '../../model/voters/comparison.ts'
@@ -18,16 +18,16 @@ import { makerOf } from '../../model/voters/maker.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
 import type { StoredList } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
-import { type Content, details, link, list, paragraph } from '../frame/components.ts'
+import type { SubmittedForm } from '../forms.ts'
+import { type PageContent, details, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { handoverDownload, handoverForm } from '../frame/handover.ts'
-import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { backupForm } from '../safekeeping/backup.ts'
 import { outcomeHtml, problemsOf, rollSigningPage } from './signing.ts'
 import { tableLinks } from './table.ts'
 
-export const codesPage: Page = electionPage({
+export const codesPage: DeskPage = electionPage({
   path: 'codes',
   show,
   actions: { handover },
@@ -45,7 +45,7 @@ const TYPES: Readonly<Record<string, string>> = {
 }
 
 /** Serves the roll without encryption. With the `register` query parameter, serves its register instead. */
-export const rollPage: Page = electionPage({
+export const rollPage: DeskPage = electionPage({
   path: 'roll',
   show: async (request, election) => {
     if (election.situation.files.roll === undefined) return unknownElection(request)
@@ -54,12 +54,12 @@ export const rollPage: Page = electionPage({
   },
 })
 
-function taskOf({ situation }: DeskElection): Task | undefined {
+function taskOf({ situation }: DeskElection): ClerkTask | undefined {
   return tasksOf(situation).find(({ id }) => id === 'codes')
 }
 
 async function show(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
 ): Promise<PageResponse> {
@@ -98,7 +98,7 @@ function makerName({ situation }: DeskElection): string {
 }
 
 /** Offers to make the codes in another registrar's place. */
-export function takeoverHtml({ texts }: PageRequest, election: DeskElection): Content {
+export function takeoverHtml({ texts }: DeskPageRequest, election: DeskElection): PageContent {
   const form = electionForm('codes', election.uuid, button(texts.codes.takeOver, undefined, 'secondary'))
   return (
     mayMakeCodes(election.situation) &&
@@ -107,9 +107,9 @@ export function takeoverHtml({ texts }: PageRequest, election: DeskElection): Co
 }
 
 async function handover(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  form: Form,
+  form: SubmittedForm,
 ): Promise<PageResponse | undefined> {
   if (election.situation.files.roll === undefined) return undefined
   const answer = await handoverDownload(request, election, form, 'roll', await partsOf(request, election))
@@ -118,9 +118,9 @@ async function handover(
 
 /** The signing page for the codes of the list in use, or of an `offered` list that replaces it. */
 export async function codesSigning(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  form?: Form,
+  form?: SubmittedForm,
   offered?: StoredList,
 ): Promise<PageResponse> {
   const { texts } = request
@@ -132,7 +132,7 @@ export async function codesSigning(
   const record = ownRecord(election)
   const needsLetters = !keepsCodes && record !== undefined && companionOf(record).corrects !== undefined
   const [story, begin] = keepsCodes ? [t.keptStory, t.keep] : [t.story, t.make({ count })]
-  const [rival] = foreignRolls(situation)
+  const [rival] = othersRolls(situation)
   const source = { list: await digestOf(folder, voters), codes, published: publishedRolls(election) }
   const isElsewhere = hasCodesElsewhere(situation)
   const problems = problemsOf({

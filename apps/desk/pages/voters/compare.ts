@@ -7,16 +7,16 @@ import { equalBytes } from '../../../../core/base/index.ts'
 import { seatOf } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { hashOfPlan } from '../../../office/plan.ts'
-import { standingOf } from '../../../office/plans/rolls/roll-transactions.ts'
+import { rollStatusOf } from '../../../office/plans/rolls/roll-transactions.ts'
 import { PeopleDiffer } from '../../../office/register/codes/compare.ts'
 import { NEW_LETTERS } from '../../model/safekeeping/registers.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { foreignRolls, hasSignedForeign } from '../../model/tasks/index.ts'
+import { othersRolls, hasSignedOthersRoll } from '../../model/tasks/index.ts'
 import { comparedIn, compareParts, comparingOf, signCompared } from '../../model/voters/comparison.ts'
 import { namesMaker } from '../../model/voters/maker.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
 import { electionPage } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
   countedLines,
@@ -35,22 +35,22 @@ import { unlocked, unlockField } from '../frame/unlock.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 import { takeoverHtml } from './codes.ts'
 import { plainFields, plainParts } from './plain-parts.ts'
 import { outcomeHtml, problemsOf, rollSigningPage } from './signing.ts'
 
-export const comparePage: Page = electionPage({ path: 'compare', show, submit })
+export const comparePage: DeskPage = electionPage({ path: 'compare', show, submit })
 
 /** Maximum number of names that the page shows for each kind of difference. */
 const NAMES_SHOWN = 20
 
 /** Shows the last comparison for signing, or else asks for the file. */
-async function show(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+async function show(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
   const { texts } = request
   const { situation } = election
   const t = texts.compare
@@ -60,13 +60,13 @@ async function show(request: PageRequest, election: DeskElection, form?: Form): 
   const { all, rolls, problems } = compared.plan
   const last = rolls.at(-1)!
   const now = election.members.find(({ record }) => record.draft.uuid === last.record.draft.uuid)
-  const standing = now && standingOf(now.record, last.roll)
+  const standing = now && rollStatusOf(now.record, last.roll)
   // A named maker can have signed another register since the comparison.
   if (standing === undefined || (namesMaker(situation) && standing.signers.length === 0))
     return fileScreen(request, election, { '': texts.errors['roll-unknown'] })
   const doubts = problemsOf({
     'rival-roll': situation.files.roll !== undefined && t.twoLists,
-    'withdraws-signature': hasSignedForeign(situation) && t.withdraws,
+    'withdraws-signature': hasSignedOthersRoll(situation) && t.withdraws,
   })
   const source = { rolls: hashOfPlan(compared.plan), list: compared.list }
   return rollSigningPage(
@@ -91,14 +91,14 @@ async function show(request: PageRequest, election: DeskElection, form?: Form): 
 }
 
 async function fileScreen(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors,
-): Promise<Screen> {
+): Promise<DeskScreen> {
   const { texts } = request
   const { uuid, situation, journal, papers } = election
   const t = texts.compare
-  const rolls = foreignRolls(situation)
+  const rolls = othersRolls(situation)
   const comparing = await comparingOf(election)
   const common = { title: texts.elections.tasks.compare, errors }
   if (rolls.length === 0 || comparing === undefined) {
@@ -108,13 +108,13 @@ async function fileScreen(
   const toList = linkButton(linkTo('voters', { election: uuid }), texts.elections.tasks.voters)
   if (journal.voters === undefined) return { ...common, body: [paragraph(t.listFirst), paragraph(toList)] }
   const publisher = rolls.map((one) => situation.nameOf(one.publisher)).join(' / ')
-  const place = linkTo('compare', { election: uuid })
-  const trust = papers ? undefined : trustHtml(request, place)
+  const pageUrl = linkTo('compare', { election: uuid })
+  const trust = papers ? undefined : trustHtml(request, pageUrl)
   const plain = plainFields(election, errors)
   return {
     ...common,
     body: [
-      differencesHtml(request, place),
+      differencesHtml(request, pageUrl),
       comparing === 'sign' && hasLapsed(election) && paragraph(t.lapsed),
       paragraph(comparing === 'sign' ? t.story({ publisher }) : t.keepStory),
       electionFileForm('compare', uuid, [
@@ -139,8 +139,8 @@ function hasLapsed({ situation, journal, slowest }: DeskElection): boolean {
  * Asks whether the clerk trusts the sender of a register. The question appears only if the last imported
  * register had no valid seal. A seal proves who made the register.
  */
-function trustHtml({ texts: { compare: t }, work }: PageRequest, place: string): Html | undefined {
-  if (codeOf(work.at(place)?.error) !== 'register-unproven') return undefined
+function trustHtml({ texts: { compare: t }, work }: DeskPageRequest, pageUrl: string): Html | undefined {
+  if (codeOf(work.at(pageUrl)?.error) !== 'register-unproven') return undefined
   const options = [
     { value: 'yes', text: t.trust },
     { value: 'no', text: t.noTrust },
@@ -149,8 +149,8 @@ function trustHtml({ texts: { compare: t }, work }: PageRequest, place: string):
 }
 
 /** Shows the people whose entries differed when the two lists were last compared. */
-function differencesHtml({ texts, work }: PageRequest, place: string): Html | undefined {
-  const error = work.at(place)?.error
+function differencesHtml({ texts, work }: DeskPageRequest, pageUrl: string): Html | undefined {
+  const error = work.at(pageUrl)?.error
   if (!(error instanceof PeopleDiffer)) return undefined
   const { strangers, missing, reweighted } = error.differences
   const kinds = [
@@ -164,9 +164,9 @@ function differencesHtml({ texts, work }: PageRequest, place: string): Html | un
 }
 
 async function submit(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  form: Form,
+  form: SubmittedForm,
 ): Promise<PageResponse | undefined> {
   if (form.names.includes(PLAN_FIELD) || form.names.includes('carry')) return show(request, election, form)
   if ((await comparingOf(election)) === undefined || election.journal.voters === undefined) return undefined
@@ -183,9 +183,9 @@ async function submit(
 
 /** Returns the parts of the form's encrypted file, or else its plain files. */
 async function partsIn(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  form: Form,
+  form: SubmittedForm,
 ): ReturnType<typeof handoverParts> {
   const file = await form.file('file')
   return file

@@ -1,22 +1,22 @@
 /** Asks whether the paper ballots of a copy's original still count, before a registrar signs the roll. */
 
-import type { Plan } from '../../../office/plan.ts'
+import type { ActPlan } from '../../../office/plan.ts'
 import { earlierPaperVoters } from '../../../office/plans/ending/release.ts'
 import { originalsOf, ownRecord } from '../../model/members.ts'
 import { settleEarlierPaper } from '../../model/paper/strike.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import type { Form } from '../forms.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { actions, paragraph } from '../frame/components.ts'
 import { button, hiddenFields, postForm } from '../frame/fields.ts'
-import { type Signing, signingPage } from '../frame/signing.ts'
-import type { PageRequest, PageResponse } from '../page.ts'
+import { type SigningView, signingPage } from '../frame/signing.ts'
+import type { DeskPageRequest, PageResponse } from '../page.ts'
 
 /** Shows the question if it is open, and otherwise the signing page, whose act then includes the answer. */
-export async function withEarlierPaper<P extends Plan>(
-  request: PageRequest,
+export async function withEarlierPaper<P extends ActPlan>(
+  request: DeskPageRequest,
   election: DeskElection,
-  signing: Signing<P>,
-  form?: Form,
+  signing: SigningView<P>,
+  form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts, network } = request
   const copy = ownRecord(election)
@@ -24,9 +24,9 @@ export async function withEarlierPaper<P extends Plan>(
   const count = isOwnRoll ? earlierPaperVoters(copy, await originalsOf(network!, copy)) : 0
   if (count === 0) return signingPage(request, signing, form)
   const carry = form?.text('carry')
-  if (carry !== 'yes' && carry !== 'no') return earlierPaperQuestion(request, signing, count)
+  if (carry !== 'yes' && carry !== 'no') return earlierPaperPrompt(request, signing, count)
   const isCarried = carry === 'yes'
-  const page: Signing<P> = {
+  const page: SigningView<P> = {
     ...signing,
     summary: [paragraph(texts.ending.carries({ isCarried })), signing.summary],
     fields: { ...signing.fields, carry },
@@ -39,9 +39,9 @@ export async function withEarlierPaper<P extends Plan>(
 }
 
 /** Asks about `count` earlier paper ballots. The answer comes in the field `carry`. */
-export function earlierPaperQuestion(
-  { texts }: PageRequest,
-  { title, path, fields }: Pick<Signing<Plan>, 'title' | 'path' | 'fields'>,
+export function earlierPaperPrompt(
+  { texts }: DeskPageRequest,
+  { title, path, fields }: Pick<SigningView<ActPlan>, 'title' | 'path' | 'fields'>,
   count: number,
 ): PageResponse {
   const answer = (value: string, text: string) =>

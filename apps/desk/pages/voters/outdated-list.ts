@@ -8,7 +8,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import { haveSameVotes } from '../../../office/reading/voters/scale.ts'
-import type { Voter, VoterList } from '../../../office/reading/voters/voter-list.ts'
+import type { ListedVoter, VoterList } from '../../../office/reading/voters/voter-list.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { viewList } from '../../model/voters/list.ts'
 import { keepsOldAddresses, matchesOf } from '../../model/voters/newer-addresses.ts'
@@ -66,7 +66,7 @@ export async function outdatedPeopleHtml(
  * Returns the names that occur more often in `list` than in `other`, once for each extra occurrence. Voter
  * numbers are ignored, because they can change.
  */
-function namesOnlyIn(list: readonly Voter[], other: readonly Voter[]): readonly string[] {
+function namesOnlyIn(list: readonly ListedVoter[], other: readonly ListedVoter[]): readonly string[] {
   const left = new Map<string, number>()
   for (const { name } of other) left.set(nameKey(name), (left.get(nameKey(name)) ?? 0) + 1)
   const names: string[] = []
@@ -83,8 +83,8 @@ function namesOnlyIn(list: readonly Voter[], other: readonly Voter[]): readonly 
  * the names that several people share, because the desk cannot tell these people apart.
  */
 function namesInBoth(
-  accepted: readonly Voter[],
-  newest: readonly Voter[],
+  accepted: readonly ListedVoter[],
+  newest: readonly ListedVoter[],
 ): { readonly changed: readonly string[]; readonly shared: readonly string[] } {
   const matches = matchesOf(accepted, newest)
   const newestNames = new Set(newest.map(({ name }) => nameKey(name)))

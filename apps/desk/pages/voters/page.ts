@@ -5,10 +5,10 @@
 
 import { votesText } from '../../../../client/format/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
-import { type Html, html, type Part, userText } from '../../../office/html.ts'
+import { type Html, html, type HtmlPart, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { addressLines } from '../../../office/reading/voters/addresses/address.ts'
-import { doubtsOf, postalDoubtsOf } from '../../../office/reading/voters/doubts.ts'
+import { listWarnings, postalWarnings } from '../../../office/reading/voters/doubts.ts'
 import { VOTER_MAPPING } from '../../../office/reading/voters/mapping.ts'
 import { finerScale, requiredScale, statedScale } from '../../../office/reading/voters/scale.ts'
 import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
@@ -18,20 +18,20 @@ import { votesWithoutExchange } from '../../../office/register/rolls/exchange/we
 import { allot, audienceColumns } from '../../../office/register/rolls/series/allot.ts'
 import { followVoters } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { findTask, isCosigned, mayReplaceRoll, type Situation } from '../../model/tasks/index.ts'
+import { findTask, isCosigned, mayReplaceRoll, type ElectionSnapshot } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
 import { adoptIfFitting } from '../../model/voters/kept-register.ts'
 import { differencesOf, hasList, viewList } from '../../model/voters/list.ts'
 import { rememberColumns } from '../../model/voters/mapping.ts'
-import { offer } from '../../model/voters/offer.ts'
+import { offerList } from '../../model/voters/offer.ts'
 import { wardColumns } from '../../model/voters/wards.ts'
 import { stepLink } from '../draft/steps.ts'
-import { type Action, electionPage } from '../elections/election-page.ts'
-import type { Form } from '../forms.ts'
+import { type FormAction, electionPage } from '../elections/election-page.ts'
+import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
   countedLines,
-  type Fact,
+  type LabelledValue,
   facts,
   heading,
   lead,
@@ -46,52 +46,52 @@ import { formatOf } from '../frame/format.ts'
 import {
   type FieldErrors,
   linkTo,
-  type Page,
-  type PageRequest,
+  type DeskPage,
+  type DeskPageRequest,
   type PageResponse,
-  type Screen,
+  type DeskScreen,
 } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { codesSigning } from './codes.ts'
 import { meaningsHtml, shortened } from './mapping/columns.ts'
-import { doubtTexts } from './mapping/doubts.ts'
+import { warningTexts } from './mapping/doubts.ts'
 import { rowsTexts } from './mapping/rows.ts'
 import {
-  answerQuestion,
-  type Import,
+  submitMapping,
+  type ListImport,
   importOf,
   listFields,
-  questionScreen,
+  mappingScreen,
   uploadedList,
   waysBack,
 } from './mapping/steps.ts'
 import { outdatedPeopleHtml } from './outdated-list.ts'
 import { tableLinks } from './table.ts'
 
-export const votersPage: Page = electionPage({
+export const votersPage: DeskPage = electionPage({
   path: 'voters',
   show: screenOf,
   waitsFor: ['codes'],
   submit: unlessFixed(answer),
   actions: {
     bring: unlessFixed(bring),
-    discard: unlessFixed((_, election) => offer(election, undefined)),
+    discard: unlessFixed((_, election) => offerList(election, undefined)),
     take: unlessFixed(accept),
   },
 })
 
 async function screenOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
-): Promise<Screen> {
+): Promise<DeskScreen> {
   const { texts } = request
   const { uuid, journal, folder } = election
   const t = texts.voters
   const { offered, voters } = journal
   if (offered !== undefined && !isFixed(election)) {
     const current = await importOf(request, election, 'voters', offered)
-    if (current.ready === undefined) return questionScreen(current, errors)
+    if (current.ready === undefined) return mappingScreen(current, errors)
     const scale = lackingScale(election, current.ready)
     if (scale !== undefined) return tooFineScreen(current, scale)
     const earlier =
@@ -142,7 +142,7 @@ function lackingScale({ members: [first] }: DeskElection, { voters }: VoterList)
   return first && finerScale(voters, requiredScale(first.record))
 }
 
-function tooFineScreen(current: Import, scale: bigint): Screen {
+function tooFineScreen(current: ListImport, scale: bigint): DeskScreen {
   const { columns: t, decision, plans, voters: words } = current.request.texts
   const { voters, lines } = current.ready!
   const required = requiredScale(current.election.members[0]!.record)
@@ -159,7 +159,7 @@ function tooFineScreen(current: Import, scale: bigint): Screen {
   }
 }
 
-function bringing({ texts }: PageRequest, uuid: string, errors: FieldErrors): Html {
+function bringing({ texts }: DeskPageRequest, uuid: string, errors: FieldErrors): Html {
   return electionFileForm('voters', uuid, [
     listFields(texts, errors),
     actions(button(texts.continue, 'bring')),
@@ -180,7 +180,7 @@ const ROWS_SHOWN = 6
 const NAMES_SHOWN = 8
 
 function understood(
-  { request, election, digest }: Import,
+  { request, election, digest }: ListImport,
   list: VoterList,
   wards: readonly string[],
   earlier?: VoterList,
@@ -204,7 +204,7 @@ function understood(
     voters,
     election.slowest && statedScale(election.slowest.record),
   )
-  const doubts = [...doubtsOf(list), ...postalDoubtsOf(list, true), ...(warning ? [warning] : [])].map(
+  const doubts = [...listWarnings(list), ...postalWarnings(list, true), ...(warning ? [warning] : [])].map(
     (doubt) => textOf(doubt, texts.tag),
   )
   if (left.length > 0) doubts.push(texts.enrolment.noExchange({ votes: left.join(', ') }))
@@ -220,7 +220,7 @@ function understood(
   const series = election.papers?.series
   const allotment = series && allot(series, list)
   const differences = earlier && differencesOf(earlier.voters, voters)
-  const some = (names: readonly string[]): Part =>
+  const some = (names: readonly string[]): HtmlPart =>
     names.length === 0
       ? 0
       : [
@@ -243,14 +243,14 @@ function understood(
       ],
       window.length > 1 && [texts.columns.firstAddress, window.map((line) => html`${userText(line)}<br>`)],
       ...(['added', 'removed', 'changed'] as const).map(
-        (kind): Fact | false => differences !== undefined && [t[kind], some(differences[kind])],
+        (kind): LabelledValue | false => differences !== undefined && [t[kind], some(differences[kind])],
       ),
     ]),
     firstRows(request, list),
     tableLinks(texts, election.uuid, list, true),
     foreignNames.length > 0 && paragraph(t.spelling({ names: formatOf(texts).names(foreignNames) })),
     layout.headings.length > 1 && [heading(texts.columns.understood), meaningsHtml(texts, layout, wards)],
-    panelOf([...new Set([...rowsTexts(texts, layout, wards), ...doubtTexts(texts, layout), ...doubts])]),
+    panelOf([...new Set([...rowsTexts(texts, layout, wards), ...warningTexts(texts, layout), ...doubts])]),
     allotment && allotmentHtml(texts, series, allotment),
     !allotment?.faults.length &&
       electionForm('voters', election.uuid, [
@@ -264,18 +264,18 @@ function understood(
  * Whether accepting a new list of voters replaces the codes and their roll. A roll that another registrar has
  * signed cannot be replaced.
  */
-function replacesRoll(situation: Situation): boolean {
+function replacesRoll(situation: ElectionSnapshot): boolean {
   return mayReplaceRoll(situation) && !isCosigned(situation)
 }
 
 /** Draws the first and the last voters, as the mapping reads them. */
-function firstRows({ texts }: PageRequest, { voters, isWeighted, layout }: VoterList): Html {
+function firstRows({ texts }: DeskPageRequest, { voters, isWeighted, layout }: VoterList): Html {
   const t = texts.voters
   const { id, email } = layout.columns
   const half = ROWS_SHOWN / 2
-  const present = (cells: readonly (Part | false)[]): readonly Part[] =>
+  const present = (cells: readonly (HtmlPart | false)[]): readonly HtmlPart[] =>
     cells.filter((cell) => cell !== false)
-  const cellsOf = (voter: VoterList['voters'][number]): readonly Part[] =>
+  const cellsOf = (voter: VoterList['voters'][number]): readonly HtmlPart[] =>
     present([
       userText(voter.name),
       isWeighted && (voter.typedWeight ?? voter.weight),
@@ -301,7 +301,7 @@ function firstRows({ texts }: PageRequest, { voters, isWeighted, layout }: Voter
  * Wraps an action so that it is ignored if the list of voters can no longer change, or while a roll is being
  * replaced.
  */
-function unlessFixed(action: Action): Action {
+function unlessFixed(action: FormAction): FormAction {
   return async (request, election, form) => {
     const isBusy = request.work.at(linkTo('codes', { election: election.uuid }))?.state === 'running'
     return isFixed(election) || isBusy ? undefined : action(request, election, form)
@@ -309,21 +309,21 @@ function unlessFixed(action: Action): Action {
 }
 
 async function bring(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  form: Form,
+  form: SubmittedForm,
 ): Promise<PageResponse | undefined> {
   const offered = await uploadedList(request, election, 'voters', form)
   return offered
-    ? offer(election, offered)
+    ? offerList(election, offered)
     : screenOf(request, election, { list: request.texts.voters.nothing })
 }
 
-async function answer(request: PageRequest, election: DeskElection, form: Form): Promise<Screen | undefined> {
+async function answer(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<DeskScreen | undefined> {
   const { offered } = election.journal
   if (offered === undefined) return undefined
-  return answerQuestion(await importOf(request, election, 'voters', offered), form, (next) =>
-    offer(election, next),
+  return submitMapping(await importOf(request, election, 'voters', offered), form, (next) =>
+    offerList(election, next),
   )
 }
 
@@ -331,7 +331,7 @@ async function answer(request: PageRequest, election: DeskElection, form: Form):
  * Accepts the list that the clerk has seen. If the list has since been changed in another window, shows the
  * list again instead.
  */
-async function accept(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+async function accept(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
   const { uuid, folder, journal, situation } = election
   const { offered } = journal
   const goTo = linkTo('voters', { election: uuid })

@@ -1,24 +1,24 @@
-import type { Parts } from '../../../office/handover.ts'
+import type { HandoverFiles } from '../../../office/handover.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'
-import type { Form } from '../forms.ts'
-import type { Content } from '../frame/components.ts'
+import type { SubmittedForm } from '../forms.ts'
+import type { PageContent } from '../frame/components.ts'
 import { field } from '../frame/fields.ts'
-import type { FieldErrors, PageRequest } from '../page.ts'
+import type { FieldErrors, DeskPageRequest } from '../page.ts'
 
 function fieldOf(part: string): string {
   return part === 'roll.json' ? 'roll' : 'register'
 }
 
-export function plainFields(election: DeskElection, errors: FieldErrors): Content {
+export function plainFields(election: DeskElection, errors: FieldErrors): PageContent {
   return partNames(election).map((label) => field({ name: fieldOf(label), label, type: 'file' }, errors))
 }
 
 export async function plainParts(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
-  form: Form,
-): Promise<{ readonly parts: Parts } | { readonly errors: FieldErrors }> {
+  form: SubmittedForm,
+): Promise<{ readonly parts: HandoverFiles } | { readonly errors: FieldErrors }> {
   const parts: Record<string, Uint8Array> = {}
   const errors: Record<string, string> = {}
   for (const name of partNames(election)) {

@@ -1,15 +1,15 @@
 /** Draws the search for a voter by name, for letters, e-mails and changes. */
 
 import type { Html } from '../../../office/html.ts'
-import type { Person } from '../../../office/reading/voters/directory.ts'
+import type { ListedPerson } from '../../../office/reading/voters/directory.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
-import { actions, type Content, list, paragraph, stack } from '../frame/components.ts'
+import { actions, type PageContent, list, paragraph, stack } from '../frame/components.ts'
 import { button, field } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
 import type { FieldErrors } from '../page.ts'
 import { FOUND_MAX } from '../polling/look-up.ts'
 
-export function searchFields({ voting }: LocalTexts, errors: FieldErrors, value = ''): Content {
+export function searchFields({ voting }: LocalTexts, errors: FieldErrors, value = ''): PageContent {
   return [
     field({ name: 'name', label: voting.name, type: 'search', value, more: { autocomplete: 'off' } }, errors),
     actions(button(voting.find, 'find', 'secondary')),
@@ -22,7 +22,7 @@ export function foundText({ voting }: LocalTexts, count: number): string {
 }
 
 /** Lists the first voters whose names contain `name`. */
-export function foundHtml<T extends Person>(
+export function foundHtml<T extends ListedPerson>(
   texts: LocalTexts,
   voters: readonly T[],
   name: string,

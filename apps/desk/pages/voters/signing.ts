@@ -1,21 +1,21 @@
 /** The parts that all pages share on which a registrar signs a roll. */
 import { equalBytes } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isDraft, seatOf } from '../../../../core/ledger/index.ts'
-import type { Plan } from '../../../office/plan.ts'
+import type { ActPlan } from '../../../office/plan.ts'
 import type { Problem } from '../../../office/problem.ts'
 import { requestDeadline } from '../../../office/reading/chain/requests.ts'
 import { signaturesOf } from '../../../office/reading/chain/signatures.ts'
 import { singleMember } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { electionSummary } from '../elections/summary.ts'
-import type { Form } from '../forms.ts'
-import { type Content, linkButton, paragraph } from '../frame/components.ts'
-import type { Signing } from '../frame/signing.ts'
-import { linkTo, type PageRequest, type PageResponse } from '../page.ts'
+import type { SubmittedForm } from '../forms.ts'
+import { type PageContent, linkButton, paragraph } from '../frame/components.ts'
+import type { SigningView } from '../frame/signing.ts'
+import { linkTo, type DeskPageRequest, type PageResponse } from '../page.ts'
 import { withEarlierPaper } from './earlier-paper.ts'
 
-type RollSigning<P extends Plan> = Omit<Signing<P>, 'fields' | 'next'> &
-  Partial<Pick<Signing<P>, 'fields' | 'next'>> & {
+type RollSigning<P extends ActPlan> = Omit<SigningView<P>, 'fields' | 'next'> &
+  Partial<Pick<SigningView<P>, 'fields' | 'next'>> & {
     /** The registrars who have signed the same rolls. */
     readonly signers?: readonly Uint8Array[]
     /** The elections or exchanges that take the rolls. Default: the election, or its ballot papers. */
@@ -23,11 +23,11 @@ type RollSigning<P extends Plan> = Omit<Signing<P>, 'fields' | 'next'> &
   }
 
 /** Shows a roll's plan with its election. Takes no signature while a file of the election cannot be shown. */
-export async function rollSigningPage<P extends Plan>(
-  request: PageRequest,
+export async function rollSigningPage<P extends ActPlan>(
+  request: DeskPageRequest,
   election: DeskElection,
   signing: RollSigning<P>,
-  form?: Form,
+  form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { uuid, members, situation } = election
   const {
@@ -68,11 +68,11 @@ export function problemsOf(texts: Readonly<Record<string, string | false>>): rea
 
 /** Says how a page's last work has ended and how things stand, and leads on to the tasks. */
 export function outcomeHtml(
-  request: PageRequest,
+  request: DeskPageRequest,
   { uuid }: DeskElection,
   text: string,
-  todo?: Content,
-): Content {
+  todo?: PageContent,
+): PageContent {
   const onward = linkButton(
     linkTo('election', { election: uuid }),
     request.texts.continue,

@@ -6,17 +6,17 @@
  */
 import { LETTERS_IN_FILE_MAX } from '../../../office/limits.ts'
 import type { MailRecord } from '../../../office/output/mail/record.ts'
-import { type Doubt, doubtsByVoter } from '../../../office/reading/voters/doubts.ts'
-import type { Voter, VoterList } from '../../../office/reading/voters/voter-list.ts'
+import { type VoterWarning, warningsByVoter } from '../../../office/reading/voters/doubts.ts'
+import type { ListedVoter, VoterList } from '../../../office/reading/voters/voter-list.ts'
 import { paperElectorateOf, registerOf } from '../../model/paper/people.ts'
 import { type RegisteredVoter, searchKey } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { logsIn } from '../../model/tasks/enrolment.ts'
-import { bookOf } from '../../store/mail.ts'
+import { mailLogOf } from '../../store/mail.ts'
 import { paperFileOf } from '../../store/paper.ts'
 
-export type State =
+export type VoterRowState =
   | 'noCode'
   | 'unsigned'
   | 'code'
@@ -32,13 +32,13 @@ export type State =
   | 'removed'
 
 export interface VoterRow {
-  readonly voter: Omit<Voter, 'weight'> & { readonly weight?: bigint }
+  readonly voter: Omit<ListedVoter, 'weight'> & { readonly weight?: bigint }
   /** The line in the imported file; undefined for a person who is only in the register. */
   readonly line?: number | undefined
   /** All cells, prepared for searching. */
   readonly key: string
-  readonly doubts: readonly Doubt[]
-  readonly states: readonly State[]
+  readonly doubts: readonly VoterWarning[]
+  readonly states: readonly VoterRowState[]
 }
 
 const prepared = new WeakMap<VoterList, readonly VoterRow[]>()
@@ -47,12 +47,12 @@ const prepared = new WeakMap<VoterList, readonly VoterRow[]>()
 export function listRows(list: VoterList): readonly VoterRow[] {
   const rows =
     prepared.get(list) ??
-    doubtsByVoter(list).map((doubts, i) => rowOf(list.voters[i]!, doubts, list.lines[i]))
+    warningsByVoter(list).map((doubts, i) => rowOf(list.voters[i]!, doubts, list.lines[i]))
   prepared.set(list, rows)
   return rows
 }
 
-function rowOf(voter: VoterRow['voter'], doubts: readonly Doubt[], line?: number): VoterRow {
+function rowOf(voter: VoterRow['voter'], doubts: readonly VoterWarning[], line?: number): VoterRow {
   const { name, id, email, others = [] } = voter
   return { voter, line, doubts, states: [], key: searchKey([name, id, email, ...others].join(';')) }
 }
@@ -64,13 +64,13 @@ export async function rowsWithStates(election: DeskElection, list: VoterList): P
     const states = commonStates(election)
     return listRows(list).map((row) => ({ ...row, states }))
   }
-  const mails = await bookOf(election.folder).read()
+  const mails = await mailLogOf(election.folder).read()
   const statesOf = await stateFinder(election, mails)
   const matches = matchesOf(people, list)
-  const listed = listRows(list).map((row, place): VoterRow => {
-    const person = matches[place]
+  const listed = listRows(list).map((row, index): VoterRow => {
+    const person = matches[index]
     if (person === undefined) return { ...row, states: ['noCode'] }
-    return { ...withEmail(row, mails.addresses.get(person.credential)), states: statesOf(person, place) }
+    return { ...withEmail(row, mails.addresses.get(person.credential)), states: statesOf(person, index) }
   })
   const others = people
     .filter((person) => person.listed === undefined)
@@ -98,7 +98,7 @@ function identityOf({ name, id, email }: VoterRow['voter']): string {
 }
 
 /** Returns the state of all voters while this desk has no register of an accepted roll. Empty if unknown. */
-function commonStates({ situation, journal }: DeskElection): readonly State[] {
+function commonStates({ situation, journal }: DeskElection): readonly VoterRowState[] {
   const { members, rolls, acceptedRoll, files } = situation
   if (members.length === 0 || acceptedRoll !== undefined || logsIn(situation)) return []
   if (files.roll === undefined) return rolls.length === 0 ? ['noCode'] : []
@@ -116,20 +116,20 @@ function withEmail(row: VoterRow, email: string | undefined): VoterRow {
   )
 }
 
-/** Returns a function that finds a person's states. `place` is the person's index in the list. */
+/** Returns a function that finds a person's states. `index` is the person's index in the list. */
 async function stateFinder(
   election: DeskElection,
   mails: MailRecord,
-): Promise<(person: RegisteredVoter, place?: number) => readonly State[]> {
+): Promise<(person: RegisteredVoter, index?: number) => readonly VoterRowState[]> {
   const paper = await paperFileOf(election.folder).read()
   const [isTicked, isStruck] = [tickedIn(paper), tickedIn({ ...paper, waiting: [] })]
   const hasLetters = (await registerOf(election)) !== undefined
   const printed = new Set(election.journal.printed)
   const access = logsIn(election.situation) ? 'enrolled' : 'code'
-  return (person, place) => {
-    const states: State[] = [person.revoked ?? access]
-    if (hasLetters && place !== undefined && person.revoked === undefined)
-      states.push(printed.has(Math.floor(place / LETTERS_IN_FILE_MAX) + 1) ? 'printed' : 'unprinted')
+  return (person, index) => {
+    const states: VoterRowState[] = [person.revoked ?? access]
+    if (hasLetters && index !== undefined && person.revoked === undefined)
+      states.push(printed.has(Math.floor(index / LETTERS_IN_FILE_MAX) + 1) ? 'printed' : 'unprinted')
     const sent = (['notice', 'codes'] as const).map(
       (mailing) => mails.stateOf(mailing, person.credential).what,
     )
@@ -141,15 +141,15 @@ async function stateFinder(
 }
 
 /** A doubt, a state, or `doubtful` for any doubt. */
-export type Mark = Doubt | State | 'doubtful'
+export type VoterMark = VoterWarning | VoterRowState | 'doubtful'
 
-export function marksOf({ doubts, states }: VoterRow): readonly Mark[] {
+export function marksOf({ doubts, states }: VoterRow): readonly VoterMark[] {
   return doubts.length === 0 ? states : ['doubtful', ...doubts, ...states]
 }
 
 /** Counts the voters with each mark that occurs. */
-export function countMarks(rows: readonly VoterRow[]): ReadonlyMap<Mark, number> {
-  const counts = new Map<Mark, number>()
+export function countMarks(rows: readonly VoterRow[]): ReadonlyMap<VoterMark, number> {
+  const counts = new Map<VoterMark, number>()
   for (const row of rows) for (const mark of marksOf(row)) counts.set(mark, (counts.get(mark) ?? 0) + 1)
   return counts
 }

@@ -4,7 +4,7 @@
  */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, listed, type Part, userText } from '../../../office/html.ts'
+import { type Html, html, listed, type HtmlPart, userText } from '../../../office/html.ts'
 import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
 import { TABLE_ROWS_MAX } from '../../limits.ts'
 import { looksLikeCode, searchWords } from '../../model/paper/search.ts'
@@ -14,7 +14,7 @@ import { electionPage } from '../elections/election-page.ts'
 import {
   actions,
   block,
-  type Content,
+  type PageContent,
   link,
   linkButton,
   list,
@@ -26,13 +26,13 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, field, hidden, selectField } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { type FieldErrors, linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
+import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest, type DeskScreen } from '../page.ts'
 import { outdatedListHtml } from './outdated-list.ts'
-import { countMarks, listRows, type Mark, marksOf, rowsWithStates, type VoterRow } from './table-rows.ts'
+import { countMarks, listRows, type VoterMark, marksOf, rowsWithStates, type VoterRow } from './table-rows.ts'
 
 const PATH = 'all-voters'
 
-export const voterTablePage: Page = electionPage({
+export const voterTablePage: DeskPage = electionPage({
   path: PATH,
   show: (request, election) => screenOf(request, election, (name) => String(request.query[name] ?? '')),
   submit: (request, election, form) => screenOf(request, election, form.text),
@@ -42,7 +42,7 @@ export const voterTablePage: Page = electionPage({
 type Wanted = (name: 'search' | 'only' | 'page' | 'offered') => string
 
 /** Links to the table. If `voters` is given, also counts their doubts, each with a link to these voters. */
-export function tableLinks(texts: Texts, uuid: string, voters?: VoterList, isOffered = false): Content {
+export function tableLinks(texts: Texts, uuid: string, voters?: VoterList, isOffered = false): PageContent {
   const query = { election: uuid, ...(isOffered && { offered: 'yes' }) }
   const doubts = filtersOf(texts, voters ? listRows(voters) : [])
   return [
@@ -52,7 +52,7 @@ export function tableLinks(texts: Texts, uuid: string, voters?: VoterList, isOff
   ]
 }
 
-async function screenOf(request: PageRequest, election: DeskElection, wanted: Wanted): Promise<Screen> {
+async function screenOf(request: DeskPageRequest, election: DeskElection, wanted: Wanted): Promise<DeskScreen> {
   const { texts } = request
   const { uuid, journal, folder } = election
   const t = texts.table
@@ -74,7 +74,7 @@ async function screenOf(request: PageRequest, election: DeskElection, wanted: Wa
     (row) =>
       words.every((word) => row.key.includes(word)) && (only === undefined || marksOf(row).includes(only)),
   )
-  const formOf = (content: Content): Html =>
+  const formOf = (content: PageContent): Html =>
     electionForm(PATH, uuid, [offered && hidden('offered', 'yes'), content])
   const pages = Math.ceil(found.length / TABLE_ROWS_MAX)
   const page = Math.max(1, Math.min(pages, Math.trunc(Number(wanted('page'))) || 1))
@@ -124,10 +124,10 @@ async function screenOf(request: PageRequest, election: DeskElection, wanted: Wa
 }
 
 /** Returns the marks that occur in these rows, each with its number of voters. */
-function filtersOf(texts: Texts, rows: readonly VoterRow[]): readonly { value: Mark; text: string }[] {
+function filtersOf(texts: Texts, rows: readonly VoterRow[]): readonly { value: VoterMark; text: string }[] {
   const counts = countMarks(rows)
   const { marks } = texts.table
-  return (Object.keys(marks) as Mark[])
+  return (Object.keys(marks) as VoterMark[])
     .filter((mark) => counts.has(mark))
     .map((mark) => ({ value: mark, text: `${marks[mark]} (${formatOf(texts).number(counts.get(mark)!)})` }))
 }
@@ -145,14 +145,14 @@ function pageButtons({ table: t }: Texts, page: number, pages: number): Html {
 
 function tableHtml(texts: Texts, rows: readonly VoterRow[], { isWeighted }: VoterList): Html {
   const { table: t, voters } = texts
-  const lines = (parts: readonly Part[]): Part =>
+  const lines = (parts: readonly HtmlPart[]): HtmlPart =>
     parts.length === 0 ? undefined : parts.map((part) => block({}, part))
-  const details = ({ voter: { email, others = [] } }: VoterRow): Part =>
+  const details = ({ voter: { email, others = [] } }: VoterRow): HtmlPart =>
     lines([
       ...(email ? [userText(email)] : []),
       ...(others.some(Boolean) ? [quiet(listed(others.filter(Boolean)))] : []),
     ])
-  const all: readonly (readonly [string, (row: VoterRow) => Part])[] = [
+  const all: readonly (readonly [string, (row: VoterRow) => HtmlPart])[] = [
     [t.line, ({ line }) => line],
     [voters.name, ({ voter }) => userText(voter.name)],
     [voters.id, ({ voter }) => voter.id && userText(voter.id)],

@@ -5,17 +5,17 @@ import { replaceFile } from '../../../../node/file-system.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { loadMapping } from '../../reading/tables/mapping-file.ts'
 import { headingsOf } from '../../reading/voters/addresses/address.ts'
-import { type Address, proposeAddress } from '../../reading/voters/addresses/address-roles.ts'
+import { type AddressColumns, proposeAddress } from '../../reading/voters/addresses/address-roles.ts'
 import { loadAddress, MAPPING_FILE, VOTER_MAPPING } from '../../reading/voters/mapping.ts'
 
 /** Returns the stored roles. Proposes roles if there are none, or if a stored heading is not among `columns`. */
-export async function addressOfCodes(directory: string, columns: readonly string[]): Promise<Address> {
+export async function addressOfCodes(directory: string, columns: readonly string[]): Promise<AddressColumns> {
   const stored = await loadAddress(directory)
   return stored && headingsOf(stored).every((one) => columns.includes(one)) ? stored : proposeAddress(columns)
 }
 
 /** Replaces the stored roles, and keeps the rest of the mapping. */
-export async function saveAddress(directory: string, addressHeadings: Address): Promise<void> {
+export async function saveAddress(directory: string, addressHeadings: AddressColumns): Promise<void> {
   const path = join(directory, MAPPING_FILE)
   const mapping = (await exists(path)) ? await loadMapping(path, VOTER_MAPPING) : { columns: {} }
   await replaceFile(path, utf8(`${JSON.stringify({ ...mapping, addressHeadings }, undefined, 2)}\n`), 0o600)

@@ -4,11 +4,11 @@
  * pages. So if the file is printed on both sides, no sheet of paper has parts of two letters.
  */
 import type { Question } from '../../../../core/election/index.ts'
-import { type Line, linesOf } from '../../../../core/election/return-codes/index.ts'
+import { type ReturnCodeLine, linesOf } from '../../../../core/election/return-codes/index.ts'
 import type { Translations } from '../../../../core/election/rules/index.ts'
 import { MAX_TEXT_BYTES } from '../../../../core/ledger/index.ts'
 import { asPrinted, type Html, html, userText } from '../../html.ts'
-import { PAGE_MM, type Piece, paginate } from './fit.ts'
+import { PAGE_MM, type UnbreakableBlock, paginate } from './fit.ts'
 import { widthOf } from './letterhead.ts'
 import { backTextsIn } from './texts.ts'
 
@@ -19,7 +19,7 @@ export interface BackPaper {
 }
 
 /** What the backs of all letters share. */
-export interface Back {
+export interface LetterBack {
   /** The election, or all papers of a series. */
   readonly papers: readonly BackPaper[]
   /** Whether the election corrects another one, whose letters are void. */
@@ -27,11 +27,11 @@ export interface Back {
 }
 
 /** For each paper, the check number of each line; undefined if the voter does not get that paper. */
-export type Digits = readonly (readonly string[] | undefined)[]
+export type LetterCheckNumbers = readonly (readonly string[] | undefined)[]
 
 /** The facts of a letter that its back needs. */
 export interface BackContent {
-  readonly back: Back
+  readonly back: LetterBack
   readonly language: { readonly tag: string }
   readonly contact?: string
   readonly isSpare?: boolean
@@ -62,14 +62,14 @@ export function hasTelephone(contact: string): boolean {
 export function pagedLetter(
   content: BackContent,
   { name, front }: { readonly name: string; readonly front: readonly Html[] },
-  digits: Digits = content.back.papers.map(({ questions }) => linesOf(questions).map(() => '0000')),
+  digits: LetterCheckNumbers = content.back.papers.map(({ questions }) => linesOf(questions).map(() => '0000')),
 ): Html {
   const t = backTextsIn(content.language.tag)
   const papers = content.back.papers.flatMap((paper, i) =>
     digits[i] ? paperPieces(content, paper, digits[i]) : [],
   )
   const backs = paginate([...rulePieces(content), ...papers])
-  const pages = [...front, ...backs.map((pieces) => html`<div class="back">${pieces}</div>`)]
+  const pages = [...front, ...backs.map((blocks) => html`<div class="back">${blocks}</div>`)]
   if (pages.length % 2 === 1) pages.push(html`<p>${t.empty}</p>`)
   const sides = pages.map((page, i) => {
     const foot = html`<div class="foot">${userText(name)} · ${t.page({ page: i + 1, pages: pages.length })}</div>`
@@ -78,14 +78,14 @@ export function pagedLetter(
   return html`<section>\n${sides}</section>\n`
 }
 
-function rulePieces({ back, language, contact = '', isSpare }: BackContent): readonly Piece[] {
+function rulePieces({ back, language, contact = '', isSpare }: BackContent): readonly UnbreakableBlock[] {
   const t = backTextsIn(language.tag)
   const isSeries = back.papers.length > 1
-  const sentence = (text: string): Piece => ({
+  const sentence = (text: string): UnbreakableBlock => ({
     html: html`<p>${text}</p>`,
     mm: heightOf([text], SENTENCE_WIDTH_MAX),
   })
-  const stressed = (text: string): Piece => ({
+  const stressed = (text: string): UnbreakableBlock => ({
     ...sentence(text),
     html: html`<p><strong>${text}</strong></p>`,
   })
@@ -103,12 +103,12 @@ function rulePieces({ back, language, contact = '', isSpare }: BackContent): rea
   ]
 }
 
-function paperPieces(content: BackContent, paper: BackPaper, digits: readonly string[]): readonly Piece[] {
+function paperPieces(content: BackContent, paper: BackPaper, digits: readonly string[]): readonly UnbreakableBlock[] {
   const { back, language, isSpare } = content
   const t = backTextsIn(language.tag)
   const label = (text: string): Label => translated(text, paper.translations, language.tag)
   const lines = linesOf(paper.questions).map((line, i) => ({ ...line, digits: digits[i]! }))
-  const pieces = paper.questions.flatMap((question, index) =>
+  const blocks = paper.questions.flatMap((question, index) =>
     questionPieces(
       question,
       lines.filter((line) => line.question === index),
@@ -118,18 +118,18 @@ function paperPieces(content: BackContent, paper: BackPaper, digits: readonly st
   )
   const box = isSpare && back.papers.length > 1 ? html`<span class="box"></span>` : undefined
   const title = label(paper.name)
-  const { mm, aheadMm = 0 } = pieces[0]!
+  const { mm, aheadMm = 0 } = blocks[0]!
   const heading = html`<h3>${box}${labelHtml(title)}</h3>\n`
-  return [{ html: heading, mm: 2 * GAP_MM + heightOf(title), aheadMm: mm + aheadMm }, ...pieces]
+  return [{ html: heading, mm: 2 * GAP_MM + heightOf(title), aheadMm: mm + aheadMm }, ...blocks]
 }
 
 function questionPieces(
   { question, answers, blank }: Question,
-  lines: readonly (Line & { readonly digits: string })[],
+  lines: readonly (ReturnCodeLine & { readonly digits: string })[],
   label: (text: string) => Label,
   t: ReturnType<typeof backTextsIn>,
-): readonly Piece[] {
-  const rows = lines.map(({ kind, value, digits }): Piece => {
+): readonly UnbreakableBlock[] {
+  const rows = lines.map(({ kind, value, digits }): UnbreakableBlock => {
     const answer = kind === 'choice' ? answers[value - Number(blank)] : undefined
     const ours = kind === 'count' ? t.count({ count: value }) : t.blank
     // Our own labels are in italics, so that no answer can pass for one.

@@ -10,7 +10,7 @@ import { isYes, paperPlaceOf } from '../../reading/drafts/provisions.ts'
 import { wholeIn } from '../../reading/drafts/shares.ts'
 import { loadShown } from '../../reading/tables/shown.ts'
 import { ORGANISER, type WrittenOrganiser } from './organiser.ts'
-import { SHEETS, type Sheets } from './sheets.ts'
+import { SHEETS, type ReturnCodeSheets } from './sheets.ts'
 
 /** A draft has the uuid in `uuid`; the output of `election show --json` has it in `election`. */
 const ELECTION = z.looseObject({
@@ -48,7 +48,7 @@ export async function loadElection(path: string): Promise<
     readonly canMove: boolean
     readonly paperPlace: string | undefined
     readonly hasReturnCodes: boolean
-    readonly sheets: Sheets | undefined
+    readonly sheets: ReturnCodeSheets | undefined
     /** The number of spare codes that the draft allows. */
     readonly spares: number
   }

@@ -24,4 +24,4 @@ export const FIELDS = {
  */
 export const LATER_FIELDS = ['page', 'contact', 'greeting'] as const
 
-export type Field = keyof typeof FIELDS
+export type LetterField = keyof typeof FIELDS

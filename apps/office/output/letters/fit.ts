@@ -6,7 +6,7 @@
 
 import type { Html } from '../../html.ts'
 import { widthOf } from './letterhead.ts'
-import type { Block, Part } from './template.ts'
+import type { TemplateBlock, TemplatePart } from './template.ts'
 
 /** The printable height of US Letter, which is less than that of A4. */
 export const PAGE_MM = 244
@@ -19,7 +19,7 @@ const FIELD_LENGTH = 30
 
 /** The facts of a letter on which the height of its text depends. */
 interface Front {
-  readonly template: readonly Block[]
+  readonly template: readonly TemplateBlock[]
   readonly language: { readonly tag: string }
   readonly address?: object
   readonly head?: object | undefined
@@ -30,7 +30,7 @@ interface Front {
 }
 
 /** A part of a letter that stays on one page. */
-export interface Piece {
+export interface UnbreakableBlock {
   readonly html: Html
   readonly mm: number
   /** How much of the following pieces must fit on the same page. */
@@ -54,10 +54,10 @@ export function surplusOf({ election, where, contact = '', isPractice }: Front):
 }
 
 /** Divides pieces into pages. */
-export function paginate(pieces: readonly Piece[]): readonly (readonly Html[])[] {
+export function paginate(blocks: readonly UnbreakableBlock[]): readonly (readonly Html[])[] {
   const pages: Html[][] = []
   let used = Number.POSITIVE_INFINITY
-  for (const { html, mm, aheadMm = 0 } of pieces) {
+  for (const { html, mm, aheadMm = 0 } of blocks) {
     if (used + mm + aheadMm > PAGE_MM - FOOT_MM) {
       pages.push([])
       used = 0
@@ -74,7 +74,7 @@ export function heightsOf({ template, address, head, language }: Front): {
   readonly blocks: readonly number[]
 } {
   const [lineMm, perLine, codeMm] = address ? [4.5, 95, 32] : [head ? 4.8 : 5.4, 88, 38]
-  const lineHeight = (parts: readonly Part[]): number => {
+  const lineHeight = (parts: readonly TemplatePart[]): number => {
     // Text flows beside a QR code that stands alone.
     if (parts.some((part) => 'field' in part && part.field === 'code')) return parts.length > 1 ? codeMm : 0
     return (

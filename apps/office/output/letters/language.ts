@@ -19,7 +19,7 @@ const RIGHT_TO_LEFT = new Set([
   'Yezi',
 ])
 
-export interface Language {
+export interface LetterLanguage {
   /** The language tag (BCP 47). */
   readonly tag: string
   readonly direction: 'ltr' | 'rtl'
@@ -32,7 +32,7 @@ export interface Language {
 }
 
 /** Parses a language tag such as `de`, `fr-CA` or `ar`. */
-export function readLanguage(tag: string, rules: LetterRules = {}): Language {
+export function readLanguage(tag: string, rules: LetterRules = {}): LetterLanguage {
   let locale: Intl.Locale
   try {
     locale = new Intl.Locale(tag)
@@ -49,7 +49,7 @@ export function readLanguage(tag: string, rules: LetterRules = {}): Language {
 }
 
 /** Returns a function that formats times for letters and e-mails, with the weekday and the zone. */
-export function timeWriter({ tag }: Pick<Language, 'tag'>, timeZone: string): (time: number) => string {
+export function timeWriter({ tag }: Pick<LetterLanguage, 'tag'>, timeZone: string): (time: number) => string {
   if (!canShowTimesIn(timeZone))
     throw new OfficeError('usage', `--time-zone: "${timeZone}" is no time zone; write one as Europe/Athens`)
   return (time) => localFormat(tag).timeWithZone(time, timeZone)
@@ -61,7 +61,7 @@ export function isDay(text: string): boolean {
 }
 
 /** Formats a letter's date. The default is today in `timeZone`. */
-export function letterDate({ tag }: Language, timeZone: string, day?: string): string {
+export function letterDate({ tag }: LetterLanguage, timeZone: string, day?: string): string {
   if (day !== undefined && !isDay(day))
     throw new OfficeError('usage', `--date: "${day}" is no day; write one as 2027-04-19`)
   return localFormat(tag).day(day ?? clockTime(Date.now(), timeZone).slice(0, 10))

@@ -6,7 +6,7 @@ import { accentsOf } from '../../../../client/drawing/index.ts'
 import { type Picture, pictureUrl } from '../../../../core/election/files/index.ts'
 import { type Html, html, userText } from '../../html.ts'
 
-export interface Letterhead {
+export interface PrintedLetterhead {
   readonly name?: string | undefined
   /** A colour such as `#1d4f91`. */
   readonly colour?: string | undefined
@@ -25,13 +25,13 @@ const SHORT_NAME_MAX = 44
  * Stores the logo once for all letters of a file. It is not in the style sheet, because browsers print no
  * backgrounds by default, and `credentials forget` recognises letters only by the start of their file.
  */
-export function logoSymbol({ logo }: Letterhead): Html | undefined {
+export function logoSymbol({ logo }: PrintedLetterhead): Html | undefined {
   if (logo === undefined) return undefined
   const image = html`<image id="logo" width="${logo.width}" height="${logo.height}" href="${pictureUrl(logo)}"/>`
   return html`<svg class="stored" aria-hidden="true"><defs>${image}</defs></svg>`
 }
 
-export function letterheadHtml({ name, logo, sender, date }: Letterhead, hasAddress: boolean): Html {
+export function letterheadHtml({ name, logo, sender, date }: PrintedLetterhead, hasAddress: boolean): Html {
   const isCrowded = widthOf(`${name}${sender}`) > ROOMY_WIDTH_MAX
   const picture =
     logo && html`<svg viewBox="0 0 ${logo.width} ${logo.height}" aria-hidden="true"><use href="#logo"/></svg>`
@@ -45,7 +45,7 @@ export function letterheadHtml({ name, logo, sender, date }: Letterhead, hasAddr
 }
 
 /** Returns the CSS. Japanese envelopes have their window at the top, so the letterhead stands beside it. */
-export function letterheadStyle({ colour = '#111111' }: Letterhead): string {
+export function letterheadStyle({ colour = '#111111' }: PrintedLetterhead): string {
   const ink = accentsOf(colour).light
   return `.stored { position: absolute; width: 0; height: 0 }
 section { position: relative }

@@ -19,12 +19,12 @@ import { OfficeError, orFail, usageError } from '../../error.ts'
 import { readAs, readBytesAs, requireFree, writeStacks } from '../../files.ts'
 import * as limits from '../../limits.ts'
 import { announcedEnd, machineTimeZone } from '../../local-time.ts'
-import { type Message, warn } from '../../message.ts'
+import { type TranslatableMessage, warn } from '../../message.ts'
 import type { SigningKey } from '../../offices.ts'
 import { headingKey } from '../../reading/tables/headings.ts'
 import { isDeliverable } from '../../reading/voters/addresses/address.ts'
-import { addressDoubts, isPlaced } from '../../reading/voters/addresses/address-doubts.ts'
-import type { Address } from '../../reading/voters/addresses/address-roles.ts'
+import { addressWarnings, laysOutAddress } from '../../reading/voters/addresses/address-doubts.ts'
+import type { AddressColumns } from '../../reading/voters/addresses/address-roles.ts'
 import {
   credentialsIn,
   type PrivateCredential,
@@ -38,14 +38,14 @@ import type { Reporter } from '../../reporter.ts'
 import { addressOfCodes } from './address-file.ts'
 import { hasTelephone } from './back.ts'
 import { type AcceptedRoll, loadElection } from './election-file.ts'
-import { type Field, LATER_FIELDS } from './fields.ts'
+import { type LetterField, LATER_FIELDS } from './fields.ts'
 import { hasOverlongBlock, mayOverflow } from './fit.ts'
-import { type Language, letterDate, readLanguage, timeWriter } from './language.ts'
-import type { Letterhead } from './letterhead.ts'
+import { type LetterLanguage, letterDate, readLanguage, timeWriter } from './language.ts'
+import type { PrintedLetterhead } from './letterhead.ts'
 import { loadOrganiser, type WrittenOrganiser } from './organiser.ts'
 import { LETTERS_END, type LetterContent, letter, lettersHead } from './page.ts'
 import { loadBack, type ReadyBack } from './sheets.ts'
-import { type Block, columnsIn, hasField, readTemplate, withoutLinesOf, withPaper } from './template.ts'
+import { type TemplateBlock, columnsIn, hasField, readTemplate, withoutLinesOf, withPaper } from './template.ts'
 import { phrasesIn } from './texts.ts'
 
 export interface LettersOptions {
@@ -83,7 +83,7 @@ export interface ReadyLetters {
   readonly voters: readonly PrivateCredential[]
   readonly roll: FlatRoll & LetterCounts
   /** The warnings about the addresses and the length of the text. */
-  readonly doubts: readonly Message[]
+  readonly doubts: readonly TranslatableMessage[]
   /** This machine's time zone, if the letters use it because no other is known. */
   readonly assumedZone: string | undefined
   readonly digitsFor?: ReadyBack['digitsFor'] | undefined
@@ -136,7 +136,7 @@ export async function readLetters(
       digitsFor,
     }
   }
-  const doubts = [...addressDoubts(voters, address, columnsIn(content.template), options.isMappingSeen)]
+  const doubts = [...addressWarnings(voters, address, columnsIn(content.template), options.isMappingSeen)]
   if ((options.template ?? options.text) !== undefined && mayOverflow(content))
     doubts.push((t) => t.longLetter)
   return { content, voters, roll, doubts, assumedZone, digitsFor }
@@ -200,7 +200,7 @@ export async function writeLetters(
 export type LetterKind = 'plain' | 'page' | 'exchange'
 
 /** Returns the language's default template for this kind of letter. Throws if there is none. */
-export function templateIn({ tag, text, pageText, exchangeText }: Language, kind: LetterKind): string {
+export function templateIn({ tag, text, pageText, exchangeText }: LetterLanguage, kind: LetterKind): string {
   const chosen = { plain: text, page: pageText, exchange: exchangeText }[kind]
   if (chosen !== undefined) return chosen
   throw new OfficeError(
@@ -213,7 +213,7 @@ async function readContent(
   directory: string,
   options: Omit<LettersOptions, 'out'>,
   columns: readonly string[],
-  address: Address,
+  address: AddressColumns,
 ): Promise<LetterContent & AcceptedRoll & Pick<ReadyLetters, 'assumedZone' | 'digitsFor'>> {
   const pages = options.page && readPages(options.page)
   const { opensAt, closesAt, timeZone, isExchange, isOneBallot, canMove, organiser, ...more } =
@@ -248,7 +248,7 @@ async function readContent(
     assumedZone: knownZone === undefined ? zone : undefined,
     ...(pages && { pages }),
     ...(contact !== undefined && { contact }),
-    ...(isDeliverable(address) && !isPlaced(address, columnsIn(template)) && { address }),
+    ...(isDeliverable(address) && !laysOutAddress(address, columnsIn(template)) && { address }),
   }
 }
 
@@ -256,7 +256,7 @@ async function letterheadOf(
   options: Omit<LettersOptions, 'out'>,
   organiser: WrittenOrganiser | undefined,
   date: string,
-): Promise<Letterhead | undefined> {
+): Promise<PrintedLetterhead | undefined> {
   const sender = textOf(options, 'sender')
   if (options.letterhead === false && sender !== undefined)
     throw usageError('--sender is part of the letterhead; leave out --sender or --no-letterhead')
@@ -268,10 +268,10 @@ async function letterheadOf(
 
 async function templateFor(
   options: Omit<LettersOptions, 'out'>,
-  language: Language,
+  language: LetterLanguage,
   columns: readonly string[],
   isExchange: boolean,
-): Promise<readonly Block[]> {
+): Promise<readonly TemplateBlock[]> {
   const kind = isExchange ? 'exchange' : options.page === undefined ? 'plain' : 'page'
   const given = LATER_FIELDS.filter((field) => field !== 'greeting' && options[field] !== undefined)
   const free = columns.filter((column) => !given.some((field) => field === headingKey(column)))
@@ -308,10 +308,10 @@ function textOf(options: Omit<LettersOptions, 'out'>, name: keyof typeof LENGTHS
  */
 function requireFields(
   { where, page, contact }: Omit<LettersOptions, 'out'>,
-  template: readonly Block[],
+  template: readonly TemplateBlock[],
   hasBack: boolean,
 ): void {
-  const has = (field: Field): boolean => hasField(template, field)
+  const has = (field: LetterField): boolean => hasField(template, field)
   if (page === undefined && where === undefined && has('where'))
     throw usageError(
       "the letter must say where to vote; add it, for example --where https://vote.athens.example, or --page with the address of your voters' page",

@@ -9,7 +9,7 @@ import { OfficeError, orFail } from '../../error.ts'
 import { readInput } from '../../files.ts'
 import { PICTURE_FILE_BYTES_MAX } from '../../reading/drafts/appearance/limits.ts'
 import type { Reporter } from '../../reporter.ts'
-import type { Letterhead } from './letterhead.ts'
+import type { PrintedLetterhead } from './letterhead.ts'
 
 /** The field `organiser` of a draft file, or of `election show --json`. */
 export const ORGANISER = z.preprocess(
@@ -43,7 +43,7 @@ export async function organiserField(
 export async function loadOrganiser(
   written: WrittenOrganiser | undefined,
   directory: string,
-): Promise<Letterhead> {
+): Promise<PrintedLetterhead> {
   const { name, colour, logo } = written ?? {}
   return { name, colour, logo: logo === undefined ? undefined : await loadLogo(logo, directory) }
 }

@@ -9,32 +9,32 @@ import { encodeQR } from 'qr'
 import { letterLink } from '../../../../client/index.ts'
 import { Html, html, pageHead, userText } from '../../html.ts'
 import { addressLines } from '../../reading/voters/addresses/address.ts'
-import type { Address } from '../../reading/voters/addresses/address-roles.ts'
+import type { AddressColumns } from '../../reading/voters/addresses/address-roles.ts'
 import type { PrivateCredential } from '../../register/codes/credentials-file.ts'
 import { LETTERS_MARK } from '../../register/codes/forget.ts'
 import type { VotersPages } from '../../register/codes/voters-page.ts'
 import { BASE_STYLE } from '../report/style.ts'
-import { BACK_STYLE, type Back, type Digits, pagedLetter } from './back.ts'
-import type { Field } from './fields.ts'
+import { BACK_STYLE, type LetterBack, type LetterCheckNumbers, pagedLetter } from './back.ts'
+import type { LetterField } from './fields.ts'
 import { heightsOf, paginate, surplusOf } from './fit.ts'
-import type { Language } from './language.ts'
-import { type Letterhead, letterheadHtml, letterheadStyle, logoSymbol } from './letterhead.ts'
-import type { Block, Part } from './template.ts'
+import type { LetterLanguage } from './language.ts'
+import { type PrintedLetterhead, letterheadHtml, letterheadStyle, logoSymbol } from './letterhead.ts'
+import type { TemplateBlock, TemplatePart } from './template.ts'
 import { backTextsIn, phrasesIn } from './texts.ts'
 
 /**
  * The notice above the letters: a heading and a paragraph. Its language can differ from that of the letters.
  */
-export interface Notice {
-  readonly language: Pick<Language, 'tag' | 'direction'>
+export interface PrintNotice {
+  readonly language: Pick<LetterLanguage, 'tag' | 'direction'>
   readonly heading: Html | string
   readonly text: string
 }
 
 /** The content that all letters share. */
 export interface LetterContent {
-  readonly language: Language
-  readonly template: readonly Block[]
+  readonly language: LetterLanguage
+  readonly template: readonly TemplateBlock[]
   readonly election: string
   readonly uuid: string
   readonly isPractice?: true
@@ -46,21 +46,21 @@ export interface LetterContent {
   readonly where: string
   readonly pages?: VotersPages
   readonly contact?: string
-  readonly head?: Letterhead | undefined
+  readonly head?: PrintedLetterhead | undefined
   /** Whether the letters have numbers in place of names, and so no greeting. */
   readonly isSpare?: boolean
   /** The questions beside which the letters have check numbers. Only with return codes. */
-  readonly back?: Back
+  readonly back?: LetterBack
   /**
    * The columns for the address block. Missing if the list has no addresses, or if the template places these
    * columns itself.
    */
-  readonly address?: Address
+  readonly address?: AddressColumns
   /**
    * The notice above the letters, shown only on screen. By default, an English warning that the file is
    * private.
    */
-  readonly notice?: Notice
+  readonly notice?: PrintNotice
   /**
    * Set if the file is a trial with one sample letter. The value is a heading that says so. In a trial, the
    * QR code is also a link.
@@ -92,12 +92,12 @@ ${top}${content.head && logoSymbol(content.head)}
 `.text
 }
 
-function noticeHtml({ language, heading, text }: Notice): Html {
+function noticeHtml({ language, heading, text }: PrintNotice): Html {
   return html`<header lang="${language.tag}" dir="${language.direction}"><h1>${heading}</h1>
 <p>${text}</p></header>`
 }
 
-function englishNotice({ election, back }: LetterContent, count: number, part: string): Notice {
+function englishNotice({ election, back }: LetterContent, count: number, part: string): PrintNotice {
   const how = back ? 'on both sides of the paper' : 'one page per letter'
   return {
     language: { tag: 'en', direction: 'ltr' },
@@ -107,13 +107,13 @@ function englishNotice({ election, back }: LetterContent, count: number, part: s
 }
 
 /** Returns the HTML of one letter. Without `digits`, any check numbers are zeros. */
-export function letter(content: LetterContent, voter: PrivateCredential, digits?: Digits): string {
-  const partHtml = (part: Part): Html => {
+export function letter(content: LetterContent, voter: PrivateCredential, digits?: LetterCheckNumbers): string {
+  const partHtml = (part: TemplatePart): Html => {
     if ('text' in part) return trustedText(part.text)
     if ('column' in part) return userText(voter.columns?.[part.column] ?? '')
     return fieldHtml(part.field, content, voter)
   }
-  const line = (parts: readonly Part[]): Html => html`${parts.map(partHtml)}`
+  const line = (parts: readonly TemplatePart[]): Html => html`${parts.map(partHtml)}`
   const blocks = content.template.map(({ kind, lines }) =>
     kind === 'heading' ? html`<h2>${lines.map(line)}</h2>\n` : html`<p>${withBreaks(lines.map(line))}</p>\n`,
   )
@@ -137,7 +137,7 @@ function frontPages(content: LetterContent, top: Html, blocks: readonly Html[]):
     { html: top, mm: heights.top + surplusOf(content) },
     ...blocks.map((block, i) => ({ html: block, mm: heights.blocks[i]! })),
     { html: pointer, mm: 7 },
-  ]).map((pieces) => html`${pieces}`)
+  ]).map((blocks) => html`${blocks}`)
 }
 
 function addressHtml(
@@ -156,7 +156,7 @@ function withBreaks(lines: readonly Html[]): Html {
 /** The HTML after the last letter. */
 export const LETTERS_END = '</main>\n</body>\n</html>\n'
 
-function fieldHtml(field: Field, content: LetterContent, { name, credential }: PrivateCredential): Html {
+function fieldHtml(field: LetterField, content: LetterContent, { name, credential }: PrivateCredential): Html {
   switch (field) {
     case 'voter':
       return userText(name)

@@ -7,7 +7,7 @@ import * as z from 'zod'
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { fromHex, present, toHex } from '../../../../core/base/index.ts'
 import { credentialSecret, placeOnRoll, publicCredential } from '../../../../core/election/index.ts'
-import { digitsOf, faultOfLines } from '../../../../core/election/return-codes/index.ts'
+import { digitsOf, returnLinesError } from '../../../../core/election/return-codes/index.ts'
 import { companionOf, type ElectionRecord, isVoid, provisionsOf } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
 import type { SigningKey } from '../../offices.ts'
@@ -20,10 +20,10 @@ import {
   secretOf,
 } from '../../register/codes/return-secret.ts'
 import { type RollFile, readRoll } from '../../register/codes/roll.ts'
-import type { Back, BackPaper, Digits } from './back.ts'
+import type { LetterBack, BackPaper, LetterCheckNumbers } from './back.ts'
 
 /** The field `sheets` of `election show --json`. */
-export interface Sheets {
+export interface ReturnCodeSheets {
   /** The network's id, in hexadecimal. */
   readonly network: string
   readonly papers: readonly (BackPaper & { readonly election: string; readonly corrects?: string })[]
@@ -37,7 +37,7 @@ const QUESTION = z.object({
   question: z.string(),
 })
 
-export const SHEETS: z.ZodType<Sheets> = z.object({
+export const SHEETS: z.ZodType<ReturnCodeSheets> = z.object({
   network: z.string().regex(/^[\da-f]{64}$/),
   papers: z.array(
     z.object({
@@ -45,7 +45,7 @@ export const SHEETS: z.ZodType<Sheets> = z.object({
       name: z.string(),
       questions: z
         .array(QUESTION)
-        .refine((all) => faultOfLines(all) === undefined, 'they have no return codes'),
+        .refine((all) => returnLinesError(all) === undefined, 'they have no return codes'),
       translations: TRANSLATIONS_FIELD,
       corrects: z.string().exactOptional(),
     }),
@@ -70,7 +70,7 @@ export function sheetsField(networkId: Uint8Array, records: readonly ElectionRec
  */
 export async function certifiedSheets(
   { client, networkId }: { readonly client: Client; readonly networkId: Uint8Array },
-  sheets: Sheets,
+  sheets: ReturnCodeSheets,
   directory: string,
 ): Promise<readonly CertifiedElection[]> {
   const secrets = await returnSecretsIn(directory)
@@ -103,15 +103,15 @@ async function requireInUse(own: ReturnSecret, { roll, returnKey }: ElectionReco
 
 /** The back of the letters, and the check numbers of a private credential. */
 export interface ReadyBack {
-  readonly back: Back
+  readonly back: LetterBack
   /** Needs the printer's key if the secret is encrypted. */
-  readonly digitsFor: (code: string, key?: SigningKey) => Digits
+  readonly digitsFor: (code: string, key?: SigningKey) => LetterCheckNumbers
 }
 
 /** Joins the texts with the secrets in a directory of codes. Returns undefined without return codes. */
 export async function loadBack(
   directory: string,
-  sheets: Sheets | undefined,
+  sheets: ReturnCodeSheets | undefined,
   hasReturnCodes: boolean,
 ): Promise<ReadyBack | undefined> {
   const secrets = await returnSecretsIn(directory)
@@ -123,7 +123,7 @@ export async function loadBack(
         'Make the codes again, with psephos credentials generate --draft FILE',
     )
   const networkId = fromHex(sheets?.network ?? '', 32)
-  const papers: (Sheets['papers'][number] & { readonly own: ReturnSecret; readonly roll: RollFile })[] = []
+  const papers: (ReturnCodeSheets['papers'][number] & { readonly own: ReturnSecret; readonly roll: RollFile })[] = []
   for (const paper of sheets?.papers ?? []) {
     const own = secrets.find(({ election }) => election === paper.election)
     if (own !== undefined) papers.push({ ...paper, own, roll: await readRoll(own.roll) })

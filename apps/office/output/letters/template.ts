@@ -6,17 +6,17 @@
  *
  * There is no other markup, so a template cannot load or run anything.
  */
-import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
 import { headingKey } from '../../reading/tables/headings.ts'
-import { FIELDS, type Field, LATER_FIELDS } from './fields.ts'
+import { FIELDS, type LetterField, LATER_FIELDS } from './fields.ts'
 import { phrasesIn } from './texts.ts'
 
 /** A part of a line: literal text, a field, or the heading of a column in the list of voters. */
-export type Part = { readonly text: string } | { readonly field: Field } | { readonly column: string }
+export type TemplatePart = { readonly text: string } | { readonly field: LetterField } | { readonly column: string }
 
-export interface Block {
+export interface TemplateBlock {
   readonly kind: 'heading' | 'paragraph'
-  readonly lines: readonly (readonly Part[])[]
+  readonly lines: readonly (readonly TemplatePart[])[]
 }
 
 /**
@@ -26,10 +26,10 @@ export interface Block {
 export function readTemplate(
   text: string,
   columns: readonly string[] = [],
-  yielding: readonly Field[] = LATER_FIELDS,
-): Result<readonly Block[], Refusal<'template-invalid'>> {
-  const blocks: Block[] = []
-  let paragraph: (readonly Part[])[] = []
+  yielding: readonly LetterField[] = LATER_FIELDS,
+): Result<readonly TemplateBlock[], CodedError<'template-invalid'>> {
+  const blocks: TemplateBlock[] = []
+  let paragraph: (readonly TemplatePart[])[] = []
   for (const [i, line] of text.split(/\r?\n/).entries()) {
     const isHeading = /^#\s/.test(line)
     const parts = partsOf((isHeading ? line.slice(2) : line).trim(), columns, yielding)
@@ -48,12 +48,12 @@ export function readTemplate(
 }
 
 /** Whether the template has this field. */
-export function hasField(blocks: readonly Block[], field: Field): boolean {
+export function hasField(blocks: readonly TemplateBlock[], field: LetterField): boolean {
   return blocks.some(({ lines }) => lines.flat().some((part) => 'field' in part && part.field === field))
 }
 
 /** Returns the headings of the columns that the template prints. */
-export function columnsIn(blocks: readonly Block[]): readonly string[] {
+export function columnsIn(blocks: readonly TemplateBlock[]): readonly string[] {
   return blocks
     .flatMap(({ lines }) => lines.flat())
     .flatMap((part) => ('column' in part ? [part.column] : []))
@@ -61,10 +61,10 @@ export function columnsIn(blocks: readonly Block[]): readonly string[] {
 
 /** Adds the line about voting on paper, if there is any: to the paragraph with the closing, or at the end. */
 export function withPaper(
-  blocks: readonly Block[],
+  blocks: readonly TemplateBlock[],
   language: string,
   place: string | undefined,
-): readonly Block[] {
+): readonly TemplateBlock[] {
   if (place === undefined) return blocks
   const line = [{ text: phrasesIn(language).paper({ place }).trim() }]
   const at = blocks.findIndex((block) => block.kind === 'paragraph' && hasField([block], 'closes'))
@@ -73,7 +73,7 @@ export function withPaper(
 }
 
 /** Removes every line that contains this field. */
-export function withoutLinesOf(blocks: readonly Block[], field: Field): readonly Block[] {
+export function withoutLinesOf(blocks: readonly TemplateBlock[], field: LetterField): readonly TemplateBlock[] {
   return blocks
     .map(({ kind, lines }) => ({
       kind,
@@ -86,7 +86,7 @@ export function withoutLinesOf(blocks: readonly Block[], field: Field): readonly
  * Splits a line into text and fields. An unknown field is kept as text with its braces, and {@link faultOf}
  * then refuses it.
  */
-function partsOf(line: string, columns: readonly string[], yielding: readonly Field[]): readonly Part[] {
+function partsOf(line: string, columns: readonly string[], yielding: readonly LetterField[]): readonly TemplatePart[] {
   return line
     .split(/(\{[^{}]+\})/)
     .filter((text) => text !== '')
@@ -96,12 +96,12 @@ function partsOf(line: string, columns: readonly string[], yielding: readonly Fi
       const column =
         columns.find((one) => one === name) ?? columns.find((one) => headingKey(one) === headingKey(name))
       const isColumn = column !== undefined && yielding.some((field) => field === name)
-      if (Object.hasOwn(FIELDS, name) && !isColumn) return { field: name as Field }
+      if (Object.hasOwn(FIELDS, name) && !isColumn) return { field: name as LetterField }
       return column === undefined ? { text } : { column }
     })
 }
 
-function faultOf(part: Part, columns: readonly string[]): string | undefined {
+function faultOf(part: TemplatePart, columns: readonly string[]): string | undefined {
   if (!('text' in part)) return undefined
   const [wrong] = /[{｛][^}｝]*[}｝]?|[}｝]/.exec(part.text) ?? []
   const known = [...Object.keys(FIELDS), ...columns].map((name) => `{${name}}`)

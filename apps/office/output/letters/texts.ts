@@ -2,7 +2,7 @@
  * Provides the default letters. They come in the same languages as the voters' page, and use the same terms.
  */
 import { ALL_TEXTS } from '../../../locales/compiled/letters.ts'
-import { FIELDS, type Field } from './fields.ts'
+import { FIELDS, type LetterField } from './fields.ts'
 
 /**
  * The templates for one language. `psephos credentials template` prints them, so that a city can adapt them.
@@ -21,7 +21,7 @@ export interface LetterTexts {
  * these values leaves the placeholders in the text, which turns the message into a template.
  */
 const UNFILLED = Object.fromEntries(Object.keys(FIELDS).map((field) => [field, `{${field}}`])) as Record<
-  Field,
+  LetterField,
   string
 >
 

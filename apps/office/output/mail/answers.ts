@@ -5,21 +5,21 @@
  */
 import { REASON_LENGTH_MAX } from './limits.ts'
 
-export interface Fault {
+export interface SmtpFailure {
   /** What must change: the voter's address, the sender's settings, or only the time. */
   readonly cause: 'address' | 'sender' | 'later'
   /** Whether the e-mails to all other voters would fail in the same way. */
   readonly isGeneral: boolean
 }
 
-const ADDRESS: Fault = { cause: 'address', isGeneral: false }
-const POLICY: Fault = { cause: 'sender', isGeneral: false }
-const ACCOUNT: Fault = { cause: 'sender', isGeneral: true }
-const DEFERRED: Fault = { cause: 'later', isGeneral: false }
-const BUSY: Fault = { cause: 'later', isGeneral: true }
+const ADDRESS: SmtpFailure = { cause: 'address', isGeneral: false }
+const POLICY: SmtpFailure = { cause: 'sender', isGeneral: false }
+const ACCOUNT: SmtpFailure = { cause: 'sender', isGeneral: true }
+const DEFERRED: SmtpFailure = { cause: 'later', isGeneral: false }
+const BUSY: SmtpFailure = { cause: 'later', isGeneral: true }
 
 /** The first rule that fits decides. Each is tried on the status code, followed by the words. */
-const RULES: readonly (readonly [RegExp, Fault])[] = [
+const RULES: readonly (readonly [RegExp, SmtpFailure])[] = [
   // The daily limits of a Google mailbox, a Microsoft 365 mailbox, and a Microsoft 365 tenant.
   [/^5\.(?:4\.5|1\.90|7\.23[236])\b/, BUSY],
   // Microsoft 365 uses 5.2.0 for other faults, too.
@@ -52,7 +52,7 @@ type Stage = 'recipient' | 'message' | 'returned'
 /**
  * Sorts an answer such as `550 5.1.1 user unknown`. The reply code or the status code may be missing.
  */
-export function faultOf(answer: string, stage: Stage = 'recipient'): Fault {
+export function classifyReply(answer: string, stage: Stage = 'recipient'): SmtpFailure {
   // A voter can choose an address with any words, so ignore the addresses that an answer quotes.
   const [, reply = '', status = '5.0.0', words = ''] =
     /^(?:(\d{3})[ -]*)?#?([45]\.\d+\.\d+)?(.*)/s.exec(answer.replace(/[^\s<>:;]+@[^\s<>:;]+/g, '')) ?? []

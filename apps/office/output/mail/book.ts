@@ -7,31 +7,31 @@
 
 import { type FileHandle, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { jsonOf, Turns } from '../../../../core/base/index.ts'
+import { jsonOf, Mutex } from '../../../../core/base/index.ts'
 import { OfficeError } from '../../error.ts'
 import { makePrivateDirectory } from '../../files.ts'
-import { BOOK_BYTES_MAX } from './limits.ts'
+import { MAIL_LOG_BYTES_MAX } from './limits.ts'
 import { MAIL_ENTRY, type MailEntry, MailRecord } from './record.ts'
 import type { Mailing } from './text.ts'
 
 /** An entry without its time. */
-export type NewEntry = MailEntry extends infer Entry
+export type NewMailEntry = MailEntry extends infer Entry
   ? Entry extends MailEntry
     ? Omit<Entry, 'at'>
     : never
   : never
 
 /** The open books by path. All pages of the desk share them, so that only new entries have to be read. */
-const books = new Map<string, MailBook>()
+const books = new Map<string, MailLog>()
 
-export class MailBook {
+export class MailLog {
   readonly #path: string
   #record = new MailRecord()
   /** The inode of the file that was read, and the number of bytes read. */
   #file = 0n
   #length = 0
   #isBrokenOff = false
-  readonly #turns = new Turns()
+  readonly #turns = new Mutex()
 
   /** Does not create the file. That happens when the first entry is written. */
   constructor(path: string) {
@@ -39,15 +39,15 @@ export class MailBook {
   }
 
   /** Returns the book at a path. All callers get the same instance. */
-  static at(path: string): MailBook {
-    const book = books.get(path) ?? new MailBook(path)
+  static at(path: string): MailLog {
+    const book = books.get(path) ?? new MailLog(path)
     books.set(path, book)
     return book
   }
 
   /** Reads the book, including entries that another desk has written meanwhile. */
   read(): Promise<MailRecord> {
-    return this.#turns.take(async () => {
+    return this.#turns.runExclusive(async () => {
       const file = await open(this.#path, 'r').catch(() => undefined)
       // The file may be missing: it is deleted after the election.
       if (file === undefined) [this.#record, this.#length] = [new MailRecord(), 0]
@@ -57,8 +57,8 @@ export class MailBook {
   }
 
   /** Writes an entry, and resolves when it is on the disk. */
-  note(entry: NewEntry): Promise<MailRecord> {
-    return this.#turns.take(async () => {
+  note(entry: NewMailEntry): Promise<MailRecord> {
+    return this.#turns.runExclusive(async () => {
       const unwritable = (error: unknown): never => {
         throw new OfficeError('file-unwritable', `${this.#path} could not be written`, error)
       }
@@ -91,7 +91,7 @@ export class MailBook {
 
   async #readNew(file: FileHandle): Promise<void> {
     const { size, ino } = await file.stat({ bigint: true })
-    if (size > BOOK_BYTES_MAX) throw new OfficeError('file-too-large', `${this.#path} is too large`)
+    if (size > MAIL_LOG_BYTES_MAX) throw new OfficeError('file-too-large', `${this.#path} is too large`)
     // Read from the start if the file was replaced, for example by a backup.
     if (ino !== this.#file || size < this.#length) [this.#record, this.#length] = [new MailRecord(), 0]
     this.#file = ino

@@ -25,7 +25,7 @@ import { readPeople } from '../../register/turnout/registered-list.ts'
 import type { Reporter } from '../../reporter.ts'
 import { writeTable } from '../../spreadsheet.ts'
 import { tableFormatOf } from '../../table-format.ts'
-import type { Recipient } from './recipients.ts'
+import type { MailRecipient } from './recipients.ts'
 
 /** Whether a registrar has a seat in these elections, and not the one from which their roll was published. */
 export function isOtherThanMaker(
@@ -43,10 +43,10 @@ export function areBallotsFinal(records: readonly ElectionRecord[]): boolean {
 
 /** Returns the voters whose ballots count, with their ballot papers. Warns of voters without an address. */
 export function withCountedBallots(
-  recipients: readonly Recipient[],
+  recipients: readonly MailRecipient[],
   people: readonly Participant[],
   reporter: Pick<Reporter, 'warn'>,
-): readonly Recipient[] {
+): readonly MailRecipient[] {
   const counted = new Map(people.map((one) => [one.credential, one.counted]))
   const voted = recipients.flatMap((one) => {
     const papers = counted.get(one.voter) ?? []
@@ -88,7 +88,7 @@ export async function writeCastList(
   const list = await readPeople(addresses, [register].flat(), addressesMapping)
   const find = finderOf(list.voters)
   const people = await readParticipation(client, uuid, register, reporter, otherRegisters)
-  const recipients = people.map((person): Recipient => {
+  const recipients = people.map((person): MailRecipient => {
     const { name, id = '', email = '' } = find(person) ?? { ...person, email: '' }
     const address = addressIn(email)
     return { name, id, voter: person.credential, ...(address !== undefined && { address }) }

@@ -11,7 +11,7 @@ import { OfficeError } from '../../error.ts'
 import { isThisMachine } from './this-machine.ts'
 
 /** A request for a token. */
-export interface Grant {
+export interface OAuthGrant {
   readonly url: string
   readonly fields: Readonly<Record<string, string>>
 }
@@ -61,7 +61,7 @@ const GOOGLE_FILE = z.union([
 ])
 
 /** Returns the request for a token for the mailbox `user`. Fails with `mail-key-invalid` on a wrong file. */
-export async function grantOf(oauth: OAuth, user: string, secret: string): Promise<Grant> {
+export async function grantOf(oauth: OAuth, user: string, secret: string): Promise<OAuthGrant> {
   if (oauth.kind === 'google')
     return googleGrant(user, secret).catch(() => {
       // The cause is dropped, because a parser's message can quote the secret.
@@ -83,7 +83,7 @@ export async function grantOf(oauth: OAuth, user: string, secret: string): Promi
   }
 }
 
-async function googleGrant(user: string, json: string): Promise<Grant> {
+async function googleGrant(user: string, json: string): Promise<OAuthGrant> {
   const { token_uri: url, ...file } = GOOGLE_FILE.parse(JSON.parse(json))
   if ('refresh_token' in file) return { url, fields: { grant_type: 'refresh_token', ...file } }
   const assertion = await new SignJWT({ scope: 'https://mail.google.com/' })

@@ -21,7 +21,7 @@ export const TEXT_LENGTH_MAX = 10_000
  */
 export const CONNECT_TIMEOUT_MS = 20_000
 /** How long a server may be silent while it reads an e-mail and scans it for viruses. */
-export const ANSWER_TIMEOUT_MS = 120_000
+export const REPLY_TIMEOUT_MS = 120_000
 /** How long a mailing waits for a busy server that has just taken e-mails: its limit may be a minute's. */
 export const BUSY_FIRST_WAIT_MS = 60_000
 /** How long it waits if the server has taken none. Daily limits count the last 24 hours, and lift slowly. */
@@ -31,7 +31,7 @@ export const COMPLAINT_DAYS = 4
 /** How long before its end an access token is renewed, so that it lasts for the e-mail that is under way. */
 export const TOKEN_MARGIN_MS: number = 5 * 60_000
 /** Maximum size of an answer with an access token, which has a few kilobytes. */
-export const TOKEN_ANSWER_BYTES_MAX: number = 64 * 1024
+export const TOKEN_RESPONSE_BYTES_MAX: number = 64 * 1024
 /** How long the desk, when it shuts down, waits for an e-mail that is still being sent. */
 export const STOP_TIMEOUT_MS = 5_000
 /**
@@ -43,4 +43,4 @@ export const LOST_IN_A_ROW_MAX = 3
 /** Maximum stored length of a server's reason for a refusal. */
 export const REASON_LENGTH_MAX = 300
 /** Maximum size of an election's e-mail log (`book.ts`): ten lines for each of 100,000 voters. */
-export const BOOK_BYTES_MAX: number = 256 * 1024 * 1024
+export const MAIL_LOG_BYTES_MAX: number = 256 * 1024 * 1024

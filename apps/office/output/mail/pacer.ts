@@ -4,7 +4,7 @@ import { CONNECTION_IDLE_MS, CONNECTION_MAILS_MAX } from './limits.ts'
 import { MailConnection, type MailServer } from './server.ts'
 import { AccessToken } from './token.ts'
 
-export class Pacer {
+export class MailPacer {
   readonly #server: MailServer
   readonly #password: string
   readonly #token = new AccessToken()

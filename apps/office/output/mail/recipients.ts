@@ -10,21 +10,21 @@ import { credentialSecret, publicCredential } from '../../../../core/election/in
 import { exists } from '../../../../node/home/home.ts'
 import { OfficeError } from '../../error.ts'
 import { readBytesAs } from '../../files.ts'
-import { lastRead } from '../../last-read.ts'
+import { createReadCache } from '../../last-read.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
 import { textOf } from '../../message.ts'
 import { addressIn } from '../../reading/voters/addresses/mail-addresses.ts'
-import type { Person } from '../../reading/voters/directory.ts'
+import type { ListedPerson } from '../../reading/voters/directory.ts'
 import {
   credentialsIn,
-  type Holder,
+  type CredentialHolder,
   readCredentials,
   registerIn,
 } from '../../register/codes/credentials-file.ts'
-import { type Registered, readRegister } from '../../register/codes/register.ts'
+import { type RegisterEntry, readRegister } from '../../register/codes/register.ts'
 import { returnSecretsIn } from '../../register/codes/return-secret.ts'
 
-export interface Recipient extends Person {
+export interface MailRecipient extends ListedPerson {
   /** The public credential in hexadecimal, which identifies the voter in the e-mail log (`book.ts`). */
   readonly voter: string
   /** The voter's e-mail address; undefined if the list has no valid one. */
@@ -34,7 +34,7 @@ export interface Recipient extends Person {
 }
 
 /** Caches the recipients, because a page polls the progress of a mailing every second. */
-const last = lastRead<readonly Recipient[]>()
+const last = createReadCache<readonly MailRecipient[]>()
 
 /**
  * Reads the voters from the register in a directory of credentials, in the register's order. Returns an empty
@@ -43,7 +43,7 @@ const last = lastRead<readonly Recipient[]>()
 export async function readRecipients(
   directory: string,
   corrected: ReadonlyMap<string, string> = new Map(),
-): Promise<readonly Recipient[]> {
+): Promise<readonly MailRecipient[]> {
   const path = await registerIn(directory)
   // The desk writes this file if its list of voters is newer than the register.
   const newer = join(directory, 'register-for-mails.csv')
@@ -54,8 +54,8 @@ export async function readRecipients(
 export async function recipientsIn(
   path: string,
   corrected: ReadonlyMap<string, string>,
-  added: readonly Registered[] = [],
-): Promise<readonly Recipient[]> {
+  added: readonly RegisterEntry[] = [],
+): Promise<readonly MailRecipient[]> {
   if (!(await exists(path))) {
     last.forget()
     return []
@@ -69,35 +69,35 @@ export async function recipientsIn(
   })
 }
 
-function recipientOf({ name, id, email, credentialOf }: Registered): Recipient {
+function recipientOf({ name, id, email, credentialOf }: RegisterEntry): MailRecipient {
   return recipientAt({ name, voter: toHex(credentialOf()), ...present({ id, email }) }, email ?? '')
 }
 
 /** Returns the voter with the address from a cell, or without an address if the cell has no valid one. */
-function recipientAt({ address: _, ...voter }: Recipient, cell: string): Recipient {
+function recipientAt({ address: _, ...voter }: MailRecipient, cell: string): MailRecipient {
   const address = addressIn(cell)
   return address === undefined ? voter : { ...voter, address }
 }
 
 /** Finds the private credentials of voters. */
-export class Codes {
+export class RecipientCodes {
   readonly #uuid: string
-  readonly #holders: readonly Holder[]
+  readonly #holders: readonly CredentialHolder[]
   readonly #found = new Map<string, string>()
   #next = 0
 
-  private constructor(uuid: string, holders: readonly Holder[]) {
+  private constructor(uuid: string, holders: readonly CredentialHolder[]) {
     this.#uuid = uuid
     this.#holders = holders
   }
 
-  static async open(uuid: string, directory: string): Promise<Codes> {
+  static async open(uuid: string, directory: string): Promise<RecipientCodes> {
     if ((await returnSecretsIn(directory)).length > 0)
       throw new OfficeError(
         'only-letters',
         textOf((t) => t.returnCodes.onlyLetters),
       )
-    return new Codes(
+    return new RecipientCodes(
       uuid,
       await readBytesAs(await credentialsIn(directory), CREDENTIALS_BYTES_MAX, readCredentials),
     )
@@ -108,7 +108,7 @@ export class Codes {
    * until the voter is found. The register and the list of credentials usually have the same order, so a
    * search normally takes one step.
    */
-  async of({ voter }: Pick<Recipient, 'voter'>): Promise<string> {
+  async of({ voter }: Pick<MailRecipient, 'voter'>): Promise<string> {
     while (!this.#found.has(voter) && this.#next < this.#holders.length) {
       const { credential } = this.#holders[this.#next++]!
       this.#found.set(toHex(publicCredential(credentialSecret(this.#uuid, credential))), credential)

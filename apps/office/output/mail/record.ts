@@ -44,7 +44,7 @@ export interface MailState {
 const WAITING: MailState = { what: 'waiting' }
 
 /** Describes the failure of a voter's last e-mail, which was refused or bounced. */
-export interface Failure {
+export interface DeliveryFailure {
   readonly mailing: Mailing
   readonly state: MailState
   /** Whether the clerk has reached the voter in another way. */
@@ -55,7 +55,7 @@ export class MailRecord {
   readonly #states = new Map<Mailing, Map<string, MailState>>()
   readonly #begun = new Map<Mailing, number>()
   readonly #rounds = new Map<Mailing, number>()
-  readonly #failures = new Map<string, Failure>()
+  readonly #failures = new Map<string, DeliveryFailure>()
   readonly #addresses = new Map<string, string>()
   readonly #handedAt = new Map<Mailing, number>()
   readonly #tries = new Map<string, number>()
@@ -97,7 +97,7 @@ export class MailRecord {
   }
 
   /** The voters whose last e-mail failed, by their public credentials. */
-  get failures(): ReadonlyMap<string, Failure> {
+  get failures(): ReadonlyMap<string, DeliveryFailure> {
     return this.#failures
   }
 

@@ -4,7 +4,7 @@
  * are encoded in Base64 are not read.
  */
 import { addressesIn, addressIn, unescaped } from '../../reading/voters/addresses/mail-addresses.ts'
-import { faultOf, reasonIn } from './answers.ts'
+import { classifyReply, reasonIn } from './answers.ts'
 
 /** Returns the keys of the addresses that are to blame for their returned e-mails. */
 export function failedAddresses(text: string, quoted: string): ReadonlySet<string> {
@@ -17,7 +17,7 @@ export function innocentAddresses(text: string, quoted: string): ReadonlyMap<str
   const recipients = recipientsIn(text, quoted)
   return new Map(
     [...answersIn(text)].filter(
-      ([address, answer]) => recipients.has(address) && faultOf(answer, 'returned').cause !== 'address',
+      ([address, answer]) => recipients.has(address) && classifyReply(answer, 'returned').cause !== 'address',
     ),
   )
 }

@@ -4,32 +4,32 @@
  */
 import { randomUUID } from 'node:crypto'
 import { OfficeError } from '../../error.ts'
-import type { MailBook } from './book.ts'
+import type { MailLog } from './book.ts'
 import { LOST_IN_A_ROW_MAX, REFUSED_IN_A_ROW_MAX } from './limits.ts'
-import { Pacer } from './pacer.ts'
-import type { Recipient } from './recipients.ts'
+import { MailPacer } from './pacer.ts'
+import type { MailRecipient } from './recipients.ts'
 import type { MailRecord } from './record.ts'
 import type { DeliveryResult, MailConnection, MailServer } from './server.ts'
 import type { Mailing, MailText } from './text.ts'
 
 export interface MailingJob {
   readonly mailing: Mailing
-  readonly book: MailBook
+  readonly book: MailLog
   /** The recipients. A recipient gets the e-mail only if its state is `waiting` ({@link waitingAmong}). */
-  readonly recipients: readonly Recipient[]
+  readonly recipients: readonly MailRecipient[]
   /**
    * Whether this job only resends the e-mail to individual voters. Such a job does not record the mailing as
    * begun.
    */
   readonly isSingle?: boolean
   /** Composes the e-mail for one recipient. */
-  readonly mailTo: (recipient: Recipient) => Promise<MailText>
+  readonly mailTo: (recipient: MailRecipient) => Promise<MailText>
   readonly server: MailServer
   readonly password: string
 }
 
 /** The signals that end a pass over the voters early. */
-export interface Ends {
+export interface StopSignals {
   /** Ends the pass once the current e-mail has been sent. */
   readonly pause: AbortSignal
   /** Ends the pass within seconds. Used when the program shuts down. */
@@ -41,10 +41,10 @@ export interface Ends {
  * last e-mail failed.
  */
 export function waitingAmong(
-  recipients: readonly Recipient[],
+  recipients: readonly MailRecipient[],
   mailing: Mailing,
   record: MailRecord,
-): readonly Recipient[] {
+): readonly MailRecipient[] {
   return recipients.filter(
     ({ voter, address }) =>
       address !== undefined &&
@@ -57,7 +57,7 @@ export function waitingAmong(
  * Sends the waiting e-mails. Fails if the mail server is faulty; the next call then sends the remaining
  * e-mails.
  */
-export async function sendMailing(job: MailingJob, { pause, stop }: Ends): Promise<void> {
+export async function sendMailing(job: MailingJob, { pause, stop }: StopSignals): Promise<void> {
   const { mailing, book, recipients, server, password } = job
   const record = await book.read()
   // Addresses with the most failed attempts go last, because repeated failures can end the pass early.
@@ -68,7 +68,7 @@ export async function sendMailing(job: MailingJob, { pause, stop }: Ends): Promi
     await book.note({ what: 'begun', mailing, voters: record.progressOf(mailing).settled + waiting.length })
   const signal = AbortSignal.any([pause, stop])
   const pass = new Pass(job, stop)
-  const pacer = new Pacer(server, password)
+  const pacer = new MailPacer(server, password)
   try {
     for (let i = 0; i < waiting.length; ) {
       const connection = await pacer.nextTurn(signal)
@@ -94,7 +94,7 @@ class Pass {
   }
 
   /** Sends an e-mail, unless another desk has claimed it first. */
-  async send(connection: MailConnection, recipient: Recipient): Promise<DeliveryResult['what'] | undefined> {
+  async send(connection: MailConnection, recipient: MailRecipient): Promise<DeliveryResult['what'] | undefined> {
     const { book, mailing, mailTo } = this.#job
     const { voter, address } = recipient
     const mail = await mailTo(recipient)

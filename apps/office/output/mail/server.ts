@@ -6,9 +6,9 @@ import { domainToASCII } from 'node:url'
 import MailComposer from 'nodemailer/lib/mail-composer'
 import SMTPConnection from 'nodemailer/lib/smtp-connection'
 import { isFailure, OfficeError } from '../../error.ts'
-import { faultOf, isPasswordOff, isSignInOff, reasonIn } from './answers.ts'
+import { classifyReply, isPasswordOff, isSignInOff, reasonIn } from './answers.ts'
 import type { OAuth } from './grants.ts'
-import { ANSWER_TIMEOUT_MS, CONNECT_TIMEOUT_MS, STOP_TIMEOUT_MS } from './limits.ts'
+import { REPLY_TIMEOUT_MS, CONNECT_TIMEOUT_MS, STOP_TIMEOUT_MS } from './limits.ts'
 import { redact } from './redact.ts'
 import type { MailText } from './text.ts'
 import { isThisMachine } from './this-machine.ts'
@@ -71,7 +71,7 @@ export function connectionOptions({ host, port, encryption }: MailServer): SMTPC
     connectionTimeout: CONNECT_TIMEOUT_MS,
     greetingTimeout: CONNECT_TIMEOUT_MS,
     dnsTimeout: CONNECT_TIMEOUT_MS,
-    socketTimeout: ANSWER_TIMEOUT_MS,
+    socketTimeout: REPLY_TIMEOUT_MS,
   }
 }
 
@@ -201,7 +201,7 @@ export class MailConnection {
     const reason = reasonOf(error)
     const isAnswer = code === 'EENVELOPE' || code === 'EMESSAGE'
     if (!isAnswer) return { what: isUnderWay ? 'unknown' : 'lost', reason }
-    const { cause, isGeneral } = faultOf(reason, command === 'RCPT TO' ? 'recipient' : 'message')
+    const { cause, isGeneral } = classifyReply(reason, command === 'RCPT TO' ? 'recipient' : 'message')
     // The server has not seen the recipient when it answers MAIL FROM.
     if (isGeneral || (command === 'MAIL FROM' && responseCode > 0)) throw generalError(this.#server, error)
     return { what: cause === 'address' ? 'refused' : 'later', reason }
@@ -269,7 +269,7 @@ function reasonOf({ response, message }: SMTPError): string {
 function signInError(server: MailServer, error: SMTPError): OfficeError {
   const { host } = server
   const reason = reasonOf(error)
-  if (faultOf(reason).cause === 'later') return generalError(server, error)
+  if (classifyReply(reason).cause === 'later') return generalError(server, error)
   if (isSignInOff(reason))
     return new OfficeError(
       'mail-sign-in-off',
@@ -304,7 +304,7 @@ function generalError(server: MailServer, error: SMTPError): OfficeError {
   const reason = reasonOf(error)
   if (responseCode === 530 || responseCode === 538)
     return new OfficeError('mail-login-missing', `${host} wants a user and a password: ${reason}`, error)
-  return faultOf(reason).cause === 'later'
+  return classifyReply(reason).cause === 'later'
     ? new OfficeError('mail-busy', `${host} takes no e-mails now: ${reason}; try again later`, error)
     : new OfficeError('mail-sender-refused', `${host} takes no e-mails from ${from}: ${reason}`, error)
 }

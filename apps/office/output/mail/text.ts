@@ -33,7 +33,7 @@ export interface MailFields {
 }
 
 /** A fault in a text that a clerk has written. */
-export type TextFault = 'missing' | 'long' | 'code-missing' | 'code-outside' | 'unknown-field'
+export type MailTextError = 'missing' | 'long' | 'code-missing' | 'code-outside' | 'unknown-field'
 
 const FIELD = /\{(voter|code|link|papers)\}/g
 
@@ -55,16 +55,16 @@ export function quotedName(name: string): string {
  * election's name. Unknown words in braces are allowed inside `quoted`, but `{code}` and `{link}` are checked
  * everywhere.
  */
-export function faultsOf(
+export function mailTextErrors(
   mailing: Mailing,
   { subject, text }: MailText,
   quoted = '',
-): Readonly<Partial<Record<keyof MailText, TextFault>>> {
+): Readonly<Partial<Record<keyof MailText, MailTextError>>> {
   const faults = { subject: faultOfSubject(subject, quoted), text: faultOfBody(mailing, text, quoted) }
   return Object.fromEntries(Object.entries(faults).filter(([, fault]) => fault !== undefined))
 }
 
-function faultOfSubject(subject: string, quoted: string): TextFault | undefined {
+function faultOfSubject(subject: string, quoted: string): MailTextError | undefined {
   if (subject.trim() === '') return 'missing'
   if (subject.length > SUBJECT_LENGTH_MAX) return 'long'
   const fields = fieldsOf(subject, quoted)
@@ -73,7 +73,7 @@ function faultOfSubject(subject: string, quoted: string): TextFault | undefined 
   return fields.every((field) => field === 'voter') ? undefined : 'unknown-field'
 }
 
-function faultOfBody(mailing: Mailing, text: string, quoted: string): TextFault | undefined {
+function faultOfBody(mailing: Mailing, text: string, quoted: string): MailTextError | undefined {
   if (text.trim() === '') return 'missing'
   if (text.length > TEXT_LENGTH_MAX) return 'long'
   const fields = fieldsOf(text, quoted)

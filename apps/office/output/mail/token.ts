@@ -1,9 +1,9 @@
 /** Gets and renews the OAuth access token with which a desk signs in to the mail server (RFC 6749, 5). */
 import * as z from 'zod'
 import { OfficeError } from '../../error.ts'
-import { fetchOutside } from '../../outgoing.ts'
-import { type Grant, grantOf, type OAuth } from './grants.ts'
-import { CONNECT_TIMEOUT_MS, TOKEN_ANSWER_BYTES_MAX, TOKEN_MARGIN_MS } from './limits.ts'
+import { fetchThroughProxy } from '../../outgoing.ts'
+import { type OAuthGrant, grantOf, type OAuth } from './grants.ts'
+import { CONNECT_TIMEOUT_MS, TOKEN_RESPONSE_BYTES_MAX, TOKEN_MARGIN_MS } from './limits.ts'
 import { redact } from './redact.ts'
 
 const ISSUED = z.object({ access_token: z.string().min(1), expires_in: z.number().catch(0) })
@@ -39,8 +39,8 @@ export class AccessToken {
   }
 }
 
-async function post({ url, fields }: Grant): Promise<{ readonly status: number; readonly body: unknown }> {
-  const response = await fetchOutside(url, {
+async function post({ url, fields }: OAuthGrant): Promise<{ readonly status: number; readonly body: unknown }> {
+  const response = await fetchThroughProxy(url, {
     method: 'POST',
     body: new URLSearchParams(fields),
     // A redirect would carry the secret to another server.
@@ -50,7 +50,7 @@ async function post({ url, fields }: Grant): Promise<{ readonly status: number; 
   let bytes = Buffer.alloc(0)
   for await (const chunk of response.body ?? []) {
     bytes = Buffer.concat([bytes, chunk])
-    if (bytes.length > TOKEN_ANSWER_BYTES_MAX) return { status: response.status, body: undefined }
+    if (bytes.length > TOKEN_RESPONSE_BYTES_MAX) return { status: response.status, body: undefined }
   }
   return { status: response.status, body: await new Response(bytes).json().catch(() => undefined) }
 }
@@ -75,7 +75,7 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
 ]
 
 /** Returns the secrets of a request, both plain and as the form encodes them. */
-function secretsOf({ fields }: Grant): readonly string[] {
+function secretsOf({ fields }: OAuthGrant): readonly string[] {
   const secrets = [fields.client_secret, fields.refresh_token, fields.assertion]
   return secrets.flatMap((secret = '') => [secret, String(new URLSearchParams({ '': secret }))])
 }

@@ -11,15 +11,15 @@ import {
   GENESIS_FILE,
   parseSite,
   SITE_FILE,
-  type Site,
+  type SiteSettings,
   type SiteFile,
 } from '../../../../node/web/index.ts'
 import { isFailure, orFail } from '../../error.ts'
-import { GENESIS_BYTES_MAX, PAGE_FILES_AT_ONCE, SITE_BYTES_MAX, SITES_IN_TURN_MAX } from '../../limits.ts'
+import { GENESIS_BYTES_MAX, PAGE_FILES_AT_ONCE, SITE_BYTES_MAX, SITE_REDIRECTS_MAX } from '../../limits.ts'
 import { changesIn, type ShownChange } from './checkpoints.ts'
-import { type Difference, differencesOf, type FileFault } from './differences.ts'
-import { type Answer, fetchPageFile } from './fetch.ts'
-import { headerFaults } from './headers.ts'
+import { type ReleaseDifference, differencesOf, type FileMismatch } from './differences.ts'
+import { type PageFileResponse, fetchPageFile } from './fetch.ts'
+import { headerErrors } from './headers.ts'
 import { MANIFEST_FILE, ownRelease, releasedFiles, releaseIn } from './release.ts'
 
 /** The result of checking one server's pages. */
@@ -30,10 +30,10 @@ export interface ServerReport {
   /** The psephos release, according to the server's manifest. */
   readonly release?: string
   /** The site's settings. They are not compared with the release. */
-  readonly site?: Site
+  readonly site?: SiteSettings
   /** The changes of validators in the checkpoint that the pages use. */
   readonly changes?: readonly ShownChange[]
-  readonly differences: readonly Difference[]
+  readonly differences: readonly ReleaseDifference[]
   /** Set if this Node.js could not decode what browsers get, so that another answer was compared. */
   readonly isUnlikeBrowser?: true
 }
@@ -70,10 +70,10 @@ export async function checkServer(
 async function findPages(
   address: string,
   signal: AbortSignal,
-): Promise<{ readonly base?: URL; readonly differences: readonly Difference[] }> {
-  const differences: Difference[] = []
+): Promise<{ readonly base?: URL; readonly differences: readonly ReleaseDifference[] }> {
+  const differences: ReleaseDifference[] = []
   let from = new URL(address)
-  for (let sites = 0; sites < SITES_IN_TURN_MAX; sites++) {
+  for (let sites = 0; sites < SITE_REDIRECTS_MAX; sites++) {
     const { url, elsewhere } = await fetchPageFile(from, SITE_BYTES_MAX, signal)
     if (elsewhere === undefined) return { base: new URL('./', url), differences }
     const isSafe = parsePageAddress(elsewhere.origin).ok
@@ -90,7 +90,7 @@ async function findPages(
 
 async function compare(
   base: URL,
-  before: readonly Difference[],
+  before: readonly ReleaseDifference[],
   signal: AbortSignal,
   onFile: (done: number, all: number) => void,
 ): Promise<Omit<ServerReport, 'address'>> {
@@ -130,7 +130,7 @@ async function compare(
   }
 }
 
-function otherRelease(release: string | undefined, own: string): Difference {
+function otherRelease(release: string | undefined, own: string): ReleaseDifference {
   const text =
     release === undefined
       ? `these are the pages of an earlier release than ${own}, which does not say its name`
@@ -138,7 +138,7 @@ function otherRelease(release: string | undefined, own: string): Difference {
   return { what: 'release', files: [MANIFEST_FILE], text }
 }
 
-function settingsFaults(site: Site, genesis: Uint8Array): readonly Difference[] {
+function settingsFaults(site: SiteSettings, genesis: Uint8Array): readonly ReleaseDifference[] {
   if (toHex(networkIdOf(genesis)) === site.network) return []
   const text = `${GENESIS_FILE} is of another network than ${SITE_FILE}, so the pages refuse it`
   return [{ what: 'settings', files: [SITE_FILE, GENESIS_FILE], text }]
@@ -150,8 +150,8 @@ async function compareFiles(
   base: URL,
   signal: AbortSignal,
   onFile: (done: number, all: number) => void,
-): Promise<readonly FileFault[]> {
-  const faults: FileFault[] = []
+): Promise<readonly FileMismatch[]> {
+  const faults: FileMismatch[] = []
   const waiting = files.values()
   const stop = new AbortController()
   const either = AbortSignal.any([signal, stop.signal])
@@ -168,11 +168,11 @@ async function compareFiles(
   return faults.sort((a, b) => (a.name < b.name ? -1 : 1))
 }
 
-function compareFile({ name, content, headers }: SiteFile, answer: Answer): FileFault {
+function compareFile({ name, content, headers }: SiteFile, answer: PageFileResponse): FileMismatch {
   if (answer.status !== 200) return { name, is: 'missing', headers: [] }
   const isSame = answer.content !== undefined && equalBytes(answer.content, content)
   const unlike = answer.isUnlikeBrowser && { isUnlikeBrowser: true }
-  return { name, is: isSame ? 'same' : 'other', headers: headerFaults(headers, answer.headers), ...unlike }
+  return { name, is: isSame ? 'same' : 'other', headers: headerErrors(headers, answer.headers), ...unlike }
 }
 
 /**

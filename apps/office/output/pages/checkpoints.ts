@@ -3,9 +3,9 @@
  */
 import { compareCheckpoints, parseCheckpoint } from '../../../../client/index.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
-import { CHECKPOINT_FILE, type Site } from '../../../../node/web/index.ts'
+import { CHECKPOINT_FILE, type SiteSettings } from '../../../../node/web/index.ts'
 import { presentIds } from '../../plans/founding/checkpoint.ts'
-import type { Difference } from './differences.ts'
+import type { ReleaseDifference } from './differences.ts'
 
 /** A block after which the validators changed. */
 export interface ShownChange {
@@ -16,9 +16,9 @@ export interface ShownChange {
 
 interface Server {
   readonly address: string
-  readonly site?: Site
+  readonly site?: SiteSettings
   readonly changes?: readonly ShownChange[]
-  readonly differences: readonly Difference[]
+  readonly differences: readonly ReleaseDifference[]
 }
 
 /** Verifies a site's checkpoint as its pages do. Returns no changes if the pages would refuse it. */
@@ -58,6 +58,6 @@ export function withCheckpointsCompared<T extends Server>(servers: readonly T[])
   })
 }
 
-function fault(text: string): Difference {
+function fault(text: string): ReleaseDifference {
   return { what: 'settings', files: [CHECKPOINT_FILE], text }
 }

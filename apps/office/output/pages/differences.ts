@@ -1,22 +1,22 @@
 /** Describes the differences between a server's pages and a release, and their consequences for visitors. */
 import { groupBy, listText } from '../../../../core/base/index.ts'
 import { count } from '../../text.ts'
-import type { HeaderFault } from './headers.ts'
+import type { HeaderError } from './headers.ts'
 
 /** A difference from the release, with the files that it affects. */
-export interface Difference {
+export interface ReleaseDifference {
   readonly what: 'release' | 'redirect' | 'settings' | 'missing' | 'content' | 'header'
   /** The difference and its meaning in plain words. */
   readonly text: string
   readonly files: readonly string[]
-  readonly header?: HeaderFault
+  readonly header?: HeaderError
 }
 
 /** The faults of one file. */
-export interface FileFault {
+export interface FileMismatch {
   readonly name: string
   readonly is: 'missing' | 'other' | 'same'
-  readonly headers: readonly HeaderFault[]
+  readonly headers: readonly HeaderError[]
   readonly isUnlikeBrowser?: boolean
 }
 
@@ -39,13 +39,13 @@ const MEANINGS: Readonly<Record<string, string>> = {
 
 /**
  * Turns the faults of all files into differences. Files with the same fault are grouped into one
- * `Difference`.
+ * `ReleaseDifference`.
  */
-export function differencesOf(files: readonly FileFault[]): readonly Difference[] {
-  const namesOf = (is: FileFault['is']): readonly string[] =>
+export function differencesOf(files: readonly FileMismatch[]): readonly ReleaseDifference[] {
+  const namesOf = (is: FileMismatch['is']): readonly string[] =>
     files.filter((file) => file.is === is).map(({ name }) => name)
   const [missing, other] = [namesOf('missing'), namesOf('other')]
-  const found: Difference[] = []
+  const found: ReleaseDifference[] = []
   if (other.length > 0)
     found.push({
       what: 'content',
@@ -63,7 +63,7 @@ export function differencesOf(files: readonly FileFault[]): readonly Difference[
   return [...found, ...headerDifferences(files)]
 }
 
-function headerDifferences(files: readonly FileFault[]): readonly Difference[] {
+function headerDifferences(files: readonly FileMismatch[]): readonly ReleaseDifference[] {
   const faults = files.flatMap(({ name, headers }) => headers.map((header) => ({ name, header })))
   return [...groupBy(faults, ({ header }) => JSON.stringify(header)).values()].map((group) => {
     const { header } = group[0]!

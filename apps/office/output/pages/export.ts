@@ -8,8 +8,8 @@ import { otherHosts } from '../../../../node/web/hosts.ts'
 import {
   PAGES_SETTINGS,
   type PagesSettings,
-  pagesFaults,
-  type Site,
+  pagesSettingErrors,
+  type SiteSettings,
   type SiteOptions,
 } from '../../../../node/web/index.ts'
 import { OfficeError, usageError } from '../../error.ts'
@@ -21,7 +21,7 @@ import { MANIFEST_FILE, releasedFiles } from './release.ts'
 import { MARK, serverFiles } from './server-files.ts'
 
 /** The options that describe the site. Each option overrides the corresponding setting in the node's home. */
-export interface ExportOptions {
+export interface PagesExportOptions {
   /** A node's home directory. The node's `pages` setting provides the defaults for the options below. */
   readonly home?: string
   readonly genesis?: string
@@ -42,7 +42,7 @@ export interface ExportPlan {
   readonly contents: ReadonlyMap<string, Uint8Array>
   /** Whether the directory has the pages of an earlier export. */
   readonly hasPages: boolean
-  readonly site: Site
+  readonly site: SiteSettings
   /** The names of the files that are new, replaced, and unchanged. */
   readonly created: readonly string[]
   readonly replaced: readonly string[]
@@ -54,7 +54,7 @@ export interface ExportPlan {
 /** Compares the pages with the files in a directory. */
 export async function planExport(
   directory: string,
-  options: ExportOptions,
+  options: PagesExportOptions,
   reporter: Pick<Reporter, 'warn'>,
 ): Promise<ExportPlan> {
   const { site, ...network } = await siteOf(options)
@@ -115,7 +115,7 @@ async function hasContent(path: string, content: Uint8Array): Promise<boolean> {
   return size === content.length && equalBytes(await readFile(path), content)
 }
 
-async function siteOf(options: ExportOptions): Promise<Pick<SiteOptions, 'site' | 'genesis' | 'checkpoint'>> {
+async function siteOf(options: PagesExportOptions): Promise<Pick<SiteOptions, 'site' | 'genesis' | 'checkpoint'>> {
   const { home, genesis: file, address } = options
   if ((home === undefined) === (file === undefined))
     throw usageError('name the network: --home DIR, or --genesis FILE with --host ADDRESS')
@@ -149,7 +149,7 @@ async function siteOf(options: ExportOptions): Promise<Pick<SiteOptions, 'site' 
 }
 
 function officeOf(
-  { office, telephone, email }: ExportOptions,
+  { office, telephone, email }: PagesExportOptions,
   own: PagesSettings['office'],
 ): PagesSettings['office'] {
   const name = office ?? own?.name
@@ -177,7 +177,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
 function checked(settings: PagesSettings): PagesSettings {
   const parsed = PAGES_SETTINGS.safeParse(settings)
   const faults: readonly (readonly [readonly PropertyKey[], string])[] = parsed.success
-    ? [...pagesFaults(parsed.data)]
+    ? [...pagesSettingErrors(parsed.data)]
     : parsed.error.issues.map(({ path, message }) => [path, message])
   if (parsed.success && faults.length === 0) return parsed.data
   const texts = faults.map(([path, reason]) => {

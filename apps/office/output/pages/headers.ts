@@ -4,7 +4,7 @@
  */
 
 /** A header that is missing, weaker than it must be, or not allowed. */
-export interface HeaderFault {
+export interface HeaderError {
   readonly name: string
   /** Undefined for a header that must not be there. */
   readonly expected?: string
@@ -49,17 +49,17 @@ const COMPARISONS: Readonly<Record<string, Comparison>> = {
 }
 
 /** Returns what is wrong with the headers of an answer. */
-export function headerFaults(
+export function headerErrors(
   expected: Readonly<Record<string, string>>,
   found: Pick<Headers, 'get'>,
-): readonly HeaderFault[] {
-  const faults = Object.entries(expected).flatMap(([name, value]): readonly HeaderFault[] => {
+): readonly HeaderError[] {
+  const faults = Object.entries(expected).flatMap(([name, value]): readonly HeaderError[] => {
     const present = found.get(name)
     if (present === null) return [{ name, expected: value }]
     const isEnough = COMPARISONS[name] ?? ((a, b) => a.toLowerCase() === b.trim().toLowerCase())
     return isEnough(value, present) ? [] : [{ name, expected: value, found: present }]
   })
-  const unwanted = UNWANTED.flatMap(([name, value]): readonly HeaderFault[] => {
+  const unwanted = UNWANTED.flatMap(([name, value]): readonly HeaderError[] => {
     const present = found.get(name)
     return present !== null && value.test(present) ? [{ name, found: present }] : []
   })

@@ -14,7 +14,7 @@
  */
 
 import { statSync } from 'node:fs'
-import { compileLate } from '../../../../node/compile-late.ts'
+import { delayJit } from '../../../../node/compile-late.ts'
 import type { Language } from '../../../locales/index.ts'
 import { readInput, requireFree } from '../../files.ts'
 import { ARCHIVE_BYTES_MAX } from '../../limits.ts'
@@ -67,8 +67,8 @@ export async function auditFile(
     threads.stop()
     throw error
   })
-  // With worker threads, each worker calls `compileLate` itself once it has started.
-  if (threads.count === 0) compileLate('audit')
+  // With worker threads, each worker calls `delayJit` itself once it has started.
+  if (threads.count === 0) delayJit('audit')
   // If no worker threads are running, decide again whether to start some. The size of a piped archive is
   // known only now that it has been read.
   const late = threads.count === 0 ? startAuditThreads(archive.length, options.threads) : threads

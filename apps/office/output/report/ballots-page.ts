@@ -5,16 +5,16 @@
  */
 
 import { COUNT_TEXTS, mistakesOf } from '../../../../client/counting/index.ts'
-import { optionWords, shell } from '../../../../core/base/index.ts'
-import type { Method, Mistakes } from '../../../../core/election/counting/index.ts'
+import { optionArgs, shell } from '../../../../core/base/index.ts'
+import type { CountingMethod, MistakeRule } from '../../../../core/election/counting/index.ts'
 import { type Html, html, listed, pageHead, userText } from '../../html.ts'
-import type { Rankings } from '../../reading/ballots/rankings.ts'
+import type { FileRankings } from '../../reading/ballots/rankings.ts'
 import { count } from '../../text.ts'
 import { BASE_STYLE } from './style.ts'
 import { ENGLISH } from './words.ts'
 
 /** The content of the printed ballots of one question. */
-export interface BallotsContent extends Pick<Rankings, 'answers' | 'ballots' | 'grades'> {
+export interface BallotsContent extends Pick<FileRankings, 'answers' | 'ballots' | 'grades'> {
   readonly election: string
   readonly uuid: string
   readonly question: string
@@ -24,9 +24,9 @@ export interface BallotsContent extends Pick<Rankings, 'answers' | 'ballots' | '
    * The counting method. Missing if the question does not name a method that psephos knows. In that case, the
    * printed ballots show the raw numbers that the voters entered.
    */
-  readonly method?: Method
+  readonly method?: CountingMethod
   /** The election's rule for mistakes in a ranking, if it has one. */
-  readonly mistakes?: Mistakes
+  readonly mistakes?: MistakeRule
   /** SHA-256 of the election's archive, in hexadecimal. */
   readonly record: string
 }
@@ -62,7 +62,7 @@ those of the result in the public record.</p>
 <code>psephos verify</code> adds the registrars’ count.</p>
 <p>Compare your count with the one that any computer makes from the public record:</p>
 <pre><code>psephos audit election.bel
-${shell`psephos count election.bel ${optionWords('--question', number)}`}</code></pre>
+${shell`psephos count election.bel ${optionArgs('--question', number)}`}</code></pre>
 <p>The record is the file with the SHA-256 <code>${record}</code>. Anybody gets it from any node: <code>${shell`psephos export ${uuid} --out election.bel --genesis genesis.json --peer ADDRESS`}</code></p>
 </header>
 `
@@ -77,7 +77,7 @@ const ROUNDS =
   'Compare the piles with the votes in round 1 of the count. Then move the ballots as each round of the count says, and compare the piles again.'
 
 /** The instructions for counting by hand, as a list of steps for each method. */
-const COUNT_BY_HAND: Readonly<Record<Method, readonly string[]>> = {
+const COUNT_BY_HAND: Readonly<Record<CountingMethod, readonly string[]>> = {
   'instant-runoff': [
     PILES,
     'If a pile has more than half of all ballots in the piles, its answer wins.',

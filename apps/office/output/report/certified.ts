@@ -11,7 +11,7 @@ import {
   type Client,
   companionFileOf,
   type ElectionRecords,
-  type Figures,
+  type ElectionFigures,
   proofsFileOf,
   recordFigures,
 } from '../../../../client/index.ts'
@@ -20,14 +20,14 @@ import { companionOf, type ElectionRecord, statusOf } from '../../../../core/led
 import type { Language } from '../../../locales/index.ts'
 import { OfficeError, orFail } from '../../error.ts'
 import { replaceFile, replaceFileBy, requireFree, writeNewFile } from '../../files.ts'
-import type { Connection } from '../../network.ts'
+import type { NetworkConnection } from '../../network.ts'
 import { writeCompanion } from '../../reading/archives/companion.ts'
 import { fetchArchive } from '../../reading/archives/export.ts'
 import { sourceOfShared } from '../../reading/archives/file-source.ts'
 import { writeProofs } from '../../reading/archives/proofs.ts'
 import { type TemporaryFile, withTemporaryFile } from '../../reading/archives/temporary-file.ts'
 import { type AuditSummary, timedAudit } from '../../reading/archives/timed-audit.ts'
-import { problemOf } from '../../reading/archives/verify.ts'
+import { describeFailure } from '../../reading/archives/verify.ts'
 import { requireAddable } from '../../reading/chain/other-questions.ts'
 import type { WholeSeries } from '../../reading/chain/series.ts'
 import { partOf, type Reporter } from '../../reporter.ts'
@@ -36,7 +36,7 @@ import type { ReportContent } from './figures.ts'
 import { reportPage } from './page.ts'
 import { pollPage } from './poll-page.ts'
 import { seriesPage } from './series-page.ts'
-import { loadWords, type Words } from './words.ts'
+import { loadReportLocale, type ReportLocale } from './words.ts'
 
 export interface CertifiedContent extends ReportContent {
   readonly chain: NonNullable<ReportContent['chain']>
@@ -44,7 +44,7 @@ export interface CertifiedContent extends ReportContent {
   readonly summary?: AuditSummary
 }
 
-type Network = Pick<Connection, 'client' | 'trust'>
+type Network = Pick<NetworkConnection, 'client' | 'trust'>
 
 /** Writes the report of an election. If the audit finds a problem, the report says so. */
 export async function reportElection(
@@ -61,7 +61,7 @@ export async function reportElection(
 }
 
 /** Writes the report of an election, its archive, proofs and companion. Replaces existing files. */
-export async function keepRecord(
+export async function savePublicRecord(
   uuid: string,
   files: { readonly report: string; readonly archive: string },
   network: Network,
@@ -76,8 +76,8 @@ export async function keepRecord(
   return content
 }
 
-function wordsFor(content: CertifiedContent | undefined, language?: Language): Promise<Words> {
-  return loadWords(language, content && companionOf(content.chain.records.read.record).timeZone)
+function wordsFor(content: CertifiedContent | undefined, language?: Language): Promise<ReportLocale> {
+  return loadReportLocale(language, content && companionOf(content.chain.records.read.record).timeZone)
 }
 
 /** The number of bytes that are copied at a time. */
@@ -97,7 +97,7 @@ export async function reportPoll(
   network: Network,
   reporter: Reporter,
   language?: Language,
-): Promise<{ readonly sum: Figures | undefined; readonly problem: string | undefined }> {
+): Promise<{ readonly sum: ElectionFigures | undefined; readonly problem: string | undefined }> {
   requireAddable(poll)
   await requireFree(file)
   const contents: CertifiedContent[] = []
@@ -184,7 +184,7 @@ function contentOf(
       record: certified.record,
     })
     const source = sourceOfShared(archive.shared())
-    const problem = problemOf(certified, audit) ?? (await problemOfChanges(client, certified, source))
+    const problem = describeFailure(certified, audit) ?? (await problemOfChanges(client, certified, source))
     const facts = archiveFacts(source)
     await keep?.(source)
     const board = { facts, audit: audit.report }

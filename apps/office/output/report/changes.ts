@@ -10,11 +10,11 @@ import type { ElectionRecords } from '../../../../client/index.ts'
 import { applies, closingOf, longestRestMs, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
 import { type Html, html, listed } from '../../html.ts'
 import { lineHtml } from './custody.ts'
-import type { Words } from './words.ts'
+import type { ReportLocale } from './words.ts'
 
 /** Returns nothing visible for a short election without provisions, changes and standstills. */
-export function changesHtml({ read: { record }, genesis }: ElectionRecords, words: Words): Html {
-  const { changes, texts } = words
+export function changesHtml({ read: { record }, genesis }: ElectionRecords, locale: ReportLocale): Html {
+  const { changes, texts } = locale
   const { headings } = changes.changes
   const { draft, board, course } = record
   const history = agreedActs(record, genesis, changes).map(({ text, signers }) => {

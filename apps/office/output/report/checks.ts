@@ -6,19 +6,19 @@ import {
   isPending,
 } from '../../../../core/election/audit/index.ts'
 import { type Html, html } from '../../html.ts'
-import { inEnglish, type Words } from './words.ts'
+import { inEnglish, type ReportLocale } from './words.ts'
 
-export function checksSection(audit: AuditReport, words: Words): Html {
-  const t = words.texts.checks
-  const { what, outcome } = words.results.recount
-  return html`<p><strong>${outcomeText(audit, words)}</strong> ${t.story({ ballots: audit.ballots })}</p>
+export function checksSection(audit: AuditReport, locale: ReportLocale): Html {
+  const t = locale.texts.checks
+  const { what, outcome } = locale.results.recount
+  return html`<p><strong>${outcomeText(audit, locale)}</strong> ${t.story({ ballots: audit.ballots })}</p>
     <table class="checks"><caption>${t.caption}</caption>
     <thead><tr><th scope="col">${t.number}</th><th scope="col">${what}</th><th scope="col">${outcome}</th></tr></thead>
-    <tbody>${audit.checks.map((check) => checkRow(check, words))}</tbody></table>`
+    <tbody>${audit.checks.map((check) => checkRow(check, locale))}</tbody></table>`
 }
 
-export function outcomeText({ checks, ok, result, unproven }: AuditReport, words: Words): string {
-  const t = words.texts.checks
+export function outcomeText({ checks, ok, result, unproven }: AuditReport, locale: ReportLocale): string {
+  const t = locale.texts.checks
   const numberOf = (some: readonly AuditCheck[]): number => new Set(some.map(({ id }) => id)).size
   const all = numberOf(checks)
   if (!ok) return t.someFailed({ failed: numberOf(checks.filter((check) => !check.ok)), all })
@@ -26,18 +26,18 @@ export function outcomeText({ checks, ok, result, unproven }: AuditReport, words
   return unproven === undefined ? passed : `${passed} ${t.unproven}`
 }
 
-export function problemHtml(problem: string, words: Words): Html {
-  return html`<strong>${words.texts.notSound} ${inEnglish(words, problem)}.</strong>`
+export function auditErrorHtml(problem: string, locale: ReportLocale): Html {
+  return html`<strong>${locale.texts.notSound} ${inEnglish(locale, problem)}.</strong>`
 }
 
-function checkRow(check: AuditCheck, words: Words): Html {
+function checkRow(check: AuditCheck, locale: ReportLocale): Html {
   const { id, name, ok, detail } = check
-  const t = words.results.recount
+  const t = locale.results.recount
   const sentences: Readonly<Record<string, string>> = t.words
   const passed = isPending(check) ? t.notYet : t.passed
   const outcome = ok ? passed : html`<strong>${t.failed}</strong>`
   // A translated report says in its own words that steps are still to come.
-  const isTold = detail === undefined || (ok && isNotYet(detail) && words.texts.tag !== 'en')
-  const more = isTold ? undefined : html`<br><small>${inEnglish(words, detail)}</small>`
+  const isTold = detail === undefined || (ok && isNotYet(detail) && locale.texts.tag !== 'en')
+  const more = isTold ? undefined : html`<br><small>${inEnglish(locale, detail)}</small>`
   return html`<tr><th scope="row" class="short">${id}</th><td>${sentences[id] ?? name}${more}</td><td class="short">${outcome}</td></tr>`
 }

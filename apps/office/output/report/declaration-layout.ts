@@ -2,16 +2,16 @@
 import {
   addFigures,
   type CertifiedGenesis,
-  type Figures,
+  type ElectionFigures,
   type ProvedElection,
   recordFigures,
-  type Trust,
+  type TrustRoot,
 } from '../../../../client/index.ts'
 
-export interface Layout {
+export interface DeclarationLayout {
   hasLanguage(tag: string): boolean
   /** Returns the HTML of the pages. The layout must have the language. */
-  draw(results: readonly DeclaredResult[], network: Network, language: string, timeZone: string): string
+  draw(results: readonly DeclaredResult[], network: DeclaringNetwork, language: string, timeZone: string): string
 }
 
 /** The declared result of an election or a poll. */
@@ -26,13 +26,13 @@ export interface DeclaredResult {
   readonly parts: readonly (ProvedElection & { readonly electorate?: string })[]
 }
 
-export interface Network {
-  readonly trust: Trust
+export interface DeclaringNetwork {
+  readonly trust: TrustRoot
   readonly genesis: CertifiedGenesis
 }
 
 /** Returns the figures of a result. Those of a poll are the sum of its electorates. */
-export function declaredFigures({ parts }: DeclaredResult): Figures {
+export function declaredFigures({ parts }: DeclaredResult): ElectionFigures {
   const all = parts.map(({ record }) => recordFigures(record))
   return parts[0]!.electorate === undefined ? all[0]! : addFigures(all)!
 }

@@ -11,7 +11,7 @@
 import {
   DECLARATION_PROOF,
   type ProvedElection,
-  type Trust,
+  type TrustRoot,
   verifyDeclarationProof,
 } from '../../../../client/index.ts'
 import { equalBytes, shell, toHex } from '../../../../core/base/index.ts'
@@ -44,19 +44,19 @@ import type { Language } from '../../../locales/index.ts'
 import { OfficeError, orFail } from '../../error.ts'
 import { DECLARATION_BYTES_MAX } from '../../limits.ts'
 import { canShowTimesIn, machineTimeZone } from '../../local-time.ts'
-import type { Connection } from '../../network.ts'
+import type { NetworkConnection } from '../../network.ts'
 import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
 import { wholePoll, wholeSeries } from '../../reading/chain/series.ts'
 import { statusText } from '../../reading/chain/standing.ts'
 import type { Reporter } from '../../reporter.ts'
 import { oneLine } from '../../text.ts'
 import { describeDifference } from './declaration-difference.ts'
-import type { DeclaredResult, Layout } from './declaration-layout.ts'
+import type { DeclaredResult, DeclarationLayout } from './declaration-layout.ts'
 import { LAYOUT_1 } from './layout-1/page.ts'
 import { LAYOUT_2 } from './layout-2/page.ts'
 
 /** The layouts in the order of their numbers, from 1. */
-const LAYOUTS: readonly Layout[] = [LAYOUT_1, LAYOUT_2]
+const LAYOUTS: readonly DeclarationLayout[] = [LAYOUT_1, LAYOUT_2]
 
 const FILE = objectShape({
   psephos: literalShape('declaration'),
@@ -78,7 +78,7 @@ const CLOSING = '-->'
  */
 export async function declarationPage(
   id: string,
-  { client, trust }: Pick<Connection, 'client' | 'trust'>,
+  { client, trust }: Pick<NetworkConnection, 'client' | 'trust'>,
   language: Language = 'en',
   reporter?: Pick<Reporter, 'warn'>,
 ): Promise<string> {
@@ -126,7 +126,7 @@ export interface VerifiedDeclaration {
 }
 
 /** Verifies the text of a declaration offline. Throws if its proof fails. Safe to call with hostile input. */
-export async function verifyDeclaration(file: string, trust: Trust): Promise<VerifiedDeclaration> {
+export async function verifyDeclaration(file: string, trust: TrustRoot): Promise<VerifiedDeclaration> {
   const start = file.lastIndexOf(OPENING)
   const json = start < 0 ? '' : file.slice(start + '<!--'.length, file.lastIndexOf(CLOSING))
   requireKnownLayout(json)
@@ -161,7 +161,7 @@ function malformed(detail: string): OfficeError {
 /** Verifies a proof, and draws the file that follows from it. */
 function fileOf(
   stated: Stated,
-  trust: Trust,
+  trust: TrustRoot,
 ): { readonly text: string; readonly results: readonly DeclaredResult[] } {
   const { version, id, language, timeZone, proof } = stated
   const layout = LAYOUTS[version - 1]!
@@ -180,7 +180,7 @@ function fileOf(
 function resultsOf(
   id: string,
   elections: readonly ProvedElection[],
-  trust: Trust,
+  trust: TrustRoot,
 ): readonly DeclaredResult[] {
   const byUuid = new Map(elections.map((one) => [one.record.draft.uuid, one]))
   const find: FindRecord = (uuid) => byUuid.get(uuid)?.record
@@ -203,7 +203,7 @@ function resultsOf(
 function pollResults(
   id: string,
   byUuid: ReadonlyMap<string, ProvedElection>,
-  { networkId }: Trust,
+  { networkId }: TrustRoot,
 ): readonly DeclaredResult[] {
   const find: FindRecord = (uuid) => byUuid.get(uuid)?.record
   const originals: ElectionRecord[] = []

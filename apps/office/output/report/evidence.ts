@@ -10,22 +10,22 @@ import { type Html, html, listed, userText } from '../../html.ts'
 import { clockTime } from '../../local-time.ts'
 import { officeText } from './course.ts'
 import { pair, type ReportContent } from './figures.ts'
-import { type Words, zoneOf } from './words.ts'
+import { type ReportLocale, zoneOf } from './words.ts'
 
-type Texts = Words['texts']['evidence']
+type Texts = ReportLocale['texts']['evidence']
 
-export function evidenceSection(content: ReportContent, words: Words): Html {
+export function evidenceSection(content: ReportContent, locale: ReportLocale): Html {
   const { chain } = content
-  const t = words.texts.evidence
+  const t = locale.texts.evidence
   return html`${fingerprints(content, t)}<h3>${t.how}</h3>
     <p>${t.story({ hasNetwork: chain !== undefined })}</p>
     <ol>${chain === undefined ? stepsOfFile(t) : stepsOfNetwork(content, chain.records, t)}</ol>
-    ${chain && signatures(chain.records, words)}`
+    ${chain && signatures(chain.records, locale)}`
 }
 
-function signatures(records: ElectionRecords, words: Words): Html {
-  const t = words.texts.evidence
-  return html`<h3>${t.whoSigned}</h3>${keys(records, words)}${blocks(records, words)}${lastCertificate(records, words)}`
+function signatures(records: ElectionRecords, locale: ReportLocale): Html {
+  const t = locale.texts.evidence
+  return html`<h3>${t.whoSigned}</h3>${keys(records, locale)}${blocks(records, locale)}${lastCertificate(records, locale)}`
 }
 
 function fingerprints({ chain, board }: ReportContent, t: Texts): Html {
@@ -71,29 +71,29 @@ function stepsOfNetwork({ board }: ReportContent, { read }: ElectionRecords, t: 
     <li>${t.course} ${command(shell`psephos records ${draft.uuid} --json ${network}`)}</li>`
 }
 
-function keys({ acts }: ElectionRecords, words: Words): Html {
-  const t = words.texts.evidence
+function keys({ acts }: ElectionRecords, locale: ReportLocale): Html {
+  const t = locale.texts.evidence
   const people = new Map(acts.flatMap(({ by }) => (by === undefined ? [] : [[by.publicKey, by] as const])))
   const rows = [...people].map(
     ([key, by]) =>
-      html`<tr><th scope="row">${userText(by.name)}</th><td>${officeText(by, words)}</td><td><code>${key}</code></td></tr>`,
+      html`<tr><th scope="row">${userText(by.name)}</th><td>${officeText(by, locale)}</td><td><code>${key}</code></td></tr>`,
   )
   return html`<table class="people"><caption>${t.keys}</caption>
     <thead><tr><th scope="col">${t.name}</th><th scope="col">${t.office}</th><th scope="col">${t.publicKey}</th></tr></thead>
     <tbody>${rows}</tbody></table>`
 }
 
-function blocks({ blocks: all }: ElectionRecords, words: Words): Html {
-  const { texts } = words
+function blocks({ blocks: all }: ElectionRecords, locale: ReportLocale): Html {
+  const { texts } = locale
   const rows = all.map(
     ({ height, time, blockId, signers }) =>
-      html`<tr><th scope="row">${height}</th><td class="short">${clockTime(time, zoneOf(words))}</td>
+      html`<tr><th scope="row">${height}</th><td class="short">${clockTime(time, zoneOf(locale))}</td>
         <td><code>${blockId}</code><br>${listed(signers)}</td></tr>`,
   )
   return html`<table><caption>${texts.evidence.blocks}</caption>
     <thead><tr>
-      <th scope="col">${words.results.records.block}</th>
-      <th scope="col">${texts.course.time({ zone: zoneOf(words) })}</th>
+      <th scope="col">${locale.results.records.block}</th>
+      <th scope="col">${texts.course.time({ zone: zoneOf(locale) })}</th>
       <th scope="col">${texts.evidence.signers}</th>
     </tr></thead>
     <tbody>${rows}</tbody></table>`
@@ -103,7 +103,7 @@ function blocks({ blocks: all }: ElectionRecords, words: Words): Html {
  * Shows the complete certificate of the last block. That block proves the state of the election after all the
  * acts in the report.
  */
-function lastCertificate({ blocks: all }: ElectionRecords, { texts, results }: Words): Html | undefined {
+function lastCertificate({ blocks: all }: ElectionRecords, { texts, results }: ReportLocale): Html | undefined {
   const t = texts.evidence
   const last = all.at(-1)
   const certificate = last && decodeCertificate(last.head.certificate)

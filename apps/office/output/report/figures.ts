@@ -2,24 +2,24 @@
 import {
   auditFigures,
   type ElectionRecords,
-  type Figures,
+  type ElectionFigures,
   shownFigures,
-  type Trust,
+  type TrustRoot,
 } from '../../../../client/index.ts'
 import { assert } from '../../../../core/base/index.ts'
 import type { AuditReport } from '../../../../core/election/audit/index.ts'
 import type { Picture } from '../../../../core/election/files/index.ts'
-import type { Companion, Organiser, Provisions } from '../../../../core/election/rules/index.ts'
+import type { Companion, ElectionOrganiser, Provisions } from '../../../../core/election/rules/index.ts'
 import { companionOf, madeChanges, provisionsOf, statusOf } from '../../../../core/ledger/index.ts'
 import { type Html, html } from '../../html.ts'
 import type { ArchiveFacts } from './archive.ts'
-import type { Words } from './words.ts'
+import type { ReportLocale } from './words.ts'
 
 export interface ReportContent {
   /**
    * The election's records on the chain, with every act. Missing if the report is made from an archive alone.
    */
-  readonly chain?: { readonly records: ElectionRecords; readonly trust: Trust }
+  readonly chain?: { readonly records: ElectionRecords; readonly trust: TrustRoot }
   /** The content of the archive, and its audit. Undefined before the election opens. */
   readonly board?: { readonly facts: ArchiveFacts; readonly audit: AuditReport }
   /** The checked companion of the archive, if the report is made from an archive alone. */
@@ -39,19 +39,19 @@ export interface ReportContent {
  * Returns the figures that the validators certified. If the report is made from an archive alone, returns the
  * archive's figures. They give no verdict if the report has found a problem.
  */
-export function figuresOf(content: ReportContent, { texts }: Words): Figures {
+export function figuresOf(content: ReportContent, { texts }: ReportLocale): ElectionFigures {
   const figures = claimedFigures(content)
   const isSound = content.problem === undefined && content.board?.audit.ok !== false
   return { ...figures, name: figures.name || texts.unreadable, ...(!isSound && { gap: 'unverified' }) }
 }
 
-function claimedFigures({ chain, board, companion }: ReportContent): Figures {
+function claimedFigures({ chain, board, companion }: ReportContent): ElectionFigures {
   if (chain !== undefined) return shownFigures(chain.records.read.record)
   assert(board !== undefined, 'a report is made from the chain or from an archive')
   return auditFigures(board.audit, companion)
 }
 
-export function organiserIn({ chain, companion }: ReportContent): Organiser | undefined {
+export function organiserIn({ chain, companion }: ReportContent): ElectionOrganiser | undefined {
   return (chain === undefined ? companion : companionOf(chain.records.read.record))?.appearance?.organiser
 }
 
@@ -60,7 +60,7 @@ export function provisionsIn({ chain, companion }: ReportContent): Provisions {
 }
 
 /** The exceptions to the rule that the last of a voter's ballots counts. */
-export interface Exceptions {
+export interface BallotExceptions {
   readonly isOneBallot?: boolean
   readonly isCancelled?: boolean
   readonly hasFailed?: boolean
@@ -69,7 +69,7 @@ export interface Exceptions {
 }
 
 /** Returns the exceptions in one election, or in any electorate of a sum. */
-export function exceptionsIn(...contents: readonly ReportContent[]): Exceptions {
+export function exceptionsIn(...contents: readonly ReportContent[]): BallotExceptions {
   const records = contents.map(({ chain }) => chain?.records.read.record)
   return {
     isOneBallot: contents.some((content) => provisionsIn(content).oneBallot),
@@ -79,7 +79,7 @@ export function exceptionsIn(...contents: readonly ReportContent[]): Exceptions 
   }
 }
 
-export function callsHtml(calls: number | undefined, { texts, format }: Words): Html | undefined {
+export function callsHtml(calls: number | undefined, { texts, format }: ReportLocale): Html | undefined {
   return calls === undefined ? undefined : html`<p>${texts.calls.count({ count: format.number(calls) })}</p>`
 }
 

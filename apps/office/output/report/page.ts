@@ -5,43 +5,43 @@
  */
 
 import { accentsOf } from '../../../../client/drawing/index.ts'
-import type { Figures } from '../../../../client/index.ts'
+import type { ElectionFigures } from '../../../../client/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
 import type { AuditReport } from '../../../../core/election/audit/index.ts'
 import { type Picture, pictureUrl } from '../../../../core/election/files/index.ts'
 import { type ByteSource, isUuid } from '../../../../core/election/index.ts'
-import type { Companion, Organiser } from '../../../../core/election/rules/index.ts'
+import type { Companion, ElectionOrganiser } from '../../../../core/election/rules/index.ts'
 import { LANGUAGES, type Language } from '../../../locales/index.ts'
 import { writeNewFile } from '../../files.ts'
 import { type Html, html, pageHead, userText } from '../../html.ts'
 import { archiveFacts } from './archive.ts'
-import { checksSection, outcomeText, problemHtml } from './checks.ts'
+import { checksSection, outcomeText, auditErrorHtml } from './checks.ts'
 import { courseSection, trusteesSection } from './course.ts'
 import { proseHtml } from './drawing.ts'
 import { evidenceSection } from './evidence.ts'
 import { callsHtml, exceptionsIn, figuresOf, organiserIn, type ReportContent } from './figures.ts'
 import { overviewHtml } from './overview.ts'
 import { resultSections } from './result.ts'
-import { placeAndTime, rulesSection, standingHtml } from './rules.ts'
+import { networkAndTime, rulesSection, statusHtml } from './rules.ts'
 import { styleOf } from './style.ts'
-import { ENGLISH, loadWords, type Words } from './words.ts'
+import { ENGLISH, loadReportLocale, type ReportLocale } from './words.ts'
 
-export function reportPage(content: ReportContent, words: Words = ENGLISH): string {
-  const { texts } = words
+export function reportPage(content: ReportContent, locale: ReportLocale = ENGLISH): string {
+  const { texts } = locale
   const { chain, board } = content
-  const figures = figuresOf(content, words)
+  const figures = figuresOf(content, locale)
   const source = chain === undefined ? 'archive' : 'network'
-  const { questions, turnout } = resultSections(figures, words, source, exceptionsIn(content))
+  const { questions, turnout } = resultSections(figures, locale, source, exceptionsIn(content))
   const isReadable = figures.uuid !== ''
   const sections: readonly (readonly [string, Html | undefined])[] = [
-    [questionTitle(figures, words), isReadable ? questions : undefined],
-    [words.results.turnout, isReadable ? turnout : undefined],
-    [texts.calls.title, callsHtml(content.calls, words)],
-    [texts.checks.title, board && checksSection(board.audit, words)],
-    [texts.rules.title, isReadable ? rulesSection(content, figures, words) : undefined],
-    [texts.key.title, chain && trusteesSection(chain.records, words)],
-    [texts.course.title, chain && courseSection(chain.records, words)],
-    [texts.evidence.title, evidenceSection(content, words)],
+    [questionTitle(figures, locale), isReadable ? questions : undefined],
+    [locale.results.turnout, isReadable ? turnout : undefined],
+    [texts.calls.title, callsHtml(content.calls, locale)],
+    [texts.checks.title, board && checksSection(board.audit, locale)],
+    [texts.rules.title, isReadable ? rulesSection(content, figures, locale) : undefined],
+    [texts.key.title, chain && trusteesSection(chain.records, locale)],
+    [texts.course.title, chain && courseSection(chain.records, locale)],
+    [texts.evidence.title, evidenceSection(content, locale)],
   ]
   const body = sections.map(([title, part]) => part && html`<section><h2>${title}</h2>${part}</section>`)
   return reportFile(
@@ -52,11 +52,11 @@ export function reportPage(content: ReportContent, words: Words = ENGLISH): stri
       figures,
       first: content,
       chain,
-      verdict: verdict(content, figures, words),
+      verdict: verdict(content, figures, locale),
     },
     // An archive alone cannot show the outcome, because it lacks any paper ballots.
-    [chain && figures.result && overviewHtml([{ decision: decide(figures) }], words), ...body],
-    words,
+    [chain && figures.result && overviewHtml([{ decision: decide(figures) }], locale), ...body],
+    locale,
   )
 }
 
@@ -69,12 +69,12 @@ interface Cover {
   readonly title: string
   /** The id of the election or poll, printed at the foot of each page. */
   readonly id: string
-  readonly figures: Pick<Figures, 'name' | 'description'>
+  readonly figures: Pick<ElectionFigures, 'name' | 'description'>
   readonly verdict: Html
 }
 
-export function reportFile(cover: Cover, sections: readonly (Html | undefined)[], words: Words): string {
-  const { texts } = words
+export function reportFile(cover: Cover, sections: readonly (Html | undefined)[], locale: ReportLocale): string {
+  const { texts } = locale
   const { direction } = LANGUAGES[texts.tag]
   const { kind, title, id, figures, first = {}, chain, verdict } = cover
   const { name, description } = figures
@@ -87,7 +87,7 @@ export function reportFile(cover: Cover, sections: readonly (Html | undefined)[]
 <main>
 <header>${organiser && letterheadHtml(organiser, first.logo)}<p class="kind">${kind}</p><h1>${userText(name)}</h1>
 ${practice}${proseHtml(description)}
-${chain && placeAndTime(chain, words)}
+${chain && networkAndTime(chain, locale)}
 <p class="verdict">${verdict}</p></header>
 ${sections}
 </main>
@@ -98,7 +98,7 @@ ${sections}
   return page.text.replace(/[ \t]+$/gm, '')
 }
 
-function questionTitle({ result, gap }: Figures, { texts, results }: Words): string {
+function questionTitle({ result, gap }: ElectionFigures, { texts, results }: ReportLocale): string {
   if (result === undefined) return results.questions
   return gap === 'unverified' ? texts.result.claimed : results.result
 }
@@ -107,12 +107,12 @@ function questionTitle({ result, gap }: Figures, { texts, results }: Words): str
  * Summarises the state of the election and the outcome of the audit. If there is a problem, reports only the
  * problem.
  */
-function verdict({ chain, board, problem }: ReportContent, { result }: Figures, words: Words): Html {
-  if (board !== undefined && !board.audit.ok) return html`<strong>${outcomeText(board.audit, words)}</strong>`
-  if (problem !== undefined) return problemHtml(problem, words)
-  const alone = result === undefined ? words.texts.noResult : words.texts.hasResult
-  const standing = chain === undefined ? alone : standingHtml(chain.records.read.record, words)
-  return html`<strong>${standing}</strong> ${board && outcomeText(board.audit, words)}`
+function verdict({ chain, board, problem }: ReportContent, { result }: ElectionFigures, locale: ReportLocale): Html {
+  if (board !== undefined && !board.audit.ok) return html`<strong>${outcomeText(board.audit, locale)}</strong>`
+  if (problem !== undefined) return auditErrorHtml(problem, locale)
+  const alone = result === undefined ? locale.texts.noResult : locale.texts.hasResult
+  const standing = chain === undefined ? alone : statusHtml(chain.records.read.record, locale)
+  return html`<strong>${standing}</strong> ${board && outcomeText(board.audit, locale)}`
 }
 
 export async function writeReport(
@@ -122,22 +122,22 @@ export async function writeReport(
   language?: Language,
   companion?: Companion,
 ): Promise<void> {
-  const words = await loadWords(language)
+  const locale = await loadReportLocale(language)
   await writeNewFile(
     file,
-    reportPage({ board: { facts: archiveFacts(archive), audit }, companion }, words),
+    reportPage({ board: { facts: archiveFacts(archive), audit }, companion }, locale),
     0o644,
   )
 }
 
 /** Heads a report with its organiser's name, logo and colour. */
-function letterheadHtml({ name }: Organiser, logo: Picture | undefined): Html {
+function letterheadHtml({ name }: ElectionOrganiser, logo: Picture | undefined): Html {
   const picture = logo && html`<img src="${pictureUrl(logo)}" alt="">`
   return html`<p class="letterhead">${picture}${userText(name)}</p>`
 }
 
 /** Returns the style of the letterhead. Only headings and lines get the colour. */
-function letterheadStyle({ colour = '#111111' }: Organiser): string {
+function letterheadStyle({ colour = '#111111' }: ElectionOrganiser): string {
   const { light } = accentsOf(colour)
   return `.letterhead { display: flex; gap: 1em; align-items: center; margin: 0 0 1.4em; padding-bottom: .7em;
   border-bottom: 3pt solid; font-size: 13pt; font-weight: bold }

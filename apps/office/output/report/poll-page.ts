@@ -3,20 +3,20 @@
  * electorate. Like the report in `page.ts`, it is one self-contained HTML file.
  */
 
-import { addFigures, custodyOf, type Figures, gapInSum } from '../../../../client/index.ts'
+import { addFigures, custodyOf, type ElectionFigures, gapInSum } from '../../../../client/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
 import { assert, shell } from '../../../../core/base/index.ts'
 import { type Html, html, userText } from '../../html.ts'
 import { changesHtml } from './changes.ts'
-import { outcomeText, problemHtml } from './checks.ts'
+import { outcomeText, auditErrorHtml } from './checks.ts'
 import { custodyHtml, lineHtml } from './custody.ts'
 import { proseHtml } from './drawing.ts'
 import { exceptionsIn, figuresOf, pair, type ReportContent } from './figures.ts'
 import { overviewHtml } from './overview.ts'
 import { reportFile } from './page.ts'
 import { resultSections } from './result.ts'
-import { finalityHtml, standingHtml } from './rules.ts'
-import { isolated, type Words } from './words.ts'
+import { finalityHtml, statusHtml } from './rules.ts'
+import { isolated, type ReportLocale } from './words.ts'
 
 export interface PollContent {
   readonly id: string
@@ -33,18 +33,18 @@ export interface PollContent {
 
 export function pollPage(
   { id, name, names, contents, otherDescriptions }: PollContent,
-  words: Words,
+  locale: ReportLocale,
 ): string {
-  const { texts, format } = words
+  const { texts, format } = locale
   const t = texts.poll
   const naming = (message: typeof t.without, some: readonly string[]): Html =>
     lineHtml(message({ names: format.names(some.map(isolated)) }))
   const isVaried = otherDescriptions.length > 0
-  const all = contents.map((content) => figuresOf(content, words))
+  const all = contents.map((content) => figuresOf(content, locale))
   const [first] = all
   assert(first !== undefined && names.length === all.length, 'a poll has electorates, each with a name')
   const sum = addFigures(all)
-  const isLeftOut = (one: Figures): boolean => one.gap === 'voided' && sum?.gap !== 'voided'
+  const isLeftOut = (one: ElectionFigures): boolean => one.gap === 'voided' && sum?.gap !== 'voided'
   const missing = names.filter((_, i) => gapInSum(all[i]!) === 'result' || isLeftOut(all[i]!))
   const problems = names.filter((_, i) => contents[i]?.problem !== undefined)
   const unfinished = names.filter((_, i) => gapInSum(all[i]!) === 'paper')
@@ -55,12 +55,12 @@ export function pollPage(
     const own = all[i] ?? first
     const description = isVaried ? proseHtml(own.description) : undefined
     return html`<section><h2>${userText(names[i] ?? '')}</h2>
-${description}${partSection(content, own, words)}</section>`
+${description}${partSection(content, own, locale)}</section>`
   })
   const without = missing.length > 0 && sum ? html` ${naming(t.without, missing)}` : undefined
   const unsound = problems.length > 0 ? html` <strong>${naming(t.notSound, problems)}</strong>` : undefined
-  const state = standing(names.length - missing.length, names.length, words)
-  const verdict = html`<strong>${state}${sum && finalityHtml(sum, words)}</strong>${without}\n${unsound}`
+  const state = standing(names.length - missing.length, names.length, locale)
+  const verdict = html`<strong>${state}${sum && finalityHtml(sum, locale)}</strong>${without}\n${unsound}`
   const heading = missing.length + unfinished.length === 0 ? t.result : t.sum
   const figures = { name, description: isVaried ? '' : first.description }
   const kind = t.kind({ count: names.length })
@@ -70,10 +70,10 @@ ${description}${partSection(content, own, words)}</section>`
       isVaried
         ? html`<p class="panel"><strong>${naming(t.otherDescriptions, otherDescriptions)}</strong></p>`
         : undefined,
-      sum && overviewHtml([{ decision: decide(sum) }], words),
+      sum && overviewHtml([{ decision: decide(sum) }], locale),
       sum === undefined
-        ? html`<section><h2>${words.results.questions}</h2>${resultSections(first, words).questions}</section>`
-        : html`<section><h2>${heading}</h2>${lacking}${figuresHtml(sum, contents, words)}</section>`,
+        ? html`<section><h2>${locale.results.questions}</h2>${resultSections(first, locale).questions}</section>`
+        : html`<section><h2>${heading}</h2>${lacking}${figuresHtml(sum, contents, locale)}</section>`,
       ...electorates,
       html`<section><h2>${texts.evidence.how}</h2>
 <p>${t.story}</p>
@@ -81,39 +81,39 @@ ${description}${partSection(content, own, words)}</section>`
 ${shell`psephos export ${id} --out archives --genesis genesis.json --peer ADDRESS`}
 psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDRESS</code></pre></section>`,
     ],
-    words,
+    locale,
   )
 }
 
 /** Renders the result, if there is one, and the turnout. */
-function figuresHtml(figures: Figures, contents: readonly ReportContent[], words: Words): Html {
-  const { questions, turnout } = resultSections(figures, words, 'network', exceptionsIn(...contents))
+function figuresHtml(figures: ElectionFigures, contents: readonly ReportContent[], locale: ReportLocale): Html {
+  const { questions, turnout } = resultSections(figures, locale, 'network', exceptionsIn(...contents))
   return html`${figures.result && questions}${turnout}`
 }
 
-function standing(counted: number, electorates: number, { texts }: Words): string {
+function standing(counted: number, electorates: number, { texts }: ReportLocale): string {
   if (counted === 0) return texts.noResult
   return counted === electorates ? texts.poll.complete : texts.poll.partial({ counted, all: electorates })
 }
 
 /** Says who can decrypt an election's ballots. */
-export function keyHoldersHtml({ chain }: ReportContent, words: Words): Html {
-  return html`${chain && custodyHtml(custodyOf(chain.records.read, chain.records.genesis), words.custody)}`
+export function keyHoldersHtml({ chain }: ReportContent, locale: ReportLocale): Html {
+  return html`${chain && custodyHtml(custodyOf(chain.records.read, chain.records.genesis), locale.custody)}`
 }
 
 /** Renders one electorate of a poll, or one member of a series. Leaves out key holders that are `stated`. */
-export function partSection(content: ReportContent, figures: Figures, words: Words, stated?: Html): Html {
-  const holders = keyHoldersHtml(content, words)
+export function partSection(content: ReportContent, figures: ElectionFigures, locale: ReportLocale, stated?: Html): Html {
+  const holders = keyHoldersHtml(content, locale)
   const { chain, board, problem } = content
   const hash = board?.facts.hash
   const isCorrected = chain?.records.read.record.course?.successor !== undefined
   const isUnused = isCorrected && figures.ballots === 0 && !figures.paper?.struck && !figures.result
   const outcome =
-    problem === undefined ? board && outcomeText(board.audit, words) : problemHtml(problem, words)
-  return html`<p><strong>${chain && standingHtml(chain.records.read.record, words)}</strong> ${outcome}</p>
-    ${isUnused ? undefined : figuresHtml(figures, [content], words)}
+    problem === undefined ? board && outcomeText(board.audit, locale) : auditErrorHtml(problem, locale)
+  return html`<p><strong>${chain && statusHtml(chain.records.read.record, locale)}</strong> ${outcome}</p>
+    ${isUnused ? undefined : figuresHtml(figures, [content], locale)}
     ${holders.text === stated?.text ? undefined : holders}
-    <table class="pairs hashes"><tbody>${pair(words.texts.rules.identifier, html`<code>${figures.uuid}</code>`)}
-    ${hash && pair(words.texts.evidence.record, html`<code>${hash}</code>`)}</tbody></table>
-    ${chain && changesHtml(chain.records, words)}`
+    <table class="pairs hashes"><tbody>${pair(locale.texts.rules.identifier, html`<code>${figures.uuid}</code>`)}
+    ${hash && pair(locale.texts.evidence.record, html`<code>${hash}</code>`)}</tbody></table>
+    ${chain && changesHtml(chain.records, locale)}`
 }

@@ -3,12 +3,12 @@
 import { methodText, tieRules } from '../../../../client/counting/index.ts'
 import { drawQuestion, paragraphs } from '../../../../client/drawing/index.ts'
 import { votesText } from '../../../../client/format/index.ts'
-import type { Figures, PaperFigures, ResultRow } from '../../../../client/index.ts'
+import type { ElectionFigures, PaperFigures, ResultRow } from '../../../../client/index.ts'
 import { costText, quorumLines } from '../../../../client/rules/index.ts'
 import {
-  countWordsOf,
+  countLocaleOf,
   type DecidedQuestion,
-  type Decision,
+  type DecidedElection,
   decide,
   type QuestionView,
   resultView,
@@ -19,30 +19,30 @@ import { rangeValues } from '../../../locales/index.ts'
 import { type Html, html, userText } from '../../html.ts'
 import { ruleText } from '../../plans/drafts/preview.ts'
 import { drawingHtml } from './drawing.ts'
-import { type Exceptions, pair } from './figures.ts'
-import { ENGLISH, type Words } from './words.ts'
+import { type BallotExceptions, pair } from './figures.ts'
+import { ENGLISH, type ReportLocale } from './words.ts'
 
 /** Renders the questions and the turnout. Until there is a result, a question shows its rule and answers. */
 export function resultSections(
-  figures: Figures,
-  words: Words = ENGLISH,
+  figures: ElectionFigures,
+  locale: ReportLocale = ENGLISH,
   source: 'network' | 'archive' = 'network',
-  exceptions: Exceptions = {},
+  exceptions: BallotExceptions = {},
 ): { readonly questions: Html; readonly turnout: Html } {
   const decision = decide(figures, source)
-  const view = resultView(decision, words.verdicts)
+  const view = resultView(decision, locale.verdicts)
   const questions = decision.questions.map((one, i) => {
     const shown = view.questions[i]!
-    const content = decision.isTallied ? drawingHtml(drawQuestion(shown)) : answersHtml(one, shown, words)
-    return html`<h3>${userText(shown.question)} <small>(${ruleOf(one.question, words)})</small></h3>${content}`
+    const content = decision.isTallied ? drawingHtml(drawQuestion(shown)) : answersHtml(one, shown, locale)
+    return html`<h3>${userText(shown.question)} <small>(${ruleOf(one.question, locale)})</small></h3>${content}`
   })
-  const note = figures.paper?.totals && html`<p class="note">${words.results.paperUnchecked}</p>`
-  const lines = figures.roll === undefined ? quorumLines(figures.rules, words.verdicts) : view.turnout
-  const numbers = turnoutTable(decision, source === 'archive' ? 'unknown' : figures.paper, exceptions, words)
+  const note = figures.paper?.totals && html`<p class="note">${locale.results.paperUnchecked}</p>`
+  const lines = figures.roll === undefined ? quorumLines(figures.rules, locale.verdicts) : view.turnout
+  const numbers = turnoutTable(decision, source === 'archive' ? 'unknown' : figures.paper, exceptions, locale)
   return { questions: html`${questions}${note}`, turnout: html`${drawingHtml(paragraphs(lines))}${numbers}` }
 }
 
-function answersHtml(one: DecidedQuestion, view: QuestionView, { verdicts }: Words): Html {
+function answersHtml(one: DecidedQuestion, view: QuestionView, { verdicts }: ReportLocale): Html {
   const { question, rule } = one
   const labels =
     one.kind === 'numbers'
@@ -52,15 +52,15 @@ function answersHtml(one: DecidedQuestion, view: QuestionView, { verdicts }: Wor
     const cost = costText(i, rule, verdicts)
     return html`<li>${label}${cost && ` (${cost})`}</li>`
   })
-  const lines = [...view.rule, ...tieRules(question, countWordsOf(verdicts))]
+  const lines = [...view.rule, ...tieRules(question, countLocaleOf(verdicts))]
   return html`${drawingHtml(paragraphs(lines))}<ul>${items}</ul>`
 }
 
 /** Says what a voter may choose. English reports use the same sentence as the draft's preview. */
-function ruleOf(question: AnyQuestion, words: Words): string {
-  const { texts, results, format } = words
-  const counting = countWordsOf(words.verdicts)
-  if (words.texts.tag === 'en') return ruleText(question)
+function ruleOf(question: AnyQuestion, locale: ReportLocale): string {
+  const { texts, results, format } = locale
+  const counting = countLocaleOf(locale.verdicts)
+  if (locale.texts.tag === 'en') return ruleText(question)
   if (isLists(question)) return texts.result.oneList
   if (!isNumbers(question))
     return results.rule({
@@ -86,42 +86,42 @@ function labelHtml(row: ResultRow, blank: string): Html {
  * alone.
  */
 function turnoutTable(
-  { turnout, rules }: Decision,
+  { turnout, rules }: DecidedElection,
   paper: PaperFigures | 'unknown' | undefined,
-  { isOneBallot, isCancelled, hasFailed, hasRevoked }: Exceptions,
-  words: Words,
+  { isOneBallot, isCancelled, hasFailed, hasRevoked }: BallotExceptions,
+  locale: ReportLocale,
 ): Html {
   const { roll, voters, cast, replaced, weights } = turnout
-  const { number } = words.format
-  const t = words.texts.turnout
+  const { number } = locale.format
+  const t = locale.texts.turnout
   const rows: Html[] = []
   if (roll !== undefined) rows.push(pair(t.roll, number(roll)))
-  if (paper !== 'unknown') rows.push(pair(words.results.voted, number(voters.sum)))
-  if (paper !== undefined) rows.push(pair(words.results.votedElectronically, number(voters.electronic)))
+  if (paper !== 'unknown') rows.push(pair(locale.results.voted, number(voters.sum)))
+  if (paper !== undefined) rows.push(pair(locale.results.votedElectronically, number(voters.electronic)))
   rows.push(
     pair(t.cast, number(cast)),
-    pair(hasRevoked ? words.texts.changes.replaced : t.replaced, number(replaced)),
+    pair(hasRevoked ? locale.texts.changes.replaced : t.replaced, number(replaced)),
   )
   const hasPaper = typeof paper === 'object'
-  if (hasPaper) rows.push(...paperRows(paper, words))
-  const votes = (weight: bigint): string => votesText(weight, rules?.weightScale, words.format)
+  if (hasPaper) rows.push(...paperRows(paper, locale))
+  const votes = (weight: bigint): string => votesText(weight, rules?.weightScale, locale.format)
   if (weights !== undefined)
     rows.push(pair(t.weightOfAll, votes(weights.roll)), pair(t.weightOfVoted, votes(weights.voted)))
-  const rule = isOneBallot ? words.changes.changes.provisions.oneBallot : t.note({ hasPaper })
-  const note = isCancelled ? words.results.recount.cancelled : rule
+  const rule = isOneBallot ? locale.changes.changes.provisions.oneBallot : t.note({ hasPaper })
+  const note = isCancelled ? locale.results.recount.cancelled : rule
   return html`<table class="pairs"><tbody>${rows}</tbody></table>
     ${hasFailed ? undefined : html`<p class="note">${note}</p>`}`
 }
 
-function paperRows({ struck, undecided, leftOut, totals }: PaperFigures, words: Words): readonly Html[] {
-  const { number } = words.format
-  const t = words.texts.turnout
+function paperRows({ struck, undecided, leftOut, totals }: PaperFigures, locale: ReportLocale): readonly Html[] {
+  const { number } = locale.format
+  const t = locale.texts.turnout
   const rows = [pair(t.struck, number(struck)), pair(t.leftOut, number(leftOut))]
   if (undecided > 0) rows.push(pair(t.undecided, number(undecided)))
-  if (totals === undefined) return [...rows, pair(words.results.paperBallots, t.noTotals)]
+  if (totals === undefined) return [...rows, pair(locale.results.paperBallots, t.noTotals)]
   const ballots = number(totals.ballots)
   return [
     ...rows,
-    pair(words.results.paperBallots, totals.ballots === struck ? ballots : t.mismatch({ ballots })),
+    pair(locale.results.paperBallots, totals.ballots === struck ? ballots : t.mismatch({ ballots })),
   ]
 }

@@ -8,7 +8,7 @@ import { courseLines, originLines } from '../../../../client/changes/index.ts'
 import { holderText } from '../../../../client/custody/index.ts'
 import {
   type ElectionRecords,
-  type Figures,
+  type ElectionFigures,
   keyHolder,
   lacksPaperVotes,
   recordFigures,
@@ -26,57 +26,57 @@ import {
   registrarsOf,
   statusOf,
 } from '../../../../core/ledger/index.ts'
-import { type Html, html, listed, type Part, userText } from '../../html.ts'
+import { type Html, html, listed, type HtmlPart, userText } from '../../html.ts'
 import { namesOf } from '../../names.ts'
 import { changesHtml } from './changes.ts'
 import { lineHtml } from './custody.ts'
 import { pair, provisionsIn, type ReportContent } from './figures.ts'
-import { isolated, timeText, type Words } from './words.ts'
+import { isolated, timeText, type ReportLocale } from './words.ts'
 
-export function rulesSection(content: ReportContent, { uuid }: Figures, words: Words): Html {
+export function rulesSection(content: ReportContent, { uuid }: ElectionFigures, locale: ReportLocale): Html {
   const { chain, board } = content
   const hasProvisions = Object.keys(provisionsIn(content)).length > 0
-  const t = words.texts.rules
-  const rows = chain === undefined ? archiveRows(board?.facts ?? {}, words) : chainRows(chain, words)
-  return html`<p>${hasProvisions ? words.texts.changes.story : t.story}</p>
+  const t = locale.texts.rules
+  const rows = chain === undefined ? archiveRows(board?.facts ?? {}, locale) : chainRows(chain, locale)
+  return html`<p>${hasProvisions ? locale.texts.changes.story : t.story}</p>
     <table class="pairs"><tbody>${pair(t.identifier, html`<code>${uuid}</code>`)}${rows}</tbody></table>
-    ${chain && changesHtml(chain.records, words)}${chain && signersTable(chain.records, words)}`
+    ${chain && changesHtml(chain.records, locale)}${chain && signersTable(chain.records, locale)}`
 }
 
-function chainRows({ records, trust }: NonNullable<ReportContent['chain']>, words: Words): readonly Part[] {
-  const t = words.texts.rules
+function chainRows({ records, trust }: NonNullable<ReportContent['chain']>, locale: ReportLocale): readonly HtmlPart[] {
+  const t = locale.texts.rules
   const { read, genesis } = records
   const { draft, administrator, roll } = read.record
-  const period = periodOf(read.record, words)
+  const period = periodOf(read.record, locale)
   const named = (office: Office, keys: readonly Uint8Array[]): Html => listed(namesOf(genesis, office, keys))
   return [
     pair(t.network, userText(trust.genesis.network)),
     pair(t.draftedBy, named('administrator', [administrator])),
-    pair(t.voting, period === undefined ? words.texts.changes.notOpened : t.period(period)),
+    pair(t.voting, period === undefined ? locale.texts.changes.notOpened : t.period(period)),
     pair(t.registrars, named('registrar', registrarsOf(read.record))),
     pair(t.mustSign, t.someOf({ needed: draft.registrarThreshold, all: draft.registrars.length })),
     roll && pair(t.signed, named('registrar', roll.signers)),
-    pair(t.needed, userText(neededText(records, words))),
+    pair(t.needed, userText(neededText(records, locale))),
   ]
 }
 
 /** Names the institutions that certify the record. Unlike the rules, they can change. */
-function signersTable({ read, genesis }: ElectionRecords, words: Words): Html {
-  const t = words.texts.rules
+function signersTable({ read, genesis }: ElectionRecords, locale: ReportLocale): Html {
+  const t = locale.texts.rules
   const { validators } = genesis.at(read.height)
   const rows = [
     pair(t.institutions, listed(validators.map(({ name }) => name))),
-    pair(t.certified, t.atHeight({ height: read.height, time: timeText(words, read.time) })),
+    pair(t.certified, t.atHeight({ height: read.height, time: timeText(locale, read.time) })),
   ]
   return html`<h3>${t.now}</h3><table class="pairs"><tbody>${rows}</tbody></table>`
 }
 
 /** Says which trustees are needed to decrypt. English reports use the same sentence as the commands. */
-function neededText({ read, genesis }: ElectionRecords, words: Words): string {
-  if (words.texts.tag === 'en') return thresholdText(read, genesis)
-  const t = words.texts.rules
+function neededText({ read, genesis }: ElectionRecords, locale: ReportLocale): string {
+  if (locale.texts.tag === 'en') return thresholdText(read, genesis)
+  const t = locale.texts.rules
   const { mandatoryTrustees, trustees, trusteeThreshold } = read.record.draft
-  const plain = { ...words.custody, name: (name: string) => name }
+  const plain = { ...locale.custody, name: (name: string) => name }
   const first = plain.all(mandatoryTrustees.map((party) => holderText(keyHolder(party, genesis), plain)))
   if (trustees.length === 0) return first
   const second = t.any({ needed: trusteeThreshold, all: read.ceremony.members.length })
@@ -85,12 +85,12 @@ function neededText({ read, genesis }: ElectionRecords, words: Words): string {
 
 function archiveRows(
   facts: Partial<NonNullable<ReportContent['board']>['facts']>,
-  words: Words,
-): readonly Part[] {
-  const t = words.texts.rules
+  locale: ReportLocale,
+): readonly HtmlPart[] {
+  const t = locale.texts.rules
   const { election, trustees } = facts
   const { administrator, credentialAuthority } = election ?? {}
-  const [first = '', ...others] = trustees?.map((trustee) => kindText(trustee, words)) ?? []
+  const [first = '', ...others] = trustees?.map((trustee) => kindText(trustee, locale)) ?? []
   return [
     administrator && pair(t.administrator, userText(administrator)),
     credentialAuthority && pair(t.authority, userText(credentialAuthority)),
@@ -102,7 +102,7 @@ function archiveRows(
   ]
 }
 
-function kindText(trustee: TrusteeKind, { texts }: Words): string {
+function kindText(trustee: TrusteeKind, { texts }: ReportLocale): string {
   if (trustee.kind === 'single') return texts.rules.single
   const { threshold, verificationKeys } = trustee.parameters
   const all = verificationKeys.length
@@ -110,45 +110,45 @@ function kindText(trustee: TrusteeKind, { texts }: Words): string {
 }
 
 /** States when and on which network the election takes place, for the report's first page. */
-export function placeAndTime(
+export function networkAndTime(
   { records, trust }: NonNullable<ReportContent['chain']>,
-  words: Words,
+  locale: ReportLocale,
 ): Html | undefined {
-  const period = periodOf(records.read.record, words)
+  const period = periodOf(records.read.record, locale)
   const network = isolated(trust.genesis.network)
-  return period && html`<p>${lineHtml(words.texts.placeAndTime({ ...period, network }))}</p>`
+  return period && html`<p>${lineHtml(locale.texts.placeAndTime({ ...period, network }))}</p>`
 }
 
 /** Returns the times of the voting after all changes; undefined if it has no opening time. */
-function periodOf(record: ElectionRecord, words: Words): Readonly<Record<'from' | 'to', string>> | undefined {
+function periodOf(record: ElectionRecord, locale: ReportLocale): Readonly<Record<'from' | 'to', string>> | undefined {
   const { awaitsOpening, cancelledAt = Number.POSITIVE_INFINITY } = record.course ?? {}
   if (awaitsOpening || cancelledAt < openingOf(record)) return undefined
   const end = Math.min(closingOf(record), cancelledAt)
-  return { from: timeText(words, openingOf(record)), to: timeText(words, end) }
+  return { from: timeText(locale, openingOf(record)), to: timeText(locale, end) }
 }
 
 /** Describes the state of an election. */
-export function standingHtml(record: ElectionRecord, words: Words): Part {
-  const t = words.texts.standing
+export function statusHtml(record: ElectionRecord, locale: ReportLocale): HtmlPart {
+  const t = locale.texts.standing
   const { draft, course = {} } = record
   const status = statusOf(record)
   const isStopped =
     status === 'cancelled' || status === 'failed' || status === 'on-hold' || status === 'closed'
-  if (!isStopped && isRoster(record)) return lineHtml(originLines(record, words.changes).join(' '))
+  if (!isStopped && isRoster(record)) return lineHtml(originLines(record, locale.changes).join(' '))
   if (isStopped || (status === 'frozen' && course.awaitsOpening))
-    return courseLines(record, words.changes).map((line) => html`${lineHtml(line)}<br>`)
+    return courseLines(record, locale.changes).map((line) => html`${lineHtml(line)}<br>`)
   if (status === 'sorting' && madeChanges(record).some(({ hadBallot }) => hadBallot))
-    return words.texts.changes.sorting
-  if (status === 'frozen') return t.frozen({ time: timeText(words, draft.opensAt) })
-  if (status === 'open') return t.open({ time: timeText(words, closingOf(record)) })
+    return locale.texts.changes.sorting
+  if (status === 'frozen') return t.frozen({ time: timeText(locale, draft.opensAt) })
+  if (status === 'open') return t.open({ time: timeText(locale, closingOf(record)) })
   if (status === 'abandoned')
-    return html`${t.abandoned} ${lineHtml(storedCauseText(storedCause(record), words.changes))}.`
+    return html`${t.abandoned} ${lineHtml(storedCauseText(storedCause(record), locale.changes))}.`
   if (status !== 'tallied' && status !== 'declared') return t[status]
   const figures = recordFigures(record)
-  return html`${resultStanding(figures, words)}${finalityHtml(figures, words)}`
+  return html`${resultStanding(figures, locale)}${finalityHtml(figures, locale)}`
 }
 
-function resultStanding(figures: Figures, { texts, results }: Words): string {
+function resultStanding(figures: ElectionFigures, { texts, results }: ReportLocale): string {
   const hasTotals = figures.paper?.totals !== undefined
   if (lacksPaperVotes(figures))
     return hasTotals ? texts.standing.withoutPaperRankings : texts.standing.withoutPaper
@@ -158,6 +158,6 @@ function resultStanding(figures: Figures, { texts, results }: Words): string {
 }
 
 /** Says that a result is provisional, or when it was declared. Each sentence begins with a blank. */
-export function finalityHtml(figures: Figures, words: Words): Html {
-  return html`${finalityLines(figures, words.verdicts).map((line) => html` ${lineHtml(line)}`)}`
+export function finalityHtml(figures: ElectionFigures, locale: ReportLocale): Html {
+  return html`${finalityLines(figures, locale.verdicts).map((line) => html` ${lineHtml(line)}`)}`
 }

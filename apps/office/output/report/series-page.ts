@@ -11,18 +11,18 @@ import { callsHtml, figuresOf, type ReportContent } from './figures.ts'
 import { overviewHtml, overviewPaper } from './overview.ts'
 import { reportFile } from './page.ts'
 import { keyHoldersHtml, partSection } from './poll-page.ts'
-import { placeAndTime } from './rules.ts'
-import { isolated, type Words } from './words.ts'
+import { networkAndTime } from './rules.ts'
+import { isolated, type ReportLocale } from './words.ts'
 
 type Member = ReportContent & Required<Pick<ReportContent, 'chain'>>
 
 export function seriesPage(
   { id, kind, name, missing }: WholeSeries,
   members: readonly Member[],
-  words: Words,
+  locale: ReportLocale,
   calls?: number,
 ): string {
-  const { texts, format } = words
+  const { texts, format } = locale
   const t = texts.series
   const naming = (message: typeof texts.poll.without, names: readonly string[]): Html | undefined =>
     names.length === 0 ? undefined : lineHtml(message({ names: format.names(names.map(isolated)) }))
@@ -37,18 +37,18 @@ export function seriesPage(
   const current = members.filter((_, i) => votes.includes(records[i]!))
   const ordered = [...current, ...members.filter((one) => !current.includes(one))]
   const papers = [
-    ...current.map((member, i) => overviewPaper(votes[i]!, words, figuresOf(member, words))),
-    ...missing.map((name) => ({ name, state: words.results.series.missing })),
+    ...current.map((member, i) => overviewPaper(votes[i]!, locale, figuresOf(member, locale))),
+    ...missing.map((name) => ({ name, state: locale.results.series.missing })),
   ]
-  const descriptions = new Set(current.map((member) => figuresOf(member, words).description))
+  const descriptions = new Set(current.map((member) => figuresOf(member, locale).description))
   const [description = ''] = kind === 'papers' && descriptions.size === 1 ? descriptions : []
-  const holders = current.map((member) => keyHoldersHtml(member, words))
+  const holders = current.map((member) => keyHoldersHtml(member, locale))
   const shared = {
     description,
     holders: holders.every(({ text }) => text === holders[0]!.text) ? holders[0] : undefined,
   }
   const figures = { name, description }
-  const called = callsHtml(calls, words)
+  const called = callsHtml(calls, locale)
   return reportFile(
     {
       kind: t[kind],
@@ -60,9 +60,9 @@ export function seriesPage(
       verdict,
     },
     [
-      papers.length === 0 ? undefined : overviewHtml(papers, words),
+      papers.length === 0 ? undefined : overviewHtml(papers, locale),
       shared.holders,
-      ...ordered.map((member) => memberSection(member, shared, words)),
+      ...ordered.map((member) => memberSection(member, shared, locale)),
       called && html`<section><h2>${texts.calls.title}</h2>${called}</section>`,
       html`<section><h2>${texts.evidence.how}</h2>
 <p>${t.story}</p>
@@ -70,7 +70,7 @@ export function seriesPage(
 ${shell`psephos export ${id} --out archives --genesis genesis.json --peer ADDRESS`}
 psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDRESS</code></pre></section>`,
     ],
-    words,
+    locale,
   )
 }
 
@@ -80,12 +80,12 @@ interface SharedParts {
   readonly holders: Html | undefined
 }
 
-function memberSection(member: Member, shared: SharedParts, words: Words): Html {
+function memberSection(member: Member, shared: SharedParts, locale: ReportLocale): Html {
   const { chain } = member
-  const figures = figuresOf(member, words)
+  const figures = figuresOf(member, locale)
   const description = figures.description === shared.description ? undefined : proseHtml(figures.description)
   const content = isRoster(chain.records.read.record)
-    ? changesHtml(chain.records, words)
-    : html`${placeAndTime(chain, words)}${partSection(member, figures, words, shared.holders)}`
+    ? changesHtml(chain.records, locale)
+    : html`${networkAndTime(chain, locale)}${partSection(member, figures, locale, shared.holders)}`
   return html`<section><h2>${userText(figures.name)}</h2>${description}${content}</section>`
 }

@@ -1,9 +1,9 @@
 /** Provides the texts and formats that a report needs in one language. */
 
-import { type CustodyWords, ENGLISH_CUSTODY } from '../../../../client/custody/index.ts'
-import type { Format } from '../../../../client/format/index.ts'
-import type { ActWords } from '../../../../client/index.ts'
-import type { VerdictWords } from '../../../../client/verdict/index.ts'
+import { type CustodyLocale, ENGLISH_CUSTODY } from '../../../../client/custody/index.ts'
+import type { LocaleFormat } from '../../../../client/format/index.ts'
+import type { ActLocale } from '../../../../client/index.ts'
+import type { VerdictLocale } from '../../../../client/verdict/index.ts'
 import { TEXTS as ACTS, loadTexts as loadActs } from '../../../locales/compiled/acts.ts'
 import { TEXTS as CAUSES, loadTexts as loadCauses } from '../../../locales/compiled/causes.ts'
 import { loadTexts as loadChanges } from '../../../locales/compiled/changes.ts'
@@ -16,19 +16,19 @@ import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../english.ts'
 import { type Html, html, visible } from '../../html.ts'
 import { canShowTimesIn, localFormat, localTimeText, machineTimeZone } from '../../local-time.ts'
 
-export interface Words {
+export interface ReportLocale {
   readonly texts: Texts
   /** The texts that a report shares with the observers' pages. */
   readonly results: typeof RESULTS
-  readonly format: Format
-  readonly verdicts: VerdictWords
-  readonly custody: CustodyWords
-  readonly changes: ActWords
+  readonly format: LocaleFormat
+  readonly verdicts: VerdictLocale
+  readonly custody: CustodyLocale
+  readonly changes: ActLocale
 }
 
 const format = localFormat('en')
 
-export const ENGLISH: Words = {
+export const ENGLISH: ReportLocale = {
   texts: TEXTS,
   results: RESULTS,
   format,
@@ -38,18 +38,18 @@ export const ENGLISH: Words = {
 }
 
 /** Loads the words of a language. `timeZone` is the election's, if it has one. */
-export async function loadWords(language: Language = 'en', timeZone?: string): Promise<Words> {
-  const words = await wordsIn(language)
-  if (timeZone === undefined || !canShowTimesIn(timeZone)) return words
-  return { ...words, changes: { ...words.changes, timeZone }, verdicts: { ...words.verdicts, timeZone } }
+export async function loadReportLocale(language: Language = 'en', timeZone?: string): Promise<ReportLocale> {
+  const locale = await wordsIn(language)
+  if (timeZone === undefined || !canShowTimesIn(timeZone)) return locale
+  return { ...locale, changes: { ...locale.changes, timeZone }, verdicts: { ...locale.verdicts, timeZone } }
 }
 
 /** Returns the zone of a report's times: the election's, or else this machine's. */
-export function zoneOf({ changes }: Words): string {
+export function zoneOf({ changes }: ReportLocale): string {
   return changes.timeZone ?? machineTimeZone()
 }
 
-async function wordsIn(language: Language): Promise<Words> {
+async function wordsIn(language: Language): Promise<ReportLocale> {
   if (language === 'en') return ENGLISH
   const format = localFormat(language)
   return {
@@ -77,14 +77,14 @@ export function isolated(name: string): string {
 }
 
 /** Formats a time for the report's language and zone. */
-export function timeText(words: Words, ms: number): string {
-  return localTimeText(ms, zoneOf(words), `${localeOf(words.texts.tag, [])}-u-nu-latn`)
+export function timeText(locale: ReportLocale, ms: number): string {
+  return localTimeText(ms, zoneOf(locale), `${localeOf(locale.texts.tag, [])}-u-nu-latn`)
 }
 
 /**
  * Escapes a technical text that has no translation. If the report is in another language, also marks the text
  * as English.
  */
-export function inEnglish({ texts }: Words, text: string): Html {
+export function inEnglish({ texts }: ReportLocale, text: string): Html {
   return texts.tag === 'en' ? html`${text}` : html`<bdi lang="en">${text}</bdi>`
 }

@@ -1,5 +1,5 @@
 /** Writes the result of an election's budget question as a Pabulib file. */
-import { type Figures, turnoutOf } from '../../../../client/index.ts'
+import { type ElectionFigures, turnoutOf } from '../../../../client/index.ts'
 import { answerRows, type DecidedQuestion, type DecidedVotes } from '../../../../client/verdict/index.ts'
 import type { BudgetRule } from '../../../../core/election/rules/index.ts'
 import { electionPabulib } from '../../reading/budgets/write.ts'
@@ -11,7 +11,7 @@ export function isBudget(one: DecidedQuestion): one is DecidedBudget {
 }
 
 /** Returns the text of the file. `budget` is one of the questions of `figures`. */
-export function budgetFile(budget: DecidedBudget, figures: Figures): string {
+export function budgetFile(budget: DecidedBudget, figures: ElectionFigures): string {
   const { question, rule, verdict } = budget
   const { ballots, weights } = turnoutOf(figures)
   return electionPabulib({

@@ -1,16 +1,16 @@
 /** Writes a result as a table for spreadsheet programs, or as a file that other programs count again. */
 
 import { extname } from 'node:path'
-import type { Figures } from '../../../../client/index.ts'
+import type { ElectionFigures } from '../../../../client/index.ts'
 import {
   type DecidedNumbers,
   type DecidedQuestion,
-  type Decision,
+  type DecidedElection,
   decide,
   publishedCount,
   resultView,
 } from '../../../../client/verdict/index.ts'
-import type { Method } from '../../../../core/election/counting/index.ts'
+import type { CountingMethod } from '../../../../core/election/counting/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { ENGLISH_VERDICTS } from '../../english.ts'
 import { OfficeError, usageError } from '../../error.ts'
@@ -64,7 +64,7 @@ function formatOf(path: string, hasBallots: boolean): ResultFile['format'] {
 }
 
 /** Writes the file, and returns a sentence about its content. `table` begins with its heading. */
-export async function saveResult(file: ResultFile, figures: Figures, table: Rows): Promise<string> {
+export async function saveResult(file: ResultFile, figures: ElectionFigures, table: Rows): Promise<string> {
   const decision = decide(figures)
   if (file.format === 'pb') return saveBudget(file, figures, decision)
   if (file.format !== 'table') return saveBallots(file, figures, decision)
@@ -74,7 +74,7 @@ export async function saveResult(file: ResultFile, figures: Figures, table: Rows
   return `${file.path} has this result as a table.`
 }
 
-async function saveBallots(file: ResultFile, { name }: Figures, decision: Decision): Promise<string> {
+async function saveBallots(file: ResultFile, { name }: ElectionFigures, decision: DecidedElection): Promise<string> {
   const ranked = decision.questions.map((one) =>
     one.kind === 'numbers' && exchangeIn([one.question]) === undefined ? one : undefined,
   )
@@ -100,7 +100,7 @@ async function saveBallots(file: ResultFile, { name }: Figures, decision: Decisi
 }
 
 /** Writes the ballots without withdrawn answers. Refuses such rankings, which would have empty places. */
-function standingCsv({ question, ballots, withdrawn }: DecidedNumbers, method: Method | undefined): string {
+function standingCsv({ question, ballots, withdrawn }: DecidedNumbers, method: CountingMethod | undefined): string {
   if (withdrawn.length > 0 && method !== undefined && KINDS[method] === 'places')
     throw usageError('a CSV file of rankings cannot say that a candidate has withdrawn; use --save NAME.blt')
   const standing = <T>(all: readonly T[]): readonly T[] =>
@@ -108,7 +108,7 @@ function standingCsv({ question, ballots, withdrawn }: DecidedNumbers, method: M
   return ballotsCsv({ answers: standing(question.answers), ballots: ballots.map(standing) })
 }
 
-async function saveBudget(file: ResultFile, figures: Figures, decision: Decision): Promise<string> {
+async function saveBudget(file: ResultFile, figures: ElectionFigures, decision: DecidedElection): Promise<string> {
   const budgets = decision.questions.map((one) => (isBudget(one) ? one : undefined))
   const one = chosenAmong(budgets, file, 'a budget')
   requireComplete(one, file)

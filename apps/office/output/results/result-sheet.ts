@@ -1,8 +1,8 @@
 /** Draws a result as a sheet that people read, in the language of its view. */
 import type { CountPart } from '../../../../client/counting/index.ts'
-import type { Figures } from '../../../../client/index.ts'
+import type { ElectionFigures } from '../../../../client/index.ts'
 import type { QuestionView, ResultView, VotesTable } from '../../../../client/verdict/index.ts'
-import type { Sheet, SheetRow } from '../../spreadsheet.ts'
+import type { CoverSheet, SheetRow } from '../../spreadsheet.ts'
 
 const GAP: SheetRow = { cells: [] }
 
@@ -10,7 +10,7 @@ const GAP: SheetRow = { cells: [] }
  * Returns the sheet `name`: the title, each question with its verdict and votes, and the turnout. Without
  * rules it comes last, because programs expect the table of such an election on the first sheet.
  */
-export function resultSheet(name: string, figures: Figures, view: ResultView): Sheet {
+export function resultSheet(name: string, figures: ElectionFigures, view: ResultView): CoverSheet {
   const lines = [...view.turnout, ...view.finality]
   const rows = [bold(figures.name), GAP, ...view.questions.flatMap(questionRows), ...lines.map(sentence)]
   return { name, rows, isLast: figures.rules === undefined }

@@ -4,13 +4,13 @@ import { ENGLISH_VERDICTS } from '../../english.ts'
 import { someOf } from '../../reading/ballots/rankings.ts'
 import { hasPoints } from '../../reading/budgets/ballots.ts'
 import type { BudgetCount } from '../../reading/budgets/count-budget.ts'
-import type { Funding } from '../../reading/budgets/fundings.ts'
+import type { FundingRule } from '../../reading/budgets/fundings.ts'
 import { CENTS } from '../../reading/budgets/sections.ts'
 import { shortNames } from '../../short-names.ts'
 import { figuresTable } from '../../terminal/figures.ts'
 import { count, oneLine } from '../../text.ts'
 
-const FUNDING_TEXTS: Readonly<Record<Funding, string>> = {
+const FUNDING_TEXTS: Readonly<Record<FundingRule, string>> = {
   greedy: 'Funding by votes: a project that costs more than is left is skipped.',
   'greedy-no-skip': 'Funding by votes: the count stops at the first project that costs more than is left.',
   equalshares: 'Method of Equal Shares.',

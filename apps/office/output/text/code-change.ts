@@ -1,13 +1,13 @@
 /** Tells a registrar how a voter's change stands, and which letter to hand out. */
 
 import { provisionsOf } from '../../../../core/ledger/index.ts'
-import type { Message } from '../../message.ts'
+import type { TranslatableMessage } from '../../message.ts'
 import type { AnyPlan } from '../../plans/changes/plan.ts'
 import { labelOf } from '../../register/codes/compare.ts'
 import type { VoterChangeRow } from '../../register/codes/voter-register.ts'
 
 /** The number of a letter appears only when its code is valid, because until then it can go to another. */
-export function entryText({ kind, person, spare, state }: VoterChangeRow): Message {
+export function entryText({ kind, person, spare, state }: VoterChangeRow): TranslatableMessage {
   return ({ spares: t }) => {
     const name = person === undefined ? t.unknown : labelOf(person)
     if (state === 'made' && spare !== undefined)

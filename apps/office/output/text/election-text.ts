@@ -22,7 +22,7 @@ import {
   trusteeViews,
   waitingText,
 } from '../../../../client/index.ts'
-import { type Decision, decide, finalityLines, turnoutShare } from '../../../../client/verdict/index.ts'
+import { type DecidedElection, decide, finalityLines, turnoutShare } from '../../../../client/verdict/index.ts'
 import { isoTime, present, shell, toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { splitDescription } from '../../../../core/election/rules/index.ts'
@@ -62,7 +62,7 @@ import {
   exchangesTable,
   exchangeText,
   exchangeView,
-  standingView,
+  exchangeStatusView,
 } from '../../register/rolls/exchange/view.ts'
 import { count, indent, oneLine, pairs, table, toIntegers } from '../../text.ts'
 import { changedFields, changedLines, openingText } from './course.ts'
@@ -71,7 +71,7 @@ import { requestsJson, requestsText } from './requests.ts'
 import { resultFields, verdictLines } from './result-text.ts'
 
 /** Says how many voters have voted, and how many electronic ballots count. */
-function turnout(record: ElectionRecord, decision: Decision): string {
+function turnout(record: ElectionRecord, decision: DecidedElection): string {
   if (exchangeIn(record.draft.questions) !== undefined) return ballotsText(record)
   const { eligible = 0, voters } = decision.turnout
   const { offRoll } = turnoutShare(decision, ENGLISH_VERDICTS.format)
@@ -161,7 +161,7 @@ export function electionJson(
     ...present({ weightScale: statedScale(record) }),
     ...(record.result && { result: toIntegers(record.result) }),
     ...resultFields(decide(recordFigures(record))),
-    ...(exchanges.length > 0 && { exchanges: exchanges.map(standingView) }),
+    ...(exchanges.length > 0 && { exchanges: exchanges.map(exchangeStatusView) }),
   }
 }
 
@@ -258,7 +258,7 @@ function phaseText(record: ElectionRecord): string {
 }
 
 /** Lists each question with any verdict, its answers and its rule, and then the quorum. */
-export function questionsText(uuid: string, decision: Decision): string {
+export function questionsText(uuid: string, decision: DecidedElection): string {
   const verdicts = verdictLines(decision)
   const questions = decision.questions.map(({ question, rule }, i) => [
     `${i + 1}. ${oneLine(question.question)} (${ruleText(question)})`,

@@ -5,16 +5,16 @@ import { isNumbers } from '../../../../core/election/index.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import {
   type CountingSheet,
-  type Figure,
+  type PaperFigure,
   figuresOf,
   labelParts,
-  type Row,
-  type RowWords,
+  type TotalsRow,
+  type RowLabels,
   rowScale,
 } from '../../reading/ballots/paper-figures.ts'
 import { oneLine } from '../../text.ts'
 
-const WORDS: RowWords = {
+const WORDS: RowLabels = {
   ballots: 'paper ballots',
   weight: 'their total weight',
   blank: '(blank)',
@@ -22,7 +22,7 @@ const WORDS: RowWords = {
   emptyOrInvalid: '(empty or invalid)',
 }
 
-export function figureText(sheet: CountingSheet, figure: Figure): string {
+export function figureText(sheet: CountingSheet, figure: PaperFigure): string {
   const label = oneLine(labelParts(sheet, figure, WORDS).join(', '))
   const { kind, value } = figure
   return kind === 'pile' && value !== undefined
@@ -30,7 +30,7 @@ export function figureText(sheet: CountingSheet, figure: Figure): string {
     : `${label}: ${valueText(sheet, figure, value)}`
 }
 
-export function valueText(sheet: CountingSheet, row: Row, value: bigint | undefined): string {
+export function valueText(sheet: CountingSheet, row: TotalsRow, value: bigint | undefined): string {
   return value === undefined ? 'missing' : votesText(value, rowScale(sheet, row))
 }
 

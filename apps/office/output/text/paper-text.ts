@@ -21,7 +21,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { namesOf } from '../../names.ts'
 import { takesPaperRankings } from '../../reading/ballots/paper-figures.ts'
-import { type Fate, fateOf, statedTotals } from '../../reading/chain/paper-standing.ts'
+import { type TotalsOutcome, totalsOutcome, statedTotals } from '../../reading/chain/paper-standing.ts'
 import { toIntegers } from '../../text.ts'
 
 /** Returns the JSON about paper ballots, with the registrars' names; undefined if nobody voted on paper. */
@@ -49,7 +49,7 @@ export function paperView(record: ElectionRecord, genesis: CertifiedGenesis, tim
       registrar: registrars[one.registrar],
       number: one.number,
       ...totalsView(one.totals),
-      fate: fateOf(record, one),
+      fate: totalsOutcome(record, one),
     })),
   }
 }
@@ -131,8 +131,8 @@ function ticketsText(record: ElectionRecord): string {
 
 function countText(record: ElectionRecord, time: number): string {
   const totals = agreedTotals(record)
-  const fates = statedTotals(record, time).map((stated) => fateOf(record, stated))
-  const count = (wanted: Fate): number => fates.filter((fate) => fate === wanted).length
+  const fates = statedTotals(record, time).map((stated) => totalsOutcome(record, stated))
+  const count = (wanted: TotalsOutcome): number => fates.filter((fate) => fate === wanted).length
   const { registrarThreshold } = record.draft
   if (fates.length === 0) return 'The paper ballots are not counted yet.'
   if (totals === undefined) {
@@ -166,7 +166,7 @@ function countText(record: ElectionRecord, time: number): string {
  * Tells a registrar why their new totals do not count. Empty if the totals are agreed, or if none are agreed
  * yet.
  */
-export function fateText(record: ElectionRecord, fate: Fate): readonly string[] {
+export function fateText(record: ElectionRecord, fate: TotalsOutcome): readonly string[] {
   const { draft } = record
   if (fate === 'over-roll')
     return ['Your totals exceed the roll, so they cannot count. State the right ones.']

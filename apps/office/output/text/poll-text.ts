@@ -5,8 +5,8 @@ import {
   type CertifiedGenesis,
   type CertifiedPoll,
   custodyOf,
-  type Electorate,
-  type Figures,
+  type CertifiedElectorate,
+  type ElectionFigures,
   gapOf,
   pollFigures,
   recordFigures,
@@ -86,7 +86,7 @@ export function pollJson(poll: CertifiedPoll, genesis: CertifiedGenesis): object
 }
 
 /** Returns the sum of a poll's electorates, with the poll's id and name. Fails if there is no sum. */
-export function talliedFigures(poll: CertifiedPoll): Figures {
+export function talliedFigures(poll: CertifiedPoll): ElectionFigures {
   requireAddable(poll)
   const sum = pollFigures(poll)
   if (sum !== undefined) return { ...sum, uuid: poll.id, name: poll.name }
@@ -136,7 +136,7 @@ function sumJson(poll: CertifiedPoll): object {
   return { ...resultJson(poll.sum, poll.paper), ...(figures && resultFields(decide(figures))) }
 }
 
-function electorateText({ read, result }: Electorate): string {
+function electorateText({ read, result }: CertifiedElectorate): string {
   if (result === undefined) return `${whyNoResult(read)}.`
   const { record } = read
   return [

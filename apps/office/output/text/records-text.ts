@@ -5,12 +5,12 @@
 
 import { originLines, provisionLines } from '../../../../client/changes/index.ts'
 import {
-  type Act,
-  actsForPeople,
+  type RecordedAct,
+  condenseActs,
   type BallotDays,
   custodyOf,
   type ElectionRecords,
-  type Figures,
+  type ElectionFigures,
   recordFigures,
 } from '../../../../client/index.ts'
 import { type DecisionField, decide, decisionField, finalityLines } from '../../../../client/verdict/index.ts'
@@ -26,12 +26,12 @@ import { paperText, paperView } from './paper-text.ts'
 import { verdictLines } from './result-text.ts'
 
 /** Returns the field `decision`, unless an audit has found a `problem`. */
-export function soundDecision(figures: Figures | undefined, problem?: string): DecisionField {
+export function soundDecision(figures: ElectionFigures | undefined, problem?: string): DecisionField {
   return figures === undefined || problem !== undefined ? {} : decisionField(decide(figures))
 }
 
 /** Says whether a result is final, and lists the questions that have a verdict, each after an empty line. */
-export function decidedLines(figures: Figures): readonly string[] {
+export function decidedLines(figures: ElectionFigures): readonly string[] {
   const decided = verdictLines(decide(figures)).flatMap((verdict, i) =>
     verdict.length === 0 ? [] : ['', `${i + 1}. ${oneLine(figures.questions[i]!.question)}`, ...verdict],
   )
@@ -79,9 +79,9 @@ function standstillFields({ changes }: ElectionRecord): object {
 export function recordsText({ read, genesis, acts, blocks, days }: ElectionRecords, network: string): string {
   const { record, height, time } = read
   const times = new Map(blocks.map((block) => [block.height, clockTime(block.time)]))
-  const lines = actsForPeople(acts).flatMap((act) => {
+  const lines = condenseActs(acts).flatMap((act) => {
     const { transaction } = act
-    const line = `${times.get(act.height) ?? ''}  ${placeText(act)}  ${actText(act)}`
+    const line = `${times.get(act.height) ?? ''}  ${blockText(act)}  ${actText(act)}`
     return transaction === undefined ? [line] : [line, `${' '.repeat(21)}transaction ${transaction}`]
   })
   const paper = record.paper && paperText(record, time)
@@ -120,12 +120,12 @@ export function daysText({ from, to }: BallotDays): string {
   return `${text(from)} to ${text(to)}`
 }
 
-export function actText({ by, text }: Act): string {
+export function actText({ by, text }: RecordedAct): string {
   return by === undefined ? text : `${by.name} (${by.office}) ${text}`
 }
 
 /** Says which block contains an act. If the exact block is unknown, says "by block N" or "after block N". */
-export function placeText({ height, bound }: Act): string {
+export function blockText({ height, bound }: RecordedAct): string {
   if (bound === undefined) return `block ${height}`
   return bound === 'latest' ? `by block ${height}` : `after block ${height}`
 }

@@ -6,10 +6,10 @@ import { groupBy } from '../../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { isSameAct } from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../english.ts'
-import type { Session, SigningKey } from '../../offices.ts'
+import type { SigningSession, SigningKey } from '../../offices.ts'
 import type { AnyPlan } from '../../plans/changes/plan.ts'
 import { electionName, registrarIndex } from '../../plans/changes/requests.ts'
-import type { Contest } from '../../plans/ending/declaration.ts'
+import type { DeclaredContest } from '../../plans/ending/declaration.ts'
 import type { CosigningPlan } from '../../plans/requests/cosign.ts'
 import { sheetOf } from '../../reading/ballots/paper-figures.ts'
 import { type AnyRequested, idOf, outcomeOf, waitingActs } from '../../reading/chain/standing.ts'
@@ -22,7 +22,7 @@ import { resultText } from './result-text.ts'
 export function previewLines(
   plan: AnyPlan,
   notes: readonly string[],
-  { genesis, key }: Session,
+  { genesis, key }: SigningSession,
 ): readonly string[] {
   const preview = byElection(plan.requests, (one) => [
     ...requestLines(one, genesis),
@@ -42,7 +42,7 @@ export function previewLines(
 }
 
 /** Returns the lines that a registrar reads before taking a signature back. */
-export function retractionLines({ requests }: AnyPlan, { genesis }: Session): readonly string[] {
+export function retractionLines({ requests }: AnyPlan, { genesis }: SigningSession): readonly string[] {
   return [...requestLines(requests[0]!, genesis), 'You are about to take your signature back.']
 }
 
@@ -95,7 +95,7 @@ function reconciliationLines(record: ElectionRecord): readonly string[] {
 }
 
 /** Shows the results that a declaration makes final. */
-function contestLines(contests: readonly Contest[]): readonly string[] {
+function contestLines(contests: readonly DeclaredContest[]): readonly string[] {
   return contests.flatMap(({ records, decision }) => [
     records.length > 1
       ? `The result of all ${records.length} electorates`

@@ -1,16 +1,16 @@
 /** Writes the result of an election or a poll for a terminal, and returns its fields for `--json`. */
-import { countJson, type Decision, decisionField, resultView } from '../../../../client/verdict/index.ts'
+import { countJson, type DecidedElection, decisionField, resultView } from '../../../../client/verdict/index.ts'
 import { ENGLISH_VERDICTS } from '../../english.ts'
 import { drawResult } from '../../terminal/result-drawing.ts'
 import { oneLine } from '../../text.ts'
 
 /** Draws a result in English. */
-export function resultText(decision: Decision): string {
+export function resultText(decision: DecidedElection): string {
   return drawResult(decision, ENGLISH_VERDICTS)
 }
 
 /** Returns each question's verdict as indented lines. There are none before the tally. */
-export function verdictLines(decision: Decision): readonly (readonly string[])[] {
+export function verdictLines(decision: DecidedElection): readonly (readonly string[])[] {
   if (!decision.isTallied) return decision.questions.map(() => [])
   return resultView(decision, ENGLISH_VERDICTS).questions.map(({ headline, reasons }) =>
     [...headline, ...reasons].map((line) => `   ${oneLine(line)}`),
@@ -18,7 +18,7 @@ export function verdictLines(decision: Decision): readonly (readonly string[])[]
 }
 
 /** Returns the field `decision`, and the field `counts` if a tallied question is ranked or graded. */
-export function resultFields(decision: Decision): object {
+export function resultFields(decision: DecidedElection): object {
   if (!decision.isTallied) return {}
   const counts = decision.questions
     .filter((one) => one.kind === 'numbers')

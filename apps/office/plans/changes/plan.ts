@@ -27,8 +27,8 @@ import {
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../error.ts'
-import type { Session } from '../../offices.ts'
-import type { Approved, Plan } from '../../plan.ts'
+import type { SigningSession } from '../../offices.ts'
+import type { ApprovedPlan, ActPlan } from '../../plan.ts'
 import type { Problem } from '../../problem.ts'
 import {
   type AnyRequested,
@@ -47,18 +47,18 @@ import {
   isJoint,
   type ProposedChange,
   planRequests,
-  refused,
+  rejectionError,
   registrarIndex,
   requirePossible,
   requireWithdrawable,
-  type Signer,
+  type RequestSigner,
 } from './requests.ts'
-import { type Intent, wishesOf } from './scope.ts'
+import { type ChangeIntent, wishesOf } from './scope.ts'
 import { signRequests } from './send.ts'
 import { requireVoidable } from './voiding.ts'
 import { withdrawDrafts } from './withdraw-drafts.ts'
 
-export interface ChangePlan<A extends WholeAct = PlanChange> extends Plan {
+export interface ChangePlan<A extends WholeAct = PlanChange> extends ActPlan {
   /** `change` gives a signature, whichever act the requests ask for. */
   readonly act: 'change' | 'retraction' | 'draft-withdrawal'
   /** The content leaves out only their expiry, because that of a new request follows the clock. */
@@ -109,9 +109,9 @@ function endsEarlier({ record, request: { change } }: AnyRequested): boolean {
  */
 export function planChange(
   records: Records,
-  intent: Intent,
+  intent: ChangeIntent,
   reason: string | undefined,
-  signer: Signer,
+  signer: RequestSigner,
 ): ChangePlan {
   if (intent.kind === 'cancel') requireVoidable(records, records)
   const wishes = wishesOf(records, intent)
@@ -122,7 +122,7 @@ export function planChange(
     const { record, change } = wish
     const fault = faultOfChange(record, change, Date.now())
     if (fault !== undefined && !canDoWithout(wish))
-      throw refused(record, wishes.length > 1 ? `${fault}. So none of the elections was changed` : fault)
+      throw rejectionError(record, wishes.length > 1 ? `${fault}. So none of the elections was changed` : fault)
     const isForeign = !isJoint(wish) && registrarIndex(record, signer) < 0
     const why = fault ?? (isForeign ? 'its own registrars must sign' : undefined)
     return why === undefined ? [] : [{ record, why }]
@@ -185,7 +185,7 @@ function wholesAmong<T extends AnyRequested>(parts: readonly T[]): readonly (rea
 }
 
 /** Plans a further signature under a change. Refuses changes that the signer cannot judge by their text. */
-export function planCosigning(records: Records, id: string, signer: Signer): ChangePlan {
+export function planCosigning(records: Records, id: string, signer: RequestSigner): ChangePlan {
   const found = requestsCalled(id, records).filter(isChange)
   if (found.length === 0) throw usageError(`request ${id} is no change of plans`)
   if (found.every(({ state }) => state === 'made')) return { ...changePlan([]), fulfilled: found }
@@ -221,7 +221,7 @@ export function planCosigning(records: Records, id: string, signer: Signer): Cha
 }
 
 /** Returns the parts that a registrar signs for one id. Fails if the act has become impossible in one of them. */
-export function signable<T extends AnyStatus>(found: readonly T[], signer: Signer): readonly T[] {
+export function signable<T extends AnyStatus>(found: readonly T[], signer: RequestSigner): readonly T[] {
   const open = found.filter(({ state }) => state !== 'made')
   // Before protocol version 5, an election whose voting has ended can no longer follow the others.
   const lapsed = open.find(
@@ -243,7 +243,7 @@ function canWaive({ record, request: { change } }: RequestedChange): boolean {
 }
 
 /** Plans to take a signature back, whatever the request asks for. */
-export function planRetraction(records: Records, id: string, signer: Signer): AnyPlan {
+export function planRetraction(records: Records, id: string, signer: RequestSigner): AnyPlan {
   const own = wholesAmong(requestsCalled(id, records)).filter((parts) =>
     parts.some(({ record, signers }) => signers.includes(registrarIndex(record, signer))),
   )
@@ -252,7 +252,7 @@ export function planRetraction(records: Records, id: string, signer: Signer): An
 }
 
 /** Plans the administrator's withdrawal of those drafts that have not ended. */
-export function planDraftWithdrawal(records: Records, reason: string, signer: Signer): ChangePlan {
+export function planDraftWithdrawal(records: Records, reason: string, signer: RequestSigner): ChangePlan {
   const request = { change: { kind: 'cancel' }, reason: checkedReason(reason), expiresAt: 0 } as const
   const requests = records.filter((record) => !isVoid(record)).map((record) => ({ record, request }))
   for (const { record } of requests) requireWithdrawable(record, signer)
@@ -261,8 +261,8 @@ export function planDraftWithdrawal(records: Records, reason: string, signer: Si
 
 /** Signs a plan, and returns how the registrars' requests then stand. */
 export async function signChange<A extends WholeAct>(
-  { act, requests }: Approved<ChangePlan<A>>,
-  session: Session,
+  { act, requests }: ApprovedPlan<ChangePlan<A>>,
+  session: SigningSession,
 ): Promise<readonly ChangeStatus<A>[]> {
   if (act !== 'draft-withdrawal') return signRequests(session, requests, act === 'retraction')
   const records = requests.map(({ record }) => record)

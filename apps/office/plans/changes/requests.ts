@@ -21,7 +21,7 @@ import type { SigningKey } from '../../offices.ts'
 import {
   type AnyStatus,
   awaitedBy,
-  isSameAsked,
+  isSameRequested,
   obstacleTo,
   pendingIn,
   type RequestedChange,
@@ -36,7 +36,7 @@ export interface ProposedChange<A extends WholeAct = PlanChange> {
   readonly change: A
 }
 
-export type Signer = Pick<SigningKey, 'publicKey'>
+export type RequestSigner = Pick<SigningKey, 'publicKey'>
 
 /** Whether an act is made in all its elections in one step. Otherwise each election has a request of its own. */
 export function isJoint({ record, change }: ProposedChange<WholeAct>): boolean {
@@ -50,7 +50,7 @@ export function isJoint({ record, change }: ProposedChange<WholeAct>): boolean {
 export function planRequests<A extends WholeAct>(
   wishes: readonly ProposedChange<A>[],
   reason: string | undefined,
-  signer: Signer,
+  signer: RequestSigner,
   now: number = Date.now(),
 ): readonly RequestedChange<A>[] {
   const stated = reason === undefined ? undefined : checkedReason(reason)
@@ -79,7 +79,7 @@ function jointGroups<T extends ProposedChange<WholeAct>>(wishes: readonly T[]): 
 function waitingFor<A extends WholeAct>(
   wishes: readonly ProposedChange<A>[],
   reason: string | undefined,
-  signer: Signer,
+  signer: RequestSigner,
   now: number,
 ): readonly RequestedChange<A>[] | undefined {
   const alike = wishes.flatMap(({ record, change }) =>
@@ -124,46 +124,46 @@ export function newRequest<A extends WholeAct>(
     const isUsed = asked.some(
       ({ record, request }) =>
         isSpent(record, id) ||
-        [...madeChanges(record), ...pendingIn(record)].some((one) => isSameAsked(one.request, request)),
+        [...madeChanges(record), ...pendingIn(record)].some((one) => isSameRequested(one.request, request)),
     )
     if (!isUsed) return asked
   }
 }
 
 /** Fails unless the administrator can still withdraw this draft alone. */
-export function requireWithdrawable(record: ElectionRecord, { publicKey }: Signer): void {
+export function requireWithdrawable(record: ElectionRecord, { publicKey }: RequestSigner): void {
   if (!equalBytes(administratorOf(record), publicKey))
     throw new OfficeError('unknown-administrator', `another administrator drafted ${electionName(record)}`)
   requirePossible({ record, change: { kind: 'cancel' } }, Date.now())
   if (record.roll !== undefined)
-    throw refused(record, 'its roll is accepted, so only the registrars can end it: psephos change cancel')
+    throw rejectionError(record, 'its roll is accepted, so only the registrars can end it: psephos change cancel')
 }
 
 /** Returns a reason without blanks around it. Fails if the ledger would refuse it. */
 export function checkedReason(typed: string): string {
   const reason = typed.trim()
-  const fault = faultOfReason(reason)
+  const fault = reasonError(reason)
   if (fault === undefined) return reason
   if (fault === 'noReason') throw usageError('the reason must be one line of text, and not empty')
   throw usageError(`the reason has ${utf8(reason).length} bytes; shorten it to ${MAX_CHANGE_REASON_BYTES}`)
 }
 
-export function faultOfReason(reason: string): 'noReason' | 'longReason' | undefined {
+export function reasonError(reason: string): 'noReason' | 'longReason' | undefined {
   if (!isPlainLine(reason)) return 'noReason'
   return utf8(reason).length > MAX_CHANGE_REASON_BYTES ? 'longReason' : undefined
 }
 
 /** Returns the seat that a registrar holds in an election; -1 if the key holds none. */
-export function registrarIndex(record: ElectionRecord, { publicKey }: Signer): number {
+export function registrarIndex(record: ElectionRecord, { publicKey }: RequestSigner): number {
   return seatOf(record, publicKey)
 }
 
 export function requirePossible({ record, change }: ProposedChange<WholeAct>, now: number): void {
   const fault = obstacleTo(record, change, now)
-  if (fault !== undefined) throw refused(record, fault)
+  if (fault !== undefined) throw rejectionError(record, fault)
 }
 
-export function refused(record: ElectionRecord, fault: string): OfficeError {
+export function rejectionError(record: ElectionRecord, fault: string): OfficeError {
   return new OfficeError('change-invalid', `${electionName(record)}: ${fault}`)
 }
 

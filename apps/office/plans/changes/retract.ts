@@ -2,14 +2,14 @@
 import { equalBytes } from '../../../../core/base/index.ts'
 import { applies, type ElectionRecord, isDraft, isNamedMaker, seatOf } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
-import type { Session } from '../../offices.ts'
-import type { Approved, Plan } from '../../plan.ts'
+import type { SigningSession } from '../../offices.ts'
+import type { ApprovedPlan, ActPlan } from '../../plan.ts'
 import { sendAndWait } from '../../transact.ts'
-import { electionName, refused, type Signer } from './requests.ts'
+import { electionName, rejectionError, type RequestSigner } from './requests.ts'
 import { signedAtOnce } from './send.ts'
 
 /** `content` has the hash of the signed roll in each election. */
-export interface RollRetractionPlan extends Plan<readonly Uint8Array[]> {
+export interface RollRetractionPlan extends ActPlan<readonly Uint8Array[]> {
   readonly records: readonly ElectionRecord[]
 }
 
@@ -23,16 +23,16 @@ export function requireRetractable(record: ElectionRecord): void {
 }
 
 /** Returns the hash of the waiting roll that has this registrar's signature; undefined if none has. */
-export function signedRollOf(record: ElectionRecord, { publicKey }: Signer): Uint8Array | undefined {
+export function signedRollOf(record: ElectionRecord, { publicKey }: RequestSigner): Uint8Array | undefined {
   if (!isDraft(record) || record.roll !== undefined) return undefined
   return record.rolls.find(({ signers }) => signers.some((key) => equalBytes(key, publicKey)))?.hash
 }
 
 /** Plans the retraction in each election whose roll waits with this registrar's signature. */
-export function planRollRetraction(all: readonly ElectionRecord[], signer: Signer): RollRetractionPlan {
+export function planRollRetraction(all: readonly ElectionRecord[], signer: RequestSigner): RollRetractionPlan {
   const records = all.filter((record) => signedRollOf(record, signer) !== undefined)
   if (records.length === 0)
-    throw refused(all[0]!, all[0]!.roll ? 'the roll is accepted already' : 'no roll has a signature of yours')
+    throw rejectionError(all[0]!, all[0]!.roll ? 'the roll is accepted already' : 'no roll has a signature of yours')
   for (const record of records) requireRetractable(record)
   const dropsOthers = (record: ElectionRecord): boolean =>
     isNamedMaker(record, signer.publicKey) && record.rolls.some(({ signers }) => signers.length > 1)
@@ -50,8 +50,8 @@ export function planRollRetraction(all: readonly ElectionRecord[], signer: Signe
 
 /** Takes the signatures back, and waits until that is final. Fails if a roll was accepted first. */
 export async function signRollRetraction(
-  plan: Approved<RollRetractionPlan>,
-  session: Session,
+  plan: ApprovedPlan<RollRetractionPlan>,
+  session: SigningSession,
 ): Promise<void> {
   const { client, key, timeoutS } = session
   for (const uuid of plan.elections) {

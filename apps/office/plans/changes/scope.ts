@@ -52,10 +52,10 @@ export async function readOrigin(
 }
 
 /** The elections that one request can name: all members of a poll, series or meeting, or one election. */
-export type Family = Pick<Scope, 'all' | 'isPoll'>
+export type ElectionFamily = Pick<ChangeScope, 'all' | 'isPoll'>
 
 /** Reads the family of the election, poll or series with this id. */
-export async function readFamily(client: Client, id: string): Promise<Family> {
+export async function readFamily(client: Client, id: string): Promise<ElectionFamily> {
   const named = await electionsOf(client, id)
   if (named.length > 1) return { all: named, isPoll: !isSeriesId(id) }
   const origin = await readOrigin(client, named[0]!)
@@ -68,7 +68,7 @@ export async function readFamily(client: Client, id: string): Promise<Family> {
   return isMember ? { all: members!, isPoll: member === undefined } : { all: named, isPoll: false }
 }
 
-export interface Scope {
+export interface ChangeScope {
   /** The chosen election, or all ballot papers of the chosen series. A roster brings its motions. */
   readonly own: readonly ElectionRecord[]
   /** All groups of its poll or all papers of its series. They share their closing. */
@@ -77,7 +77,7 @@ export interface Scope {
 }
 
 /** Reads the elections that belong with `own`. Throws if one cannot be read, so that no change misses it. */
-export async function scopeOf(client: Client, own: readonly ElectionRecord[]): Promise<Scope> {
+export async function scopeOf(client: Client, own: readonly ElectionRecord[]): Promise<ChangeScope> {
   const alone = { own, all: own, isPoll: false }
   if (own.length !== 1) return alone
   const record = own[0]!
@@ -109,20 +109,20 @@ export function isChangeable(record: ElectionRecord, now: number): boolean {
 }
 
 /** Returns the elections that must change together. Only a ballot paper has its own text and candidates. */
-export function affectedBy(kind: PlanChange['kind'], { own, all, isPoll }: Scope): readonly ElectionRecord[] {
+export function affectedBy(kind: PlanChange['kind'], { own, all, isPoll }: ChangeScope): readonly ElectionRecord[] {
   return !isPoll && (kind === 'cancel' || kind === 'withdraw') ? own : all
 }
 
 /** An answer, a list or a candidate on a list, with its withdrawal from each election that has it. */
-export interface Candidate {
+export interface WithdrawableCandidate {
   readonly id: string
   readonly name: string
   readonly wishes: readonly (ProposedChange & { readonly change: Withdrawal })[]
 }
 
 /** Lists the candidates. A poll's electorates share one ballot, but two papers can have two of one name. */
-export function candidatesOf(records: readonly ElectionRecord[], isPoll: boolean): readonly Candidate[] {
-  const all = new Map<string, Candidate>()
+export function candidatesOf(records: readonly ElectionRecord[], isPoll: boolean): readonly WithdrawableCandidate[] {
+  const all = new Map<string, WithdrawableCandidate>()
   const isOneBallot = isPoll && haveSameQuestions(records)
   for (const record of records)
     for (const [question, { answers }] of record.draft.questions.entries())
@@ -141,13 +141,13 @@ export function candidatesOf(records: readonly ElectionRecord[], isPoll: boolean
 }
 
 /** What a registrar wants to happen to some elections. */
-export type Intent =
+export type ChangeIntent =
   | { readonly kind: 'cancel' | 'close' }
   | { readonly kind: 'move'; readonly to: number }
-  | { readonly kind: 'withdraw'; readonly candidate: Candidate }
+  | { readonly kind: 'withdraw'; readonly candidate: WithdrawableCandidate }
 
 /** Returns the change that an intent means in each election. */
-export function wishesOf(records: readonly ElectionRecord[], intent: Intent): readonly ProposedChange[] {
+export function wishesOf(records: readonly ElectionRecord[], intent: ChangeIntent): readonly ProposedChange[] {
   if (intent.kind === 'withdraw') return intent.candidate.wishes
   if (intent.kind === 'move')
     return records.map((record) => ({ record, change: { ...intent, from: closingOf(record) } }))

@@ -27,7 +27,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError } from '../../error.ts'
 import { PROMPT_REQUEST_MS } from '../../limits.ts'
-import type { Session } from '../../offices.ts'
+import type { SigningSession } from '../../offices.ts'
 import {
   type AnyRequested,
   agreementOn,
@@ -40,9 +40,9 @@ import {
   retractorsOf,
 } from '../../reading/chain/standing.ts'
 import { send } from '../../transact.ts'
-import { refused } from './requests.ts'
+import { rejectionError } from './requests.ts'
 
-type Author = Pick<Session, 'trust' | 'key'>
+type Author = Pick<SigningSession, 'trust' | 'key'>
 
 /** How far this machine's clock may be ahead of the last block. A request of three days then still fits. */
 const CLOCK_AHEAD_MS = 12 * 3_600_000
@@ -87,13 +87,13 @@ export function signedAtOnce(
  * impossible. `signings` must have all parts of each request.
  */
 export async function signRequests<A extends AnyRequested['request']['change']>(
-  session: Session,
+  session: SigningSession,
   signings: readonly RequestedChange<A>[],
   isRetraction = false,
 ): Promise<readonly ChangeStatus<A>[]> {
   for (const signing of signings)
     if (!isRetraction && retractorsOf(signing).includes(seatOf(signing.record, session.key.publicKey)))
-      throw refused(signing.record, 'you have retracted from this request; ask for the change again')
+      throw rejectionError(signing.record, 'you have retracted from this request; ask for the change again')
   // In protocol version 4, the end of another election can end a hold. The count would then overtake the request.
   const isHeld = ({ record }: AnyRequested): boolean => statusOf(record) === 'on-hold'
   const outcomes = new Map<AnyRequested, ChangeStatus<A>>()
@@ -101,7 +101,7 @@ export async function signRequests<A extends AnyRequested['request']['change']>(
     const open = group.filter((one) => !isDone(one, session, isRetraction))
     const transactions = transactionsFor(session, group, open, isRetraction)
     const size = outcomes.size + transactions.length
-    if (transactions.length > 0) await send(session, transactions).catch((error) => partly(error, size))
+    if (transactions.length > 0) await send(session, transactions).catch((error) => rethrowPartial(error, size))
     // Only an election in which the signer has a seat shows that the signature is final.
     for (const one of [...open, ...group.filter((other) => !open.includes(other))])
       outcomes.set(one, await settled(session, one, isRetraction))
@@ -147,7 +147,7 @@ function isDone(signing: AnyRequested, { key }: Author, isRetraction: boolean): 
 }
 
 async function settled<A extends AnyRequested['request']['change']>(
-  session: Session,
+  session: SigningSession,
   signing: RequestedChange<A>,
   isRetraction: boolean,
 ): Promise<ChangeStatus<A>> {
@@ -170,7 +170,7 @@ async function settled<A extends AnyRequested['request']['change']>(
 }
 
 /** Rethrows the refusal of one of several transactions, and adds that the others may have been accepted. */
-export function partly(error: unknown, transactions: number): never {
+export function rethrowPartial(error: unknown, transactions: number): never {
   if (transactions === 1 || !isFailure(error)) throw error
   const advice = 'Other elections may have accepted your signature; psephos change list shows which'
   throw new OfficeError(error.code, `${error.message}. ${advice}`, error)

@@ -5,7 +5,7 @@
 import { addFigures, haveSameQuestions, recordFigures } from '../../../../client/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
 import { canBeVoided, type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
-import { refused } from './requests.ts'
+import { rejectionError } from './requests.ts'
 
 /** Returns the elections whose verdict depends on uncertain ballots. Give all electorates of a poll. */
 export function voidableAmong(records: readonly ElectionRecord[]): readonly ElectionRecord[] {
@@ -28,5 +28,5 @@ export function requireVoidable(cancelled: readonly ElectionRecord[], all: reado
   const voidable = counted.length > 0 ? voidableAmong(all) : []
   const standing = counted.find((record) => !voidable.includes(record))
   if (standing !== undefined)
-    throw refused(standing, 'the ballots are counted, and no verdict is withheld for uncertain ballots')
+    throw rejectionError(standing, 'the ballots are counted, and no verdict is withheld for uncertain ballots')
 }

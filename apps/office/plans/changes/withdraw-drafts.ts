@@ -1,13 +1,13 @@
 /** Withdraws drafts as their administrator. */
 import { type ElectionRecord, isVoid, signTransaction, statusOf } from '../../../../core/ledger/index.ts'
-import type { Session } from '../../offices.ts'
+import type { SigningSession } from '../../offices.ts'
 import { send } from '../../transact.ts'
-import { checkedReason, refused, requireWithdrawable } from './requests.ts'
-import { partly } from './send.ts'
+import { checkedReason, rejectionError, requireWithdrawable } from './requests.ts'
+import { rethrowPartial } from './send.ts'
 
 /** Withdraws the drafts, and waits until that is final. */
 export async function withdrawDrafts(
-  { client, trust, key, timeoutS }: Session,
+  { client, trust, key, timeoutS }: SigningSession,
   records: readonly ElectionRecord[],
   reason: string,
 ): Promise<void> {
@@ -20,14 +20,14 @@ export async function withdrawDrafts(
   const signed = records.map(({ draft }) =>
     signTransaction(trust.networkId, { ...body, uuid: draft.uuid }, key.privateKey),
   )
-  await send({ client }, signed).catch((error) => partly(error, records.length))
+  await send({ client }, signed).catch((error) => rethrowPartial(error, records.length))
   const isSettled = (record: ElectionRecord): boolean =>
     statusOf(record) === 'cancelled' || record.roll !== undefined
   for (const { draft } of records) {
     const { record } = await client.waitFor(draft.uuid, isSettled, timeoutS * 1000)
     if (isVoid(record)) continue
-    partly(
-      refused(record, 'the registrars accepted its roll first, so only they can cancel it'),
+    rethrowPartial(
+      rejectionError(record, 'the registrars accepted its roll first, so only they can cancel it'),
       records.length,
     )
   }

@@ -31,7 +31,7 @@ export function isAboutCustody({ code }: Problem): boolean {
 }
 
 /** Tells a voter who can decrypt. If the network does not answer, says so and lets the voter continue. */
-export async function tellCustody(client: Client, uuid: string, reporter: Reporter): Promise<void> {
+export async function printCustody(client: Client, uuid: string, reporter: Reporter): Promise<void> {
   const custody = await asResult(client.custody(uuid))
   if (custody.ok) for (const line of custodyText(custody.value)) reporter.progress(line)
   else reporter.progress(`could not find out who can decrypt: ${custody.error.detail}`)

@@ -12,7 +12,7 @@ import {
   missingPieces,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import type { Session } from '../../offices.ts'
+import type { SigningSession } from '../../offices.ts'
 import { contentOf, UUID_LENGTH } from '../../reading/drafts/exchange-drafts.ts'
 import { isFields } from '../../reading/drafts/rules.ts'
 import { readTime } from '../../reading/tables/times.ts'
@@ -39,7 +39,7 @@ export async function repeatableUuid(draft: AccompaniedDraft, context: PlanConte
 export async function earlierPlan(
   json: unknown,
   context: PlanContext,
-  session: Session,
+  session: SigningSession,
 ): Promise<PublicationPlan | undefined> {
   if (!isFields(json)) return undefined
   const { uuid } = json
@@ -65,7 +65,7 @@ function plannedAt(json: Readonly<Record<string, unknown>>, record: ElectionReco
 }
 
 /** Returns the network as it was when an election was drafted, because its officers are a draft's defaults. */
-async function genesisOf({ draft }: ElectionRecord, { client, genesis }: Session): Promise<Genesis> {
+async function genesisOf({ draft }: ElectionRecord, { client, genesis }: SigningSession): Promise<Genesis> {
   if (genesis.at(0) === genesis.next) return genesis.next
   const read = await asResult(client.records(draft.uuid))
   const drafted = read.ok ? read.value.acts.find(({ kind }) => kind === 'draft') : undefined

@@ -2,7 +2,7 @@
 
 import * as z from 'zod'
 import { type Custody, custodyOf } from '../../../../client/index.ts'
-import { equalBytes, ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { equalBytes, ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
 import {
@@ -13,13 +13,13 @@ import {
   provisionsOf,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
-import { runtimeProblems } from '../../../../node/runtime.ts'
+import { runtimeWarnings } from '../../../../node/runtime.ts'
 import { isMidnight, isUtc, machineTimeZone } from '../../local-time.ts'
 import { nameOf } from '../../names.ts'
-import type { Plan } from '../../plan.ts'
+import type { ActPlan } from '../../plan.ts'
 import { type Problem, problemLine } from '../../problem.ts'
-import { changesMaker, correctionFault } from '../../reading/drafts/copy.ts'
-import { type DraftSurroundings, readDraft, timeZoneOf } from '../../reading/drafts/draft-file.ts'
+import { changesMaker, correctionRejection } from '../../reading/drafts/copy.ts'
+import { type DraftFileContext, readDraft, timeZoneOf } from '../../reading/drafts/draft-file.ts'
 import { checkEligible, checkQuorumUnit } from '../../reading/drafts/eligible.ts'
 import { exchangeDrafts, exchangeProblems, uuidOfContents } from '../../reading/drafts/exchange-drafts.ts'
 import {
@@ -27,11 +27,11 @@ import {
   type ExchangeFields,
   withoutExchange,
 } from '../../reading/drafts/exchange-field.ts'
-import { type ExchangePlan, type PlanRefusal, planExchanges } from '../../reading/drafts/exchange-plan.ts'
+import { type ExchangePlan, type ExchangePlanRejection, planExchanges } from '../../reading/drafts/exchange-plan.ts'
 import { labelProblems, labelsOf } from '../../reading/drafts/labels.ts'
 import {
   isPapersFile,
-  type Origin,
+  type SeriesOrigin,
   type PlannedPapers,
   planPapers,
 } from '../../reading/drafts/papers-file.ts'
@@ -59,14 +59,14 @@ interface Publication extends Pick<Elections, 'drafts'> {
   readonly exchanges: readonly (readonly ElectionDraft[])[]
 }
 
-export interface PublicationPlan extends Plan<Publication>, Omit<Elections, 'drafts'> {
+export interface PublicationPlan extends ActPlan<Publication>, Omit<Elections, 'drafts'> {
   /** Who can decrypt the ballots of each draft. */
   readonly custodies: readonly Custody[]
   /** The election that a copy corrects. */
   readonly original?: ElectionRecord
 }
 
-export interface PlanContext extends DraftSurroundings, Origin {
+export interface PlanContext extends DraftFileContext, SeriesOrigin {
   readonly version: number
   readonly offices: Parameters<typeof custodyOf>[1]
   /** The weights on the list of voters, if there is one. */
@@ -76,7 +76,7 @@ export interface PlanContext extends DraftSurroundings, Origin {
   readonly uuidFor?: (draft: AccompaniedDraft) => Promise<string>
 }
 
-type Planned<T = Elections> = Result<T, Refusal & Pick<PlanRefusal, 'obstacle'>>
+type Planned<T = Elections> = Result<T, CodedError & Pick<ExchangePlanRejection, 'obstacle'>>
 
 /** Stands in for the uuid of an election, until that is derived from its contents. */
 const UNNAMED = '11111111111111'
@@ -97,7 +97,7 @@ export async function planPublication(
   if (corrects === undefined) return ok(plan)
   if (original === undefined)
     return refuse('unknown-election', `"corrects": there is no election ${corrects}`)
-  const fault = correctionFault(original, draft, context)
+  const fault = correctionRejection(original, draft, context)
   // A copy that is published may have taken the place of its original.
   if (fault && !(await context.findRecord(draft.uuid)))
     return refuse('draft-invalid', `"corrects": election ${corrects} ${fault}`)
@@ -160,7 +160,7 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
 }
 
 function zoneWarnings(timeZone: string, now: number): readonly Problem[] {
-  const old = !isUtc(timeZone) && runtimeProblems(now).find(({ code }) => code === 'old-time-zones')
+  const old = !isUtc(timeZone) && runtimeWarnings(now).find(({ code }) => code === 'old-time-zones')
   return old ? [{ code: old.code, message: (t) => t.publish.oldTimeZones, advice: old.advice }] : []
 }
 

@@ -9,9 +9,9 @@ import {
   impliedLines,
   quorumLines,
   ruleLines,
-  wordsFor,
+  localeForRules,
 } from '../../../../client/rules/index.ts'
-import type { Method } from '../../../../core/election/counting/index.ts'
+import type { CountingMethod } from '../../../../core/election/counting/index.ts'
 import type { Booklet, Profile } from '../../../../core/election/files/index.ts'
 import {
   type AnyQuestion,
@@ -20,7 +20,7 @@ import {
   type NumbersQuestion,
 } from '../../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
-import type { QuestionRule, Rules } from '../../../../core/election/rules/index.ts'
+import type { QuestionRule, ElectionRules } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   companionOf,
@@ -39,7 +39,7 @@ import {
 import { durationText, oneLine } from '../../text.ts'
 
 /** Returns the rules in a draft's companion, if it has any. */
-export function rulesIn(draft: AccompaniedDraft): Rules | undefined {
+export function rulesIn(draft: AccompaniedDraft): ElectionRules | undefined {
   return companionOf({ ...draft, draft }).rules
 }
 
@@ -90,7 +90,7 @@ export function provisionsPreview(election: WithCompanion, timeZone: string): re
 }
 
 /** Returns the lines about the rules of the whole election. */
-export function quorumPreview(uuid: string, rules: Rules | undefined): readonly string[] {
+export function quorumPreview(uuid: string, rules: ElectionRules | undefined): readonly string[] {
   const isOfPoll = rules !== undefined && pollIdIn(uuid) !== undefined
   return [
     ...quorumLines(rules, ENGLISH_RULES),
@@ -101,12 +101,12 @@ export function quorumPreview(uuid: string, rules: Rules | undefined): readonly 
 /** Returns a question's rule as indented lines. */
 export function rulePreview(
   question: AnyQuestion,
-  rules: Rules | undefined,
-  place: number,
+  rules: ElectionRules | undefined,
+  index: number,
 ): readonly string[] {
-  const rule = rules?.questions[place]
+  const rule = rules?.questions[index]
   const note = rule?.kind === 'budget' ? ['The projects on one ballot may cost more than the budget.'] : []
-  return [...ruleLines(question, rule, wordsFor(rules, ENGLISH_RULES)), ...note].map(
+  return [...ruleLines(question, rule, localeForRules(rules, ENGLISH_RULES)), ...note].map(
     (line) => `   ${oneLine(line)}`,
   )
 }
@@ -121,18 +121,18 @@ export function withCosts(answers: readonly string[], rule: QuestionRule | undef
 
 function questionPreview(
   question: AnyQuestion,
-  rules: Rules | undefined,
-  place: number,
+  rules: ElectionRules | undefined,
+  index: number,
   number: string,
   profiles: readonly Profile[] = [],
 ): readonly string[] {
-  const rule = rules?.questions[place]
+  const rule = rules?.questions[index]
   return [
     `${number}${oneLine(question.question)}  (${ruleText(question)})`,
     ...answerLines(question, rule).flatMap((line, answer) => [line, ...profileLines(profiles[answer])]),
     ...gradeLines(question),
     ...tieLines(question),
-    ...rulePreview(question, rules, place),
+    ...rulePreview(question, rules, index),
     ...impliedLines(question, rule, ENGLISH_RULES).map((line) => `   ${oneLine(line)}`),
     ...abstainingNote(question, rule),
   ]
@@ -166,7 +166,7 @@ export function answerLines(question: AnyQuestion, rule?: QuestionRule): readonl
 }
 
 /** The name of each counting method, as it is written inside a sentence. */
-const METHOD_NAMES: Readonly<Record<Method, string>> = {
+const METHOD_NAMES: Readonly<Record<CountingMethod, string>> = {
   'instant-runoff': 'instant runoff',
   stv: 'STV',
   'scottish-stv': 'Scottish STV',

@@ -26,8 +26,8 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/random.ts'
 import { OfficeError } from '../../error.ts'
-import type { Session } from '../../offices.ts'
-import type { Approved } from '../../plan.ts'
+import type { SigningSession } from '../../offices.ts'
+import type { ApprovedPlan } from '../../plan.ts'
 import { pollOf } from '../../reading/chain/polls.ts'
 import { contentOf } from '../../reading/drafts/exchange-drafts.ts'
 import { isFields } from '../../reading/drafts/rules.ts'
@@ -39,7 +39,7 @@ import { idTaken, requireUncancelled, sendDrafts } from './send-drafts.ts'
 import { sendFiles } from './send-files.ts'
 
 /** Reads what a plan must know of the network. */
-export async function planContextOf({ client, trust, key, genesis }: Session): Promise<PlanContext> {
+export async function planContextOf({ client, trust, key, genesis }: SigningSession): Promise<PlanContext> {
   return {
     networkId: trust.networkId,
     administrator: key.publicKey,
@@ -53,7 +53,7 @@ export async function planContextOf({ client, trust, key, genesis }: Session): P
 }
 
 /** Fails if the file states the uuid of an existing election, unless the plan repeats an earlier run. */
-export async function requireUnusedUuid(plan: PublicationPlan, session: Session): Promise<void> {
+export async function requireUnusedUuid(plan: PublicationPlan, session: SigningSession): Promise<void> {
   const draft = plan.content.drafts[0]!
   const { uuid } = draft
   if (!isFields(plan.json) || plan.json.uuid !== uuid) return
@@ -69,8 +69,8 @@ export async function requireUnusedUuid(plan: PublicationPlan, session: Session)
 
 /** Returns the elections of the plan, once they are final with their exchanges and files. */
 export async function signPublication(
-  plan: Approved<PublicationPlan>,
-  session: Session,
+  plan: ApprovedPlan<PublicationPlan>,
+  session: SigningSession,
 ): Promise<readonly CertifiedElection[]> {
   const { poll } = plan
   const { drafts, known } = await findEarlierRun(session, plan)
@@ -90,7 +90,7 @@ export async function signPublication(
 }
 
 /** Saves the translations that an older network cannot hold under `home`, and returns their paths. */
-export async function keepTranslations(
+export async function storeTranslations(
   { content, papers, json }: PublicationPlan,
   home: string,
 ): Promise<readonly string[]> {
@@ -102,7 +102,7 @@ export async function keepTranslations(
 
 /** Returns the drafts, and the uuids that need not be sent again. */
 async function findEarlierRun(
-  { client, key }: Session,
+  { client, key }: SigningSession,
   { json, poll, content: { drafts, exchanges } }: PublicationPlan,
 ): Promise<{ readonly drafts: readonly AccompaniedDraft[]; readonly known: ReadonlySet<string> }> {
   const { elections, administrators, omitted } = await client.currentElections(1)
@@ -127,7 +127,7 @@ async function findEarlierRun(
 }
 
 async function publishExchanges(
-  session: Session,
+  session: SigningSession,
   { poll, content: { drafts, exchanges } }: PublicationPlan,
   known: ReadonlySet<string>,
 ): Promise<void> {
@@ -153,7 +153,7 @@ async function publishExchanges(
 
 const exists = (message: string): OfficeError => new OfficeError('election-exists', message)
 
-async function ownRecord({ client, key }: Session, uuid: string): Promise<ElectionRecord> {
+async function ownRecord({ client, key }: SigningSession, uuid: string): Promise<ElectionRecord> {
   const { record } = await client.election(uuid)
   if (!equalBytes(record.administrator, key.publicKey)) throw idTaken(record)
   return record
@@ -195,14 +195,14 @@ function requireSameExchange(record: ElectionRecord, exchange: ElectionDraft, el
 }
 
 /** Fails if an election already has the poll's id. */
-async function requireOwnId(session: Session, id: string): Promise<void> {
+async function requireOwnId(session: SigningSession, id: string): Promise<void> {
   const { client } = session
   if (!(await asResult(client.election(id))).ok || (await pollOf(client, id)) !== undefined) return
   const { name } = (await ownRecord(session, id)).draft
   throw exists(`your election "${name}" has the id of this poll; give the poll another name or other times`)
 }
 
-async function requireWholePoll(session: Session, id: string, size: number): Promise<void> {
+async function requireWholePoll(session: SigningSession, id: string, size: number): Promise<void> {
   await requireOwnId(session, id)
   const { length } = (await session.client.poll(id)).electorates
   if (length !== size)

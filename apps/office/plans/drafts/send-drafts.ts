@@ -12,8 +12,8 @@ import {
   transactionId,
 } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError } from '../../error.ts'
-import type { Connection } from '../../network.ts'
-import type { Session } from '../../offices.ts'
+import type { NetworkConnection } from '../../network.ts'
+import type { SigningSession } from '../../offices.ts'
 import { send } from '../../transact.ts'
 import { sendFiles } from './send-files.ts'
 
@@ -24,7 +24,7 @@ type SignedDraft = TransactionOf<'draft'>
  * election under one of their uuids.
  */
 export async function sendDrafts(
-  session: Session,
+  session: SigningSession,
   drafts: readonly AccompaniedDraft[],
 ): Promise<readonly CertifiedElection[]> {
   if (drafts.every(({ files }) => files === undefined)) return sendTogether(session, drafts)
@@ -38,7 +38,7 @@ export async function sendDrafts(
 }
 
 async function sendTogether(
-  session: Session,
+  session: SigningSession,
   drafts: readonly AccompaniedDraft[],
 ): Promise<readonly CertifiedElection[]> {
   const { trust, key, client, timeoutS } = session
@@ -61,7 +61,7 @@ async function sendTogether(
 }
 
 /** Fails if another administrator has an election under the uuid of one of these drafts. */
-async function requireUntaken({ client }: Connection, drafts: readonly SignedDraft[]): Promise<void> {
+async function requireUntaken({ client }: NetworkConnection, drafts: readonly SignedDraft[]): Promise<void> {
   for (const sent of drafts) {
     const read = await asResult(client.election(sent.draft.uuid))
     if (read.ok && !equalBytes(read.value.record.administrator, sent.administrator))

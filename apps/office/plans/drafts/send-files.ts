@@ -1,7 +1,7 @@
 /** Publishes the files of drafts that are final. Only missing pieces are sent, so a second run continues. */
 
 import { asResult, type CertifiedElection } from '../../../../client/index.ts'
-import { type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
 import { piecesOf } from '../../../../core/election/files/index.ts'
 import {
   type AccompaniedDraft,
@@ -12,13 +12,13 @@ import {
   signTransaction,
 } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError, orFail } from '../../error.ts'
-import type { Session } from '../../offices.ts'
+import type { SigningSession } from '../../offices.ts'
 import { PIECES_AT_ONCE } from '../../reading/drafts/appearance/limits.ts'
 import { send } from '../../transact.ts'
 
 /** Sends the pieces that an election lacks, and waits until all are final. */
 export async function sendFiles(
-  session: Session,
+  session: SigningSession,
   { uuid, files = [] }: AccompaniedDraft,
 ): Promise<CertifiedElection> {
   const { client, trust, key, timeoutS, reporter } = session
@@ -50,7 +50,7 @@ function unlessFinal(error: unknown): void {
   if (!isFailure(error, 'piece-exists')) throw error
 }
 
-function withAdvice<T>(read: Result<T, Refusal>): Result<T, Refusal> {
+function withAdvice<T>(read: Result<T, CodedError>): Result<T, CodedError> {
   if (read.ok || read.error.code !== 'not-final-in-time') return read
   return refuse(read.error.code, `${read.error.detail}. Publish the same draft again to send its other files`)
 }

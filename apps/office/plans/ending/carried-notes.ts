@@ -16,7 +16,7 @@ import {
 import { exists } from '../../../../node/home/home.ts'
 import { readText, replaceFile } from '../../files.ts'
 import { ROLL_BYTES_MAX } from '../../limits.ts'
-import type { Session } from '../../offices.ts'
+import type { SigningSession } from '../../offices.ts'
 import { canNote } from '../../register/codes/fixed-registers.ts'
 import { struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
 import { earlierPaperVoters, readOriginals } from './release.ts'
@@ -25,14 +25,14 @@ interface Carried {
   readonly credential: Uint8Array
 }
 
-async function notesOf({ keyFile }: Session): Promise<readonly (readonly string[])[]> {
+async function notesOf({ keyFile }: SigningSession): Promise<readonly (readonly string[])[]> {
   const path = `${keyFile}.carried`
   const text = keyFile !== undefined && (await exists(path)) ? await readText(path, ROLL_BYTES_MAX) : ''
   return text.split('\n').flatMap((line) => (line === '' ? [] : [line.split(' ')]))
 }
 
 /** Notes the voters whose paper ballots count in a copy: none if they are void. Skips a read-only folder. */
-export async function noteCarried(session: Session, uuid: string, voters: readonly Carried[]): Promise<void> {
+export async function noteCarried(session: SigningSession, uuid: string, voters: readonly Carried[]): Promise<void> {
   const { keyFile } = session
   if (keyFile === undefined || !(await canNote(keyFile))) return
   const others = (await notesOf(session)).filter(([copy]) => copy !== uuid)
@@ -56,7 +56,7 @@ export async function uncarriedAmong<V extends Carried>(
 }
 
 /** How many paper voters of its direct original were found in a copy, and which of them lack their strike. */
-export interface Comparison<V> {
+export interface CarryComparison<V> {
   readonly found: number
   readonly uncarried: readonly V[]
 }
@@ -68,7 +68,7 @@ export interface Comparison<V> {
 export async function checkCarried<V>(
   client: Client,
   copy: ElectionRecord,
-  compare: (copy: ElectionRecord) => Promise<Comparison<V> | 'void' | undefined>,
+  compare: (copy: ElectionRecord) => Promise<CarryComparison<V> | 'void' | undefined>,
 ): Promise<readonly V[] | undefined> {
   const compared = await compare(copy)
   if (compared === 'void') return []
@@ -82,7 +82,7 @@ export async function checkCarried<V>(
 
 /** Counts the voters who still lack their strike, for each copy that the notes can check. */
 export async function countUncarried(
-  session: Session,
+  session: SigningSession,
   records: readonly ElectionRecord[],
 ): Promise<ReadonlyMap<string, number>> {
   const { client } = session

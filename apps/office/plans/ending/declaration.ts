@@ -1,14 +1,14 @@
 /** Plans the declaration of a result, with the lots for its ties. `signChange` signs the plan. */
-import { addFigures, type Figures, recordFigures } from '../../../../client/index.ts'
+import { addFigures, type ElectionFigures, recordFigures } from '../../../../client/index.ts'
 import {
-  type Decision,
+  type DecidedElection,
   decide,
   type OpenTie,
   openTies,
   uncertainLines,
   withLot,
 } from '../../../../client/verdict/index.ts'
-import { optionWords, shell } from '../../../../core/base/index.ts'
+import { optionArgs, shell } from '../../../../core/base/index.ts'
 import {
   applies,
   type DeclarationAct,
@@ -28,17 +28,17 @@ import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
 import { obstacleTo, waitingActs } from '../../reading/chain/standing.ts'
 import { oneLine } from '../../text.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
-import { electionName, planRequests, refused, type Signer } from '../changes/requests.ts'
-import type { Family } from '../changes/scope.ts'
+import { electionName, planRequests, rejectionError, type RequestSigner } from '../changes/requests.ts'
+import type { ElectionFamily } from '../changes/scope.ts'
 
 /** The elections that have one verdict: the electorates of a poll, or else a single election. */
-export interface Contest {
+export interface DeclaredContest {
   /** The uuid of the first of them. It names the contest. */
   readonly election: string
   readonly records: readonly ElectionRecord[]
   readonly lots: readonly Lot[]
   /** What the votes and `lots` decide. */
-  readonly decision: Decision
+  readonly decision: DecidedElection
   /** The ties that `lots` leave open. */
   readonly ties: readonly OpenTie[]
   /** Whether uncertain ballots could change a verdict, so that it needs their acceptance. */
@@ -48,7 +48,7 @@ export interface Contest {
 /** The drawn lots of each contest, by its `election`. `withLot` adds one. */
 export type DrawnLots = Readonly<Record<string, readonly Lot[]>>
 
-export interface Declaring {
+export interface DeclarationInput {
   readonly lots?: DrawnLots
   /** Whether the ties without a lot are to stay open for ever. */
   readonly leavesTies?: boolean
@@ -61,7 +61,7 @@ export interface Declaring {
 
 export interface DeclarationPlan extends ChangePlan<DeclarationAct> {
   /** The results that the plan declares. */
-  readonly contests: readonly Contest[]
+  readonly contests: readonly DeclaredContest[]
 }
 
 /**
@@ -69,17 +69,17 @@ export interface DeclarationPlan extends ChangePlan<DeclarationAct> {
  * were accepted. Fails if a lot fits no tie, or a poll has no sum.
  */
 export function contestsOf(
-  { all, isPoll }: Family,
+  { all, isPoll }: ElectionFamily,
   drawn: DrawnLots = {},
   accepted: readonly ElectionRecord[] = [],
-): readonly Contest[] {
+): readonly DeclaredContest[] {
   if (isPoll) requireSameQuestions(all)
   const provisional = all.filter((record) => statusOf(record) === 'tallied')
   const groups = isPoll && provisional.length > 0 ? [provisional] : provisional.map((record) => [record])
   return groups.map((records) => {
     const election = records[0]!.draft.uuid
     const own = isPoll ? addFigures(all.map(recordFigures))! : recordFigures(records[0]!)
-    const figures: Figures = records.some((one) => accepted.includes(one))
+    const figures: ElectionFigures = records.some((one) => accepted.includes(one))
       ? { ...own, isAccepted: true }
       : own
     const lots = drawn[election] ?? []
@@ -99,7 +99,7 @@ export function contestsOf(
 }
 
 /** Whether a lot orders all answers of a tie and no others. In a budget, it may go on with the next ties. */
-function fitsTies(figures: Figures, { question, order }: Lot): boolean {
+function fitsTies(figures: ElectionFigures, { question, order }: Lot): boolean {
   let used: readonly Lot[] = []
   for (const _ of order) {
     const tie = openTies(decide({ ...figures, lots: used })).find((one) => one.question === question)
@@ -114,9 +114,9 @@ function fitsTies(figures: Figures, { question, order }: Lot): boolean {
  * declared only as a whole. The plan has no requests if all results are declared already.
  */
 export function planDeclaration(
-  family: Family,
-  signer: Signer,
-  { lots, leavesTies = false, acceptsDifference = false, reason, now = Date.now() }: Declaring = {},
+  family: ElectionFamily,
+  signer: RequestSigner,
+  { lots, leavesTies = false, acceptsDifference = false, reason, now = Date.now() }: DeclarationInput = {},
 ): DeclarationPlan {
   const { all, isPoll } = family
   const members = all.filter((record) => all.length === 1 || !(isRoster(record) || isVoid(record)))
@@ -126,9 +126,9 @@ export function planDeclaration(
     return why === undefined ? [] : [{ record, why }]
   })
   const [first] = leftOut
-  if (members.length === 0) throw refused(all[0]!, 'there is no result to declare')
+  if (members.length === 0) throw rejectionError(all[0]!, 'there is no result to declare')
   if (first !== undefined && (isPoll || leftOut.length === open.length))
-    throw refused(first.record, first.why)
+    throw rejectionError(first.record, first.why)
   const ready = all.filter((record) => !leftOut.some((one) => one.record === record))
   const contests = contestsOf({ all: ready, isPoll }, lots, ready)
   const uncertain = contests.find(({ isUncertain }) => isUncertain)
@@ -155,11 +155,11 @@ function declarationOf(record: ElectionRecord, lots: readonly Lot[], accepts = f
 }
 
 /** Whether the registrars can void a contest instead of accepting its difference. */
-export function isVoidable({ records, isUncertain }: Contest): boolean {
+export function isVoidable({ records, isUncertain }: DeclaredContest): boolean {
   return isUncertain && records.every((record) => applies('reconciliation', record))
 }
 
-function differenceOpen(contest: Contest, isPoll: boolean): OfficeError {
+function differenceOpen(contest: DeclaredContest, isPoll: boolean): OfficeError {
   const { election, records, decision } = contest
   const id = (isPoll && pollIdIn(election)) || election
   const voiding = shell`psephos change cancel ${id} --reason TEXT --key REGISTRAR.key --home DIR`
@@ -172,8 +172,8 @@ function differenceOpen(contest: Contest, isPoll: boolean): OfficeError {
   )
 }
 
-function tieOpen({ records, ties: [tie] }: Contest): OfficeError {
-  const lot = shell`"${optionWords('--lot', tie!.names)}"`
+function tieOpen({ records, ties: [tie] }: DeclaredContest): OfficeError {
+  const lot = shell`"${optionArgs('--lot', tie!.names)}"`
   return new OfficeError(
     'tie-open',
     `${electionName(records[0]!)}: question ${tie!.question + 1} has a tie. To declare it as it is, add ` +
@@ -182,7 +182,7 @@ function tieOpen({ records, ties: [tie] }: Contest): OfficeError {
 }
 
 /** Lists what a declaration would fix for ever, although it is unfinished. */
-export function declarationProblems(contests: readonly Contest[], now: number): readonly Problem[] {
+export function declarationProblems(contests: readonly DeclaredContest[], now: number): readonly Problem[] {
   return contests.flatMap(({ election, records, decision, ties, isUncertain }) => {
     const name = oneLine(records[0]!.draft.name)
     const facts = {

@@ -1,14 +1,14 @@
 /** Reads a lot that a registrar gives as names, in the order in which they win. */
 
 import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
-import { optionWords, shell } from '../../../../core/base/index.ts'
+import { optionArgs, shell } from '../../../../core/base/index.ts'
 import { OfficeError } from '../../error.ts'
 import { nameKey } from '../../reading/voters/names.ts'
-import type { Family } from '../changes/scope.ts'
+import type { ElectionFamily } from '../changes/scope.ts'
 import { contestsOf, type DrawnLots } from './declaration.ts'
 
 /** Reads the names of `--lot`. They order one tie after the other. */
-export function lotsFrom(family: Family, names: readonly string[], lots: DrawnLots = {}): DrawnLots {
+export function lotsFrom(family: ElectionFamily, names: readonly string[], lots: DrawnLots = {}): DrawnLots {
   if (names.length === 0) return lots
   const contests = contestsOf(family, lots, family.all)
   // A repeated command finds the result declared.
@@ -32,16 +32,16 @@ export function lotsFrom(family: Family, names: readonly string[], lots: DrawnLo
 
 /** Returns the tied answers in the order of the first names; undefined if these are not exactly their names. */
 function orderIn({ answers, names: tied }: OpenTie, names: readonly string[]): readonly number[] | undefined {
-  const places = names.slice(0, tied.length).map((name) => {
+  const indexes = names.slice(0, tied.length).map((name) => {
     const exact = tied.indexOf(name)
     return exact >= 0 ? exact : tied.map(nameKey).indexOf(nameKey(name))
   })
-  const isWhole = new Set(places).size === tied.length && !places.includes(-1)
-  return isWhole ? places.map((place) => answers[place]!) : undefined
+  const isWhole = new Set(indexes).size === tied.length && !indexes.includes(-1)
+  return isWhole ? indexes.map((index) => answers[index]!) : undefined
 }
 
 /** Fails if a command that comes after the declaration names another lot than the declared one. */
-export function requireDeclaredLot({ all, isPoll }: Family, names: readonly string[]): void {
+export function requireDeclaredLot({ all, isPoll }: ElectionFamily, names: readonly string[]): void {
   const drawn = (isPoll ? all.slice(0, 1) : all).flatMap(({ draft, ending }) =>
     (ending?.declaration?.lots ?? []).flatMap(({ question, order }) =>
       order.map((answer) => [draft.questions[question]!.answers[answer]!].flat()[0]!),
@@ -56,5 +56,5 @@ export function requireDeclaredLot({ all, isPoll }: Family, names: readonly stri
 }
 
 function lotOption(names: readonly string[]): string {
-  return shell`"${optionWords('--lot', names)}"`
+  return shell`"${optionArgs('--lot', names)}"`
 }

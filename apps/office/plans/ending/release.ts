@@ -20,7 +20,7 @@ import type { Problem } from '../../problem.ts'
 import { obstacleTo, waitingActs } from '../../reading/chain/standing.ts'
 import { oneLine } from '../../text.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
-import { planRequests, type Signer } from '../changes/requests.ts'
+import { planRequests, type RequestSigner } from '../changes/requests.ts'
 
 export type ReleasePlan = ChangePlan<CountRelease>
 
@@ -50,7 +50,7 @@ export async function readOriginals(
  */
 export function planRelease(
   records: readonly ElectionRecord[],
-  signer: Signer,
+  signer: RequestSigner,
   options: ReleaseOptions = {},
 ): ReleasePlan {
   const { reason, now = Date.now() } = options
@@ -66,7 +66,7 @@ export function planRelease(
   const isHopeless = leftOut.length === members.length
   const requests = planRequests(isHopeless ? wishes : possible, reason, signer, now)
   const released = requests.map(({ record }) => record)
-  return { ...changePlan(requests), leftOut, ...releaseDoubts(released, options) }
+  return { ...changePlan(requests), leftOut, ...releaseProblems(released, options) }
 }
 
 /** Returns the most voters that one original of a copy has struck off; 0 if the copy takes no paper. */
@@ -77,7 +77,7 @@ export function earlierPaperVoters(copy: WithCompanion, originals: readonly Elec
 }
 
 /** Lists the work that a release would cut off, and the figures that do not fit together. */
-export function releaseDoubts(
+export function releaseProblems(
   records: readonly ElectionRecord[],
   options: ReleaseOptions,
 ): Required<Pick<ReleasePlan, 'problems' | 'warnings'>> {

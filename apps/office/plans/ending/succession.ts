@@ -7,9 +7,9 @@ import {
   decidedOffices,
   type ElectionOffice,
   type ElectionRecord,
-  faultOfAct,
-  faultOfStatus,
-  faultOfSuccessor,
+  actError,
+  statusError,
+  successorError,
   hasLeft,
   holdersOf,
   isDraft,
@@ -24,14 +24,14 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
 import { PROMPT_REQUEST_MS } from '../../limits.ts'
-import type { Connection } from '../../network.ts'
+import type { NetworkConnection } from '../../network.ts'
 import type { Problem } from '../../problem.ts'
 import { versionIn } from '../../risks.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
-import { checkedReason, newRequest, planRequests, refused, type Signer } from '../changes/requests.ts'
+import { checkedReason, newRequest, planRequests, rejectionError, type RequestSigner } from '../changes/requests.ts'
 
 /** The validators' decisions, and the protocol version that is in force. */
-export interface Decisions extends Amended {
+export interface ValidatorDecisions extends Amended {
   readonly version: number
   /** The height of the next block. Default: one at which all decisions are in force. */
   readonly height?: number
@@ -59,7 +59,7 @@ const OFFICES: readonly ElectionOffice[] = ['registrar', 'administrator', 'trust
 export async function readDecisions({
   client,
   trust,
-}: Pick<Connection, 'client' | 'trust'>): Promise<Decisions> {
+}: Pick<NetworkConnection, 'client' | 'trust'>): Promise<ValidatorDecisions> {
   const read = await client.governance()
   return {
     genesis: trust.genesis,
@@ -70,7 +70,7 @@ export async function readDecisions({
 }
 
 /** Fails unless the network's protocol version has successors. */
-export function requireSuccessors({ version }: Decisions): void {
+export function requireSuccessors({ version }: ValidatorDecisions): void {
   if (applies('successors', version)) return
   throw new OfficeError(
     'wrong-version',
@@ -80,7 +80,7 @@ export function requireSuccessors({ version }: Decisions): void {
 }
 
 /** Lists the vacant seats of these elections. There are none before protocol version 5. */
-export function vacanciesOf(all: readonly ElectionRecord[], decisions: Decisions): readonly VacantSeat[] {
+export function vacanciesOf(all: readonly ElectionRecord[], decisions: ValidatorDecisions): readonly VacantSeat[] {
   if (!applies('successors', decisions.version)) return []
   const seats = all.filter(needsOfficers).flatMap((record) =>
     OFFICES.flatMap((office) =>
@@ -101,12 +101,12 @@ export function vacanciesOf(all: readonly ElectionRecord[], decisions: Decisions
 }
 
 /** Returns the seats without which a registrar's succession is made. */
-function vacantIn(record: ElectionRecord, decisions: Decisions): readonly number[] {
+function vacantIn(record: ElectionRecord, decisions: ValidatorDecisions): readonly number[] {
   const { version, height = Infinity } = decisions
   return applies('vacantSeats', version) ? vacantSeatsAt(decisions, record, height) : []
 }
 
-function isOrphan(record: ElectionRecord, decisions: Decisions): boolean {
+function isOrphan(record: ElectionRecord, decisions: ValidatorDecisions): boolean {
   return vacantIn(record, decisions).length === record.draft.registrars.length
 }
 
@@ -118,11 +118,11 @@ export function awaitsAdministrator({ orphans }: VacantSeat, key: Uint8Array | u
 /** An election without a result needs its officers only for a copy. */
 function needsOfficers(record: ElectionRecord): boolean {
   if (isVoid(record)) return !isMotion(record) && record.course?.successor === undefined
-  return faultOfStatus(record, 'succeed', 0) === undefined
+  return statusError(record, 'succeed', 0) === undefined
 }
 
-function faultOf(record: ElectionRecord, act: SuccessionAct, decisions: Decisions): string | undefined {
-  return faultOfAct(record, act, 0) ?? faultOfSuccessor(decisions, record, act)
+function faultOf(record: ElectionRecord, act: SuccessionAct, decisions: ValidatorDecisions): string | undefined {
+  return actError(record, act, 0) ?? successorError(decisions, record, act)
 }
 
 /**
@@ -132,23 +132,23 @@ function faultOf(record: ElectionRecord, act: SuccessionAct, decisions: Decision
 export function planSuccession(
   all: readonly ElectionRecord[],
   { office, leaving, joining }: Omit<SuccessionAct, 'kind'>,
-  decisions: Decisions,
-  signer: Signer,
+  decisions: ValidatorDecisions,
+  signer: RequestSigner,
   { reason, now = Date.now() }: { readonly reason?: string | undefined; readonly now?: number } = {},
 ): SuccessionPlan {
   requireSuccessors(decisions)
   const change = { kind: 'succeed', office, leaving, joining } as const
   const seated = all.filter((record) => seatHolders(record, office).some((key) => equalBytes(key, leaving)))
   const records = seated.filter(needsOfficers)
-  if (records.length === 0) throw refused(all[0]!, `the leaving ${office} has no seat that needs a successor`)
+  if (records.length === 0) throw rejectionError(all[0]!, `the leaving ${office} has no seat that needs a successor`)
   for (const record of records) {
     const fault = faultOf(record, change, decisions)
-    if (fault !== undefined) throw refused(record, fault)
+    if (fault !== undefined) throw rejectionError(record, fault)
   }
   const own = records.filter((one) => isStandIn(one, change, vacantIn(one, decisions), signer.publicKey))
   const isAdministrator = own.length > 0
   const signed = isAdministrator ? own : records.filter((record) => !isOrphan(record, decisions))
-  if (signed.length === 0) throw refused(records[0]!, NO_REGISTRAR)
+  if (signed.length === 0) throw rejectionError(records[0]!, NO_REGISTRAR)
   const wishes = signed.map((record) => ({ record, change }))
   const requests = isAdministrator
     ? newRequest(wishes, reason === undefined ? '' : checkedReason(reason), now + PROMPT_REQUEST_MS)

@@ -14,7 +14,7 @@ import {
   compareCheckpoints,
   floorOf,
   NO_CHANGES,
-  type Trust,
+  type TrustRoot,
   trustedStart,
 } from '../../../../client/index.ts'
 import { fromHex, toHex, utf8 } from '../../../../core/base/index.ts'
@@ -23,9 +23,9 @@ import { type Genesis, validatorsRoot } from '../../../../core/ledger/index.ts'
 import { NodeError } from '../../../../node/error.ts'
 import { checkpointPath, saveCheckpoint, trustIn } from '../../../../node/home/checkpoint.ts'
 import { SITE_TIMEOUT_MS } from '../../limits.ts'
-import { type Connection, withClient } from '../../network.ts'
+import { type NetworkConnection, withClient } from '../../network.ts'
 import { idText, indent } from '../../text.ts'
-import { digitsOf, type Mismatch, mismatchOf } from './dictation.ts'
+import { digitsOf, type DictationMismatch, mismatchOf } from './dictation.ts'
 
 /** Number of digits by which a present id is recognised. */
 const MARK_DIGITS = 8
@@ -37,14 +37,14 @@ function markOf(networkId: Uint8Array): string {
 /** Returns the present id after each change of a checkpoint, in hexadecimal. */
 export function presentIds(networkId: Uint8Array, { changes }: Checkpoint = NO_CHANGES): readonly string[] {
   const ids = changes.map(({ id }) => id)
-  return ids.map((_, place) => {
-    const hash = sha256(utf8(`psephos/present-id/1|${ids.slice(0, place + 1).join()}`))
+  return ids.map((_, index) => {
+    const hash = sha256(utf8(`psephos/present-id/1|${ids.slice(0, index + 1).join()}`))
     return markOf(networkId) + toHex(hash).slice(MARK_DIGITS)
   })
 }
 
 /** Returns the present id, or the network id if the validators have never changed. */
-export function presentId({ networkId, checkpoint }: Trust): Uint8Array {
+export function presentId({ networkId, checkpoint }: TrustRoot): Uint8Array {
   const id = presentIds(networkId, checkpoint).at(-1)
   return id === undefined ? networkId : fromHex(id)!
 }
@@ -54,10 +54,10 @@ export function presentId({ networkId, checkpoint }: Trust): Uint8Array {
  * the genesis with that checkpoint, or says where the typed id differs.
  */
 export async function dictatedTrust(
-  { genesis, networkId }: Trust,
+  { genesis, networkId }: TrustRoot,
   peers: readonly string[],
   typed: string,
-): Promise<{ readonly trust: Trust } | { readonly mismatch: Mismatch }> {
+): Promise<{ readonly trust: TrustRoot } | { readonly mismatch: DictationMismatch }> {
   const [trust, digits] = [{ genesis, networkId }, digitsOf(typed)]
   const mismatch = mismatchOf(typed, toHex(networkId))
   if (mismatch === undefined) return { trust }
@@ -76,7 +76,7 @@ export async function dictatedTrust(
 }
 
 /** Whether these validators are not those with which a client starts. */
-export function hasOtherValidators(trust: Trust, keys: readonly Uint8Array[]): boolean {
+export function hasOtherValidators(trust: TrustRoot, keys: readonly Uint8Array[]): boolean {
   return toHex(validatorsRoot(keys)) !== toHex(validatorsRoot(trustedStart(trust).validators))
 }
 
@@ -87,7 +87,7 @@ export function hasOtherValidators(trust: Trust, keys: readonly Uint8Array[]): b
  */
 export async function newerCheckpoint({
   client,
-}: Pick<Connection, 'client'>): Promise<Checkpoint | undefined> {
+}: Pick<NetworkConnection, 'client'>): Promise<Checkpoint | undefined> {
   const checkpoint = await client.newerCheckpoint()
   const floor = floorOf({ checkpoint })
   const offices = floor && (await asResult(client.genesis()))
@@ -102,7 +102,7 @@ export async function newerCheckpoint({
  * Puts the checkpoint of `trust` into a home, unless the home has a sound one that is as new. Fails with
  * `checkpoint-conflict` if the two contradict each other.
  */
-export async function giveCheckpoint(home: string, trust: Trust): Promise<void> {
+export async function giveCheckpoint(home: string, trust: TrustRoot): Promise<void> {
   const { networkId, checkpoint } = trust
   if (checkpoint === undefined || checkpoint.changes.length === 0) return
   const own = await trustIn(home, trust).catch(() => undefined)
@@ -117,7 +117,7 @@ export async function giveCheckpoint(home: string, trust: Trust): Promise<void> 
 }
 
 /** Asks the reader to compare the present id. Returns no lines if the validators have never changed. */
-export function presentIdLines(trust: Trust): readonly string[] {
+export function presentIdLines(trust: TrustRoot): readonly string[] {
   if (floorOf(trust) === undefined) return []
   return [
     '',

@@ -23,12 +23,12 @@ import {
 import { MAX_ADDRESS_LENGTH, MAX_LISTEN_ADDRESSES } from '../../../../node/home/limits.ts'
 import type { NodeSettings } from '../../../../node/home/settings.ts'
 import { createKeys } from '../../../../node/keys/keys.ts'
-import type { Protection } from '../../../../node/keys/keystore.ts'
+import type { KeyProtection } from '../../../../node/keys/keystore.ts'
 import { trusteePublicKey, trusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
 import { systemRandom } from '../../../../node/random.ts'
 import { differenceTo } from './founding.ts'
 
-export interface Founder {
+export interface FounderOptions {
   readonly settings: NodeSettings
   /** The node's public addresses. Each may include the node's peer id or omit it. */
   readonly addresses: readonly string[]
@@ -38,8 +38,8 @@ export interface Founder {
 
 export async function createFounderHome(
   directory: string,
-  { settings, addresses, now }: Founder,
-  protection?: Protection,
+  { settings, addresses, now }: FounderOptions,
+  protection?: KeyProtection,
 ): Promise<ValidatorCard> {
   const { name, listen } = settings
   const keys = createKeys(systemRandom)

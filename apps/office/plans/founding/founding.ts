@@ -4,7 +4,7 @@
  * whatever their order, and no single founder has to be trusted. The genesis time is the time on the newest
  * card.
  */
-import { fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../../../core/base/index.ts'
+import { fromHex, ok, type CodedError, type Result, refuse, toHex } from '../../../../core/base/index.ts'
 import {
   DEFAULT_PARAMETERS,
   type Genesis,
@@ -27,7 +27,7 @@ interface Choices {
   readonly allowsVacancies?: boolean
 }
 
-export type FoundingRefusal = Refusal<'card-expired' | 'card-early' | 'card-repeated' | 'genesis-invalid'>
+export type FoundingRejection = CodedError<'card-expired' | 'card-early' | 'card-repeated' | 'genesis-invalid'>
 
 /**
  * Makes the genesis from the cards. `now` (milliseconds since 1970) is only used to refuse cards that are too
@@ -38,7 +38,7 @@ export function foundNetwork(
   cards: readonly Card[],
   now: number,
   { parameters = DEFAULT_PARAMETERS, protocol = NEWEST_VERSION, allowsVacancies = false }: Choices = {},
-): Result<Genesis, FoundingRefusal> {
+): Result<Genesis, FoundingRejection> {
   const twice = repeated(cards)
   if (twice !== undefined) return refuse('card-repeated', twice)
   for (const card of cards) {
@@ -77,7 +77,7 @@ export function foundNetwork(
 export function checkAge(
   { name, made }: Card,
   now: number,
-): Result<void, Refusal<'card-expired' | 'card-early'>> {
+): Result<void, CodedError<'card-expired' | 'card-early'>> {
   if (Date.parse(made) > now)
     return refuse(
       'card-early',

@@ -7,7 +7,7 @@ import * as z from 'zod'
 import { validatorPages } from '../../../../client/index.ts'
 import {
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   unicodeJson,
@@ -43,7 +43,7 @@ export function encodeInvitation({ genesis, page, peers }: Invitation): Uint8Arr
   return utf8(`${JSON.stringify(fields, null, 2)}\n`)
 }
 
-export function decodeInvitation(file: Uint8Array): Result<Invitation, Refusal<'invitation-invalid'>> {
+export function decodeInvitation(file: Uint8Array): Result<Invitation, CodedError<'invitation-invalid'>> {
   const parsed = INVITATION.safeParse(file.length > INVITATION_BYTES_MAX ? undefined : unicodeJson(file))
   if (!parsed.success)
     return refuse('invitation-invalid', 'not an invitation, or damaged; ask for a new one (psephos invite)')

@@ -4,7 +4,7 @@
  */
 import {
   ok,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   toHex,
@@ -24,7 +24,7 @@ export function encodeReply(cards: readonly Card[]): Uint8Array {
 
 export function decodeReply(
   file: Uint8Array,
-): Result<readonly Card[], Refusal<'card-invalid' | 'card-forged'>> {
+): Result<readonly Card[], CodedError<'card-invalid' | 'card-forged'>> {
   const items = file.length > REPLY_BYTES_MAX ? [] : [unicodeJson(file) ?? []].flat()
   if (items.length === 0 || items.length > REPLY_CARDS_MAX)
     return refuse('card-invalid', "neither a card nor a clerk's reply, or damaged; ask for the file again")

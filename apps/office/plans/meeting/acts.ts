@@ -3,7 +3,7 @@
  * open a motion before the meeting's stated beginning, for example as a trial. A motion expires if the
  * trustees have not made its key within `MOTION_PREPARATION_MS`.
  */
-import { currentMotion, isOnFloor, type Motion, type Proceedings } from '../../../../client/index.ts'
+import { currentMotion, isOnFloor, type MeetingMotion, type MeetingProceedings } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import {
   administratorOf,
@@ -14,36 +14,36 @@ import {
   isVoid,
 } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError } from '../../error.ts'
-import type { Session } from '../../offices.ts'
-import type { Approved, Plan } from '../../plan.ts'
+import type { SigningSession } from '../../offices.ts'
+import type { ApprovedPlan, ActPlan } from '../../plan.ts'
 import { awaitedBy, type ChangeStatus, outcomeOf, waitingRequests } from '../../reading/chain/standing.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
 import { checkedReason, newRequest, registrarIndex } from '../changes/requests.ts'
 import { signRequests } from '../changes/send.ts'
 import { withdrawDrafts } from '../changes/withdraw-drafts.ts'
 import { sendDrafts } from '../drafts/send-drafts.ts'
-import { despiteCopies, publishRoll, signRoll, standingOf } from '../rolls/roll-transactions.ts'
-import { motionDraft, unusualTerms, type Wording } from './drafts.ts'
+import { despiteCopies, publishRoll, signRoll, rollStatusOf } from '../rolls/roll-transactions.ts'
+import { motionDraft, unusualTerms, type MotionWording } from './drafts.ts'
 import { MOTION_REQUEST_MS } from './limits.ts'
 import { acceptedRoll, MOTIONS_FILE } from './rolls.ts'
 
 export interface WordingPlan
-  extends Plan<{ readonly number: number; readonly wording: Wording; readonly reason: string }> {
-  readonly meeting: Proceedings
+  extends ActPlan<{ readonly number: number; readonly wording: MotionWording; readonly reason: string }> {
+  readonly meeting: MeetingProceedings
 }
 
 type MotionChange = 'open' | 'close' | 'cancel'
 export type MotionAct = 'sign' | MotionChange
 
-export interface MotionPlan extends Plan<{ readonly reason: string; readonly roll: Uint8Array | undefined }> {
+export interface MotionPlan extends ActPlan<{ readonly reason: string; readonly roll: Uint8Array | undefined }> {
   readonly act: MotionAct
-  readonly meeting: Proceedings
-  readonly motion: Motion
+  readonly meeting: MeetingProceedings
+  readonly motion: MeetingMotion
   readonly roll: RollFile | undefined
 }
 
 /** Returns a motion that is still on the floor: the one with this number, or else the current one. */
-export function motionOnFloor({ motions }: Proceedings, number?: number): Motion {
+export function motionOnFloor({ motions }: MeetingProceedings, number?: number): MeetingMotion {
   const motion = number === undefined ? currentMotion(motions) : motions[number - 1]
   if (motion !== undefined && isOnFloor(motion)) return motion
   const what = motion === undefined ? 'there is no such motion' : `motion ${motion.number} is over`
@@ -52,8 +52,8 @@ export function motionOnFloor({ motions }: Proceedings, number?: number): Motion
 
 /** Plans the next motion. `reason` says why it replaces earlier ones. */
 export function planWording(
-  meeting: Proceedings,
-  wording: Wording,
+  meeting: MeetingProceedings,
+  wording: MotionWording,
   reason: string,
   number: number = meeting.motions.length + 1,
 ): WordingPlan {
@@ -70,9 +70,9 @@ export function planWording(
 
 /** Drafts a motion, and first withdraws the motions that are not signed yet. */
 export async function signWording(
-  { meeting, content }: Approved<WordingPlan>,
-  session: Session,
-): Promise<Motion> {
+  { meeting, content }: ApprovedPlan<WordingPlan>,
+  session: SigningSession,
+): Promise<MeetingMotion> {
   const { number, wording, reason } = content
   const { key } = session
   const draft = motionDraft(meeting, wording)
@@ -97,8 +97,8 @@ function withAdviceOnSeats(error: unknown): never {
 
 /** Plans a registrar's act. Signing and opening need the motion's `roll`. A published wording never changes. */
 export function planMotion(
-  meeting: Proceedings,
-  motion: Motion,
+  meeting: MeetingProceedings,
+  motion: MeetingMotion,
   act: MotionAct,
   reason: string,
   roll?: RollFile,
@@ -118,8 +118,8 @@ export function planMotion(
 
 /** Signs an act. Returns the status of a closing or a cancellation. */
 export async function signMotion(
-  plan: Approved<MotionPlan>,
-  session: Session,
+  plan: ApprovedPlan<MotionPlan>,
+  session: SigningSession,
 ): Promise<ChangeStatus | undefined> {
   const { act, motion } = plan
   if (act === 'close' || act === 'cancel') return requestOnMotion(plan, session, motion.record, act)
@@ -133,7 +133,7 @@ export async function signMotion(
  */
 async function signMotionRoll(
   { meeting, motion, roll }: MotionPlan,
-  session: Session,
+  session: SigningSession,
 ): Promise<ElectionRecord> {
   const { record, number } = motion
   const { uuid } = record.draft
@@ -142,7 +142,7 @@ async function signMotionRoll(
   if (unusual !== '')
     throw new OfficeError('motion-unusual', `motion ${number} has ${unusual}; ask the chair to reword it`)
   if (roll === undefined) throw new OfficeError('motions-unfit', `signing a motion needs ${MOTIONS_FILE}`)
-  if (standingOf(record, roll)?.accepted === true) return record
+  if (rollStatusOf(record, roll)?.accepted === true) return record
   if (record.roll !== undefined)
     throw new OfficeError(
       'motion-outdated',
@@ -150,7 +150,7 @@ async function signMotionRoll(
     )
   return despiteCopies(session, uuid, async () => {
     const now = (await session.client.election(uuid)).record
-    if (standingOf(now, roll) === undefined) await publishRoll(session, uuid, roll)
+    if (rollStatusOf(now, roll) === undefined) await publishRoll(session, uuid, roll)
     return signRoll(session, uuid, roll)
   })
 }
@@ -159,7 +159,7 @@ async function signMotionRoll(
  * Signs a motion if necessary, waits for its key, and signs its opening. Only signs the motion if it still
  * lacks other registrars' signatures.
  */
-async function startMotion(plan: MotionPlan, session: Session): Promise<void> {
+async function startMotion(plan: MotionPlan, session: SigningSession): Promise<void> {
   const { meeting, motion } = plan
   if (motion.stage === 'open') return
   const { number } = motionOnFloor(meeting)
@@ -201,7 +201,7 @@ export function requestsFor(
 /** Joins a request with this reason, or else makes one. The signer may not have seen any other reason. */
 async function requestOnMotion(
   { meeting, content: { reason } }: MotionPlan,
-  session: Session,
+  session: SigningSession,
   record: ElectionRecord,
   kind: MotionChange,
 ): Promise<ChangeStatus> {
@@ -219,7 +219,7 @@ async function requestOnMotion(
   return (await signRequests(session, asked))[0]!
 }
 
-function requireSitting({ roster: { record } }: Proceedings): void {
+function requireSitting({ roster: { record } }: MeetingProceedings): void {
   if (isVoid(record)) throw new OfficeError('motion-moved-on', 'the meeting is over')
   acceptedRoll(record)
 }

@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
-import { type Motion, type Proceedings, readDescription } from '../../../../client/index.ts'
+import { type MeetingMotion, type MeetingProceedings, readDescription } from '../../../../client/index.ts'
 import { isNumbers, type Question } from '../../../../core/election/index.ts'
 import {
   type Appearance,
@@ -28,7 +28,7 @@ import { OfficeError, orFail } from '../../error.ts'
 import { readDraft } from '../../reading/drafts/draft-file.ts'
 import { type FieldsOf, MEETING_FIELDS, type MeetingFile } from '../../reading/drafts/file-types.ts'
 import { readRuled } from '../../reading/drafts/rules.ts'
-import { accompanied } from '../../reading/drafts/translations.ts'
+import { attachCompanion } from '../../reading/drafts/translations.ts'
 import { oneLine } from '../../text.ts'
 import { type PlanContext, type PublicationPlan, publicationOf } from '../drafts/plan.ts'
 import { MOTION_NAME_MAX, MOTION_PREPARATION_MS, MOTION_RELEASE_MS, USUAL_MOTIONS } from './limits.ts'
@@ -69,7 +69,7 @@ export function planMeeting(json: unknown, around: PlanContext): PublicationPlan
 }
 
 /** A motion as the chair words it. Majority and quorum are phrases as in a draft file. */
-export interface Wording {
+export interface MotionWording {
   readonly question: string
   readonly description?: string | undefined
   /** The candidates if there are `seats`. Otherwise the answer for the motion, the one against, and others. */
@@ -87,7 +87,7 @@ export function writtenQuestion({
   seats,
   cannotWin,
   majority,
-}: Wording): Question & { readonly majority?: string } {
+}: MotionWording): Question & { readonly majority?: string } {
   const rule = seats === undefined ? { motion: { for: answers[0], against: answers[1] } } : { seats }
   return {
     question,
@@ -102,7 +102,7 @@ export function writtenQuestion({
 }
 
 /** Returns the draft of a meeting's next motion. */
-export function motionDraft(meeting: Proceedings, wording: Wording): AccompaniedDraft {
+export function motionDraft(meeting: MeetingProceedings, wording: MotionWording): AccompaniedDraft {
   const { record, time } = meeting.roster
   const number = meeting.motions.length + 1
   const uuid = meeting.uuids[number - 1]
@@ -128,7 +128,7 @@ export function motionDraft(meeting: Proceedings, wording: Wording): Accompanied
   }
   const { series, timeZone } = companionOf(record)
   return orFail(
-    accompanied(
+    attachCompanion(
       draft,
       {
         rules,
@@ -143,7 +143,7 @@ export function motionDraft(meeting: Proceedings, wording: Wording): Accompanied
 }
 
 /** Lists anything in a motion that a registrar who reads only its wording and rules would overlook. */
-export function unusualTerms(roster: ElectionRecord, { record, number }: Motion): readonly string[] {
+export function unusualTerms(roster: ElectionRecord, { record, number }: MeetingMotion): readonly string[] {
   const { name, questions, description, closesAt } = record.draft
   const { provisions, translations, corrects, rules, appearance } = companionOf(record)
   // An earliest closing after the wording could keep the registrars from closing the motion.

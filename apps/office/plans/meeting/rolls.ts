@@ -119,7 +119,7 @@ export function motionRollsIn(
 /** Returns the roll of a motion: the codes that are valid on the roster now. */
 export function motionRoll(rolls: MotionRolls, roster: ElectionRecord, number: number): RollFile {
   const entries = rolls
-    .filter(({ credential }, place) => isValidCode(roster, credential, place))
+    .filter(({ credential }, index) => isValidCode(roster, credential, index))
     .map(({ inMotions, weight }) => ({ credential: pointAt(inMotions, number - 1), weight }))
   return rollOf(entries, acceptedRoll(roster).isWeighted)
 }

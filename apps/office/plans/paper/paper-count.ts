@@ -5,25 +5,25 @@ import {
   applies,
   areSameTotals,
   type ElectionRecord,
-  faultOfAct,
+  actError,
   faultOfTotals,
   type PaperTotals,
   seatOf,
   signTransaction,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
-import type { Session } from '../../offices.ts'
-import type { Approved, Plan } from '../../plan.ts'
+import type { SigningSession } from '../../offices.ts'
+import type { ApprovedPlan, ActPlan } from '../../plan.ts'
 import { type Problem, problemLine } from '../../problem.ts'
 import {
-  doubtsAbout,
-  fateOf,
+  totalsWarnings,
+  totalsOutcome,
   lastTotals,
   revealsVotes,
   type StatedTotals,
   statedTotals,
 } from '../../reading/chain/paper-standing.ts'
-import { type Signatures, signaturesOf } from '../../reading/chain/signatures.ts'
+import { type SignatureProgress, signaturesOf } from '../../reading/chain/signatures.ts'
 import { type AnyRequested, idOf, waitingActs } from '../../reading/chain/standing.ts'
 import { sendAndWait } from '../../transact.ts'
 import { planRequests } from '../changes/requests.ts'
@@ -31,7 +31,7 @@ import { signRequests, timeAfter } from '../changes/send.ts'
 import { byElectorate } from '../drafts/plan.ts'
 
 /** `number` counts this registrar's statements. */
-export interface TotalsPlan extends Plan<{ readonly totals: PaperTotals; readonly number: number }> {
+export interface TotalsPlan extends ActPlan<{ readonly totals: PaperTotals; readonly number: number }> {
   /** Whether there is nothing to sign, because another signature of this registrar would change nothing. */
   readonly isStated: boolean
   /** This registrar's earlier totals, if they differ. */
@@ -39,7 +39,7 @@ export interface TotalsPlan extends Plan<{ readonly totals: PaperTotals; readonl
   /** The totals that count now, if they differ. */
   readonly agreed: PaperTotals | undefined
   readonly rivals: readonly StatedTotals[]
-  readonly signatures: Signatures
+  readonly signatures: SignatureProgress
 }
 
 /** Plans the statement of the registrar with this public key. Each ballot paper has totals of its own. */
@@ -52,12 +52,12 @@ export function planTotals(
   const fault = totals.details && faultOfTotals(record, totals)
   if (fault !== undefined) throw new OfficeError('totals-invalid', fault)
   const last = lastTotals(record, registrar, time)
-  const standing = statedTotals(record, time).filter((one) => fateOf(record, one) !== 'overruled')
+  const standing = statedTotals(record, time).filter((one) => totalsOutcome(record, one) !== 'overruled')
   const same = standing.filter((one) => areSameTotals(one.totals, totals))
   const rivals = standing.filter((one) => one.registrar !== last?.registrar && !same.includes(one))
   const ifOther = (other?: PaperTotals): PaperTotals | undefined =>
     other && !areSameTotals(other, totals) ? other : undefined
-  const problems = [...doubtsAbout(record, totals)]
+  const problems = [...totalsWarnings(record, totals)]
   if (revealsVotes(totals)) problems.push({ code: 'totals-revealing', message: (t) => t.revealingTotals })
   if (rivals.length > 0) problems.push({ code: 'totals-differ', message: (t) => t.totals.differ })
   const signers = same.map((one) => one.registrar)
@@ -91,22 +91,22 @@ function nextSignature(
   const own = waitingActs([record], time).find(
     ({ request, signers }) => request.change.kind === 'totals' && signers.includes(seat),
   )
-  if (fateOf(record, { registrar: seat, totals }) === 'agreed')
+  if (totalsOutcome(record, { registrar: seat, totals }) === 'agreed')
     return own && { asked: own, isRetraction: true }
   const change = { kind: 'totals', totals } as const
-  const fault = faultOfAct(record, change, time)
+  const fault = actError(record, change, time)
   if (fault !== undefined) return { fault }
   const asked = planRequests([{ record, change }], undefined, { publicKey }, time)[0]!
   return own && idOf(own) === idOf(asked) ? undefined : { asked, isRetraction: false }
 }
 
 /** Publishes the totals, and returns the record that has them. */
-export function signTotals(plan: Approved<TotalsPlan>, session: Session): Promise<ElectionRecord> {
+export function signTotals(plan: ApprovedPlan<TotalsPlan>, session: SigningSession): Promise<ElectionRecord> {
   return publishTotals(plan, session)
 }
 
 /** The totals of several ballot papers, which a registrar approves together. */
-export interface JointTotalsPlan extends Plan<readonly TotalsPlan['content'][]> {
+export interface JointTotalsPlan extends ActPlan<readonly TotalsPlan['content'][]> {
   readonly parts: readonly TotalsPlan[]
 }
 
@@ -132,11 +132,11 @@ export function joinTotals(parts: readonly TotalsPlan[], names: readonly string[
 }
 
 /** Publishes a request for each paper, so that a dispute about one box holds up no other. */
-export async function signJointTotals({ parts }: Approved<JointTotalsPlan>, session: Session): Promise<void> {
+export async function signJointTotals({ parts }: ApprovedPlan<JointTotalsPlan>, session: SigningSession): Promise<void> {
   for (const part of parts) await publishTotals(part, session)
 }
 
-async function publishTotals(plan: TotalsPlan, session: Session): Promise<ElectionRecord> {
+async function publishTotals(plan: TotalsPlan, session: SigningSession): Promise<ElectionRecord> {
   const { record, time } = await session.client.election(plan.elections[0]!)
   if (!applies('requests', record)) return signStatement(plan, session)
   const next = nextSignature(record, session.key.publicKey, plan.content.totals, timeAfter(time))
@@ -145,7 +145,7 @@ async function publishTotals(plan: TotalsPlan, session: Session): Promise<Electi
 }
 
 /** Publishes the totals of an election that was drafted before protocol version 5. */
-async function signStatement({ elections, content }: TotalsPlan, session: Session): Promise<ElectionRecord> {
+async function signStatement({ elections, content }: TotalsPlan, session: SigningSession): Promise<ElectionRecord> {
   const { publicKey: registrar, privateKey } = session.key
   const body = { kind: 'paperTotals', uuid: elections[0]!, registrar, ...content } as const
   const transaction = signTransaction(session.trust.networkId, body, privateKey)

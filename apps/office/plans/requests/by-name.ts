@@ -19,12 +19,12 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { usageError } from '../../error.ts'
 import { machineTimeZone } from '../../local-time.ts'
-import type { Session } from '../../offices.ts'
+import type { SigningSession } from '../../offices.ts'
 import { readTime } from '../../reading/tables/times.ts'
 import { nameKey } from '../../reading/voters/names.ts'
 import { type AnyPlan, type ChangePlan, planChange, planRetraction, requestsCalled } from '../changes/plan.ts'
-import type { Candidate, Family } from '../changes/scope.ts'
-import { candidatesOf, electionsOf, type Intent, readFamily } from '../changes/scope.ts'
+import type { WithdrawableCandidate, ElectionFamily } from '../changes/scope.ts'
+import { candidatesOf, electionsOf, type ChangeIntent, readFamily } from '../changes/scope.ts'
 import { countUncarried } from '../ending/carried-notes.ts'
 import { type DeclarationPlan, planDeclaration } from '../ending/declaration.ts'
 import { lotsFrom, requireDeclaredLot } from '../ending/named-lots.ts'
@@ -49,7 +49,7 @@ export interface NamedRelease extends ReleasePlan {
 
 /** Plans a change of plans. If all voting has ended, `close` releases the count instead. */
 export async function planNamedChange(
-  session: Session,
+  session: SigningSession,
   id: string,
   change: NamedChange,
   reason: string | undefined,
@@ -63,7 +63,7 @@ export async function planNamedChange(
 
 /** Plans the release of the counts that wait. */
 export async function planNamedRelease(
-  session: Session,
+  session: SigningSession,
   id: string,
   reason: string | undefined,
 ): Promise<NamedRelease> {
@@ -74,7 +74,7 @@ export async function planNamedRelease(
   }
 }
 
-async function aboutCopies(session: Session, records: readonly ElectionRecord[]): Promise<ReleaseOptions> {
+async function aboutCopies(session: SigningSession, records: readonly ElectionRecord[]): Promise<ReleaseOptions> {
   return {
     originals: await readOriginals(session.client, records),
     uncarried: await countUncarried(session, records.filter(awaitsCount)),
@@ -95,7 +95,7 @@ export interface NamedDeclaration {
 
 /** Plans the declaration of the provisional results. */
 export async function planNamedDeclaration(
-  { client, key }: Session,
+  { client, key }: SigningSession,
   id: string,
   {
     reason,
@@ -117,7 +117,7 @@ export async function planNamedDeclaration(
 
 /** Plans a further signature under a request. */
 export async function planNamedSignature(
-  session: Session,
+  session: SigningSession,
   id: string,
   request: string,
 ): Promise<CosigningPlan> {
@@ -126,12 +126,12 @@ export async function planNamedSignature(
 }
 
 /** Plans to take back a signature under a request. */
-export async function planNamedRetraction(session: Session, id: string, request: string): Promise<AnyPlan> {
+export async function planNamedRetraction(session: SigningSession, id: string, request: string): Promise<AnyPlan> {
   return planRetraction((await placesOf(session, id, request)).all, request, session.key)
 }
 
 /** Reads the elections of an id. An electorate brings its whole poll. */
-async function withPoll(client: Client, id: string): Promise<Family> {
+async function withPoll(client: Client, id: string): Promise<ElectionFamily> {
   const whole = await readFamily(client, id)
   return whole.isPoll ? whole : { all: await electionsOf(client, id), isPoll: false }
 }
@@ -139,7 +139,7 @@ async function withPoll(client: Client, id: string): Promise<Family> {
 /**
  * Reads the elections that have a request, and those that must follow it. `id` names at least one of them.
  */
-async function placesOf({ client }: Session, id: string, named: string): Promise<Family> {
+async function placesOf({ client }: SigningSession, id: string, named: string): Promise<ElectionFamily> {
   const all = await electionsOf(client, id)
   const { whole, request } = requestsCalled(named, all)[0]!
   const { kind } = request.change
@@ -156,7 +156,7 @@ function isOnlyCountLeft(all: readonly ElectionRecord[]): boolean {
   return !isVoting && all.some((record) => statusOf(record) === 'closed')
 }
 
-function intentOf(all: readonly ElectionRecord[], id: string, change: NamedChange): Intent {
+function intentOf(all: readonly ElectionRecord[], id: string, change: NamedChange): ChangeIntent {
   if (change.kind === 'withdraw') return { kind: 'withdraw', candidate: candidateIn(all, id, change) }
   if (change.kind !== 'move') return { kind: change.kind }
   const to = readTime(change.to, change.now ?? Date.now(), companionOf(all[0]!).timeZone ?? machineTimeZone())
@@ -168,7 +168,7 @@ function candidateIn(
   all: readonly ElectionRecord[],
   id: string,
   { name, question }: NamedCandidate,
-): Candidate {
+): WithdrawableCandidate {
   // A candidate on a list is also called "Name (List)".
   const found = candidatesOf(all, !isSeriesId(id)).filter((one) => {
     const { record, change } = one.wishes[0]!

@@ -1,24 +1,24 @@
 /** Plans a further signature under a waiting request for any act, with the checks that its first signer had. */
 import { applies, isAccepting } from '../../../../core/ledger/index.ts'
 import { usageError } from '../../error.ts'
-import { doubtsAbout } from '../../reading/chain/paper-standing.ts'
+import { totalsWarnings } from '../../reading/chain/paper-standing.ts'
 import { isChange } from '../../reading/chain/standing.ts'
 import { type AnyPlan, changePlan, planCosigning, requestsCalled, signable } from '../changes/plan.ts'
-import type { Signer } from '../changes/requests.ts'
-import type { Family } from '../changes/scope.ts'
-import { type Contest, contestsOf, declarationProblems } from '../ending/declaration.ts'
-import { type ReleaseOptions, releaseDoubts } from '../ending/release.ts'
+import type { RequestSigner } from '../changes/requests.ts'
+import type { ElectionFamily } from '../changes/scope.ts'
+import { type DeclaredContest, contestsOf, declarationProblems } from '../ending/declaration.ts'
+import { type ReleaseOptions, releaseProblems } from '../ending/release.ts'
 
 export interface CosigningPlan extends AnyPlan {
   /** The results that a declaration fixes, with its lots. */
-  readonly contests?: readonly Contest[]
+  readonly contests?: readonly DeclaredContest[]
 }
 
 /** Plans to sign the request with this id. Fails if a declaration has a lot that does not fit its tie. */
 export function planSignature(
-  { all, isPoll }: Family,
+  { all, isPoll }: ElectionFamily,
   id: string,
-  signer: Signer,
+  signer: RequestSigner,
   options: Omit<ReleaseOptions, 'reason'> = {},
 ): CosigningPlan {
   const { now = Date.now() } = options
@@ -33,8 +33,8 @@ export function planSignature(
       'this request is about voters, who must be found in your own register. ' +
         'Sign it with psephos roll unstrike',
     )
-  if (act.kind === 'release') return { ...plan, ...releaseDoubts(records, options) }
-  if (act.kind === 'totals') return { ...plan, problems: doubtsAbout(records[0]!, act.totals) }
+  if (act.kind === 'release') return { ...plan, ...releaseProblems(records, options) }
+  if (act.kind === 'totals') return { ...plan, problems: totalsWarnings(records[0]!, act.totals) }
   if (act.kind !== 'declare') return plan
   const lots = parts.map(({ record, request: { change } }) => [
     record.draft.uuid,

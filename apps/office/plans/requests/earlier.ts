@@ -10,7 +10,7 @@ import {
   resultFigures,
   seatOf,
 } from '../../../../core/ledger/index.ts'
-import type { Session } from '../../offices.ts'
+import type { SigningSession } from '../../offices.ts'
 import {
   type AnyRequested,
   type AnyStatus,
@@ -28,7 +28,7 @@ import { electionsOf, wishesOf } from '../changes/scope.ts'
  */
 export async function earlierOutcomes(
   { act, requests }: AnyPlan,
-  session: Session,
+  session: SigningSession,
 ): Promise<readonly AnyStatus[] | undefined> {
   if (requests.length === 0) return undefined
   const { client, key } = session
@@ -81,7 +81,7 @@ function isAsShown(
  * plan would release their count.
  */
 export async function earlierClosing(
-  { client, key }: Session,
+  { client, key }: SigningSession,
   id: string,
   reason: string | undefined,
 ): Promise<ChangePlan | undefined> {
@@ -100,7 +100,7 @@ export async function earlierClosing(
 
 /** Reads what became of a request from the acts of its elections. Their records forget it when it ends. */
 export async function historyOf(
-  { client, key }: Session,
+  { client, key }: SigningSession,
   records: readonly ElectionRecord[],
   request: string,
 ): Promise<{ readonly isMade: boolean; readonly isRetracted: boolean }> {

@@ -9,18 +9,18 @@ import { OfficeError } from '../../error.ts'
 import { personKey } from '../../reading/voters/directory.ts'
 import {
   linesIn,
-  type Registered,
+  type RegisterEntry,
   type RegisterFile,
   readRegisterFile,
 } from '../../register/codes/register.ts'
 import { asAccepted, type RollFile, readRoll } from '../../register/codes/roll.ts'
 import { compareSpares, isAsMakerSigned } from '../../register/codes/signed-roll.ts'
-import type { RollFiles } from '../../register/rolls/series/registers.ts'
+import type { RollPaths } from '../../register/rolls/series/registers.ts'
 import { withFingerprint } from './maker.ts'
 
 export interface AcceptedRegister {
   readonly roll: RollFile
-  readonly lines: readonly Registered[]
+  readonly lines: readonly RegisterEntry[]
   /** `signed`: the roll's signatures cover this register. `sealed`: the holder of the codes has written it. */
   readonly proof: 'signed' | 'sealed' | 'none'
 }
@@ -28,7 +28,7 @@ export interface AcceptedRegister {
 /** Fails unless the files have the election's accepted roll, and one line for each of its credentials. */
 export async function checkAcceptedRegister(
   record: ElectionRecord,
-  files: RollFiles,
+  files: RollPaths,
 ): Promise<AcceptedRegister> {
   const { uuid } = record.draft
   const roll = asAccepted(await readRoll(files.roll), record)
@@ -43,7 +43,7 @@ export async function checkAcceptedRegister(
 /** Checks the register of all voters of a series. Its roll is never published, so the papers vouch for it. */
 export async function checkJointRegister(
   id: string,
-  files: RollFiles,
+  files: RollPaths,
   papers: readonly AcceptedRegister[],
 ): Promise<Omit<AcceptedRegister, 'proof'>> {
   const roll = await readRoll(files.roll)

@@ -24,8 +24,8 @@ import { credentialsIn } from '../../register/codes/credentials-file.ts'
 import { linesIn, type RegisterFile, readRegisterFile } from '../../register/codes/register.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
 import { isAsMakerSigned } from '../../register/codes/signed-roll.ts'
-import { lookUntil } from '../../transact.ts'
-import { standingOf } from './roll-transactions.ts'
+import { pollUntil } from '../../transact.ts'
+import { rollStatusOf } from './roll-transactions.ts'
 
 /** An election that names a maker, and what a registrar is about to do in it. */
 export interface MakersElection {
@@ -59,7 +59,7 @@ function isSealedFor(register: RegisterFile, roll: RollFile, uuid: string): bool
 }
 
 /** Fails unless a registrar may publish or sign this roll. `id` is the election or series that it names. */
-export async function requireMakersTurn(
+export async function requireMakerFirst(
   election: MakersElection,
   roll: RollFile,
   { id, publishes }: { readonly id: string; readonly publishes?: boolean | undefined },
@@ -113,7 +113,7 @@ export async function requireMakersRegister(election: MakersElection, roll: Roll
   const read = async (): Promise<ElectionRecord> => (await client.election(record.draft.uuid)).record
   // The maker's signature follows its roll, and may not have reached these peers yet.
   const now = lacksMakersSignature(record)
-    ? await lookUntil(read, (one) => !lacksMakersSignature(one))
+    ? await pollUntil(read, (one) => !lacksMakersSignature(one))
     : record
   if (lacksMakersSignature(now)) throw await notMaker(election)
   if (isAsMakerSigned(now, roll)) return
@@ -148,7 +148,7 @@ export function replacementProblems(
   all: readonly { readonly record: ElectionRecord; readonly roll?: RollFile }[],
 ): readonly Problem[] {
   const open = all.filter(({ record }) => namedMakerOf(record) !== undefined && record.roll === undefined)
-  const replaced = open.filter(({ record, roll }) => !roll || !standingOf(record, roll)?.signers.length)
+  const replaced = open.filter(({ record, roll }) => !roll || !rollStatusOf(record, roll)?.signers.length)
   const problems: Problem[] = []
   if (replaced.some(({ record }) => record.rolls.some(({ signers }) => signers.length > 1)))
     problems.push({ code: 'signatures-lapse', message: (t) => t.maker.lapses })

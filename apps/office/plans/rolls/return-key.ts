@@ -20,9 +20,9 @@ import { systemRandom } from '../../../../node/random.ts'
 import { OfficeError } from '../../error.ts'
 import { textOf } from '../../message.ts'
 import { namesOf } from '../../names.ts'
-import type { Session } from '../../offices.ts'
-import { type Approved, type ApprovedSession, coveredBy, type Plan } from '../../plan.ts'
-import { returnCodesFault } from '../../reading/drafts/return-codes.ts'
+import type { SigningSession } from '../../offices.ts'
+import { type ApprovedPlan, type ApprovedSession, coveredBy, type ActPlan } from '../../plan.ts'
+import { returnCodesError } from '../../reading/drafts/return-codes.ts'
 import {
   belongsTo,
   isSharedBy,
@@ -33,19 +33,19 @@ import {
 } from '../../register/codes/return-secret.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
 import { oneLine } from '../../text.ts'
-import { lookUntil, sendAndWait } from '../../transact.ts'
-import { standingOf } from './roll-transactions.ts'
+import { pollUntil, sendAndWait } from '../../transact.ts'
+import { rollStatusOf } from './roll-transactions.ts'
 import { testTrustees } from './trustees-test.ts'
 
 /** The state of one election's return key. It is `unneeded` if the election was abandoned or has other codes. */
-export interface KeyStanding {
+export interface ReturnKeyStatus {
   readonly election: string
   readonly name: string
   readonly state: 'sent' | 'awaits-roll' | 'awaits-ceremony' | 'unneeded'
 }
 
 /** The content has the state of each secret in a directory. Signing sends the keys that are `due`. */
-export interface ReturnKeyPlan extends Plan<readonly (KeyStanding['state'] | 'due')[]> {
+export interface ReturnKeyPlan extends ActPlan<readonly (ReturnKeyStatus['state'] | 'due')[]> {
   readonly secrets: readonly (ReturnSecret & { readonly read: CertifiedElection })[]
 }
 
@@ -61,7 +61,7 @@ export function awaitsReturnKey(record: ElectionRecord): boolean {
 /** Fails if an election has return codes, but its draft would not keep their promise. */
 export async function requireFitForReturnCodes(client: Client, record: ElectionRecord): Promise<void> {
   if (!provisionsOf(record).returnCodes || record.roll !== undefined) return
-  const fault = returnCodesFault(record.draft, (await client.genesis()).next.trustees)
+  const fault = returnCodesError(record.draft, (await client.genesis()).next.trustees)
   if (fault === undefined) return
   throw new OfficeError('return-codes-unfit', `do not sign; ask for a new draft. ${textOf(fault)}`)
 }
@@ -88,10 +88,10 @@ export async function requirePrintersRoll(
     )
   }
   const hasSigned = (now: ElectionRecord): boolean =>
-    standingOf(now, roll)?.signers.some((signer) => isPrinter(now, signer)) === true
+    rollStatusOf(now, roll)?.signers.some((signer) => isPrinter(now, signer)) === true
   const read = async (): Promise<ElectionRecord> => (await client.election(uuid)).record
   // The printer's signature follows its roll, and may not have reached these peers yet.
-  if (standingOf(record, roll) !== undefined && hasSigned(await lookUntil(read, hasSigned))) return
+  if (rollStatusOf(record, roll) !== undefined && hasSigned(await pollUntil(read, hasSigned))) return
   const [printer] = namesOf(await client.genesis(), 'registrar', registrars)
   throw new OfficeError(
     'not-printer',
@@ -118,11 +118,11 @@ export async function planReturnKeys(client: Client, directory: string): Promise
 
 /** Sends the due keys, and tests the trustees through the voters' `pages`. It can be repeated. */
 export async function signReturnKeys(
-  { content, secrets }: Approved<ReturnKeyPlan>,
-  session: Session,
+  { content, secrets }: ApprovedPlan<ReturnKeyPlan>,
+  session: SigningSession,
   pages: readonly string[] = [],
-): Promise<readonly KeyStanding[]> {
-  const standings: KeyStanding[] = []
+): Promise<readonly ReturnKeyStatus[]> {
+  const standings: ReturnKeyStatus[] = []
   for (const [i, own] of secrets.entries()) {
     const { uuid: election, name } = own.read.record.draft
     const state = content[i]!
@@ -152,7 +152,7 @@ export async function afterSigning(
 async function stateOf(
   { record, ceremony }: CertifiedElection,
   own: ReturnSecret,
-): Promise<KeyStanding['state'] | 'due'> {
+): Promise<ReturnKeyStatus['state'] | 'due'> {
   const { returnKey, roll } = record
   if (returnKey && !isVoid(record) && isSharedBy(own, returnKey)) return 'sent'
   if (!awaitsReturnKey(record)) return 'unneeded'
@@ -161,7 +161,7 @@ async function stateOf(
   return ceremony.step === 'done' ? 'due' : 'awaits-ceremony'
 }
 
-async function sendKey(read: CertifiedElection, own: ReturnSecret, session: Session): Promise<void> {
+async function sendKey(read: CertifiedElection, own: ReturnSecret, session: SigningSession): Promise<void> {
   const { uuid, name } = read.record.draft
   const { publicKey, privateKey } = session.key
   session.reporter.progress(`sending the return key of "${oneLine(name)}"`)

@@ -20,7 +20,7 @@ import {
 import { canBeExchanged, heldExchanges } from '../../register/codes/fixed-registers.ts'
 import {
   linesIn,
-  type Registered,
+  type RegisterEntry,
   type RegisterFile,
   readRegisterFile,
 } from '../../register/codes/register.ts'
@@ -28,13 +28,13 @@ import { type RollFile, rollOfPeople } from '../../register/codes/roll.ts'
 import type { SealedFor } from '../../register/codes/seal.ts'
 import { compareSpares, requireSpares } from '../../register/codes/signed-roll.ts'
 import {
-  type Holders,
+  type TicketHolders,
   otherExchanges,
   requireOneGroupEach,
-  type Signer,
+  type RollSigner,
   splitRegisters,
 } from '../../register/rolls/exchange/groups.ts'
-import type { Findings } from '../../register/rolls/findings.ts'
+import type { ProblemCollector } from '../../register/rolls/findings.ts'
 import type { Reporter } from '../../reporter.ts'
 import { checkRegisters } from '../voters/strike.ts'
 import { withFingerprint } from './maker.ts'
@@ -61,11 +61,11 @@ export interface ListInput extends Partial<OldFiles> {
   /** Whether to sign a roll without checking it against the election's exchanges. */
   readonly despiteExchange?: boolean
   /** The registrar's key, if the notes beside it are to be compared and continued. */
-  readonly signer?: Signer | undefined
+  readonly signer?: RollSigner | undefined
 }
 
 /** The result of a comparison with the list of voters. */
-export interface Comparison {
+export interface RollComparison {
   readonly roll: RollFile
   readonly compared: 'nothing' | 'numbers' | 'people'
   /** The voters on the roll, if `compared` is `people`. */
@@ -73,13 +73,13 @@ export interface Comparison {
   /** The lines that a registrar keeps of the registers: `people`, and those that belong to no person. */
   readonly lines: readonly ComparedVoter[]
   /** The lines of each register, with its spares. */
-  readonly registers: readonly (readonly Registered[])[]
+  readonly registers: readonly (readonly RegisterEntry[])[]
   /** For an exchange: its ticket holders, and the rolls of other groups that they were compared with. */
-  readonly groups?: { readonly holders: Holders; readonly comparedRolls: readonly string[] } | undefined
+  readonly groups?: { readonly holders: TicketHolders; readonly comparedRolls: readonly string[] } | undefined
 }
 
 /** The election or exchange that a roll belongs to. */
-export interface RollPlace {
+export interface RollTarget {
   readonly client: Client
   readonly record: ElectionRecord
 }
@@ -92,13 +92,13 @@ interface ComparedRoll extends RollFile {
 /** Compares a roll with the list of voters and the registers, and throws if they do not match. */
 export async function compareWithList(
   roll: ComparedRoll,
-  place: RollPlace | undefined,
+  target: RollTarget | undefined,
   options: ListInput,
-  findings: Findings,
-): Promise<Comparison> {
+  collector: ProblemCollector,
+): Promise<RollComparison> {
   const { file, hash } = roll
-  if (place !== undefined) requireSpares(roll, place.record, findings.under('no-spares'))
-  const expected = await expectedVoters(place, options, findings.under('original-voters'))
+  if (target !== undefined) requireSpares(roll, target.record, collector.under('no-spares'))
+  const expected = await expectedVoters(target, options, collector.under('original-voters'))
   const list = expected && atScale(expected, roll.weightScale)
   const { register: files = [], despiteExchange = false, signer } = options
   const path = options.list?.path
@@ -114,14 +114,14 @@ export async function compareWithList(
     return { roll, compared: 'numbers', people: [], lines: [], registers: [] }
   }
   const entries = rollEntries(rollOfPeople(roll))
-  if (place !== undefined) await requireNoExchanges(place, entries.length)
-  const record = place?.record
+  if (target !== undefined) await requireNoExchanges(target, entries.length)
+  const record = target?.record
   const uuid = record?.draft.uuid ?? ''
   const read: RegisterFile[] = []
   for (const one of files) read.push(await readRegisterFile(uuid, one))
   const all = read.map(({ people }) => people)
   const exchange = record && exchangeIn(record.draft.questions)
-  const others = place === undefined ? [] : await otherExchanges(place.client, place.record)
+  const others = target === undefined ? [] : await otherExchanges(target.client, target.record)
   const { own: registers, given } = splitRegisters(all, hash, others, list, signer)
   const spares = compareSpares(roll, read)
   const found = comparePeople(entries, registers.flat(), list, exchange, mayOmit)
@@ -142,14 +142,14 @@ export async function compareWithList(
   }
   const groups = { others, given, list, signer, despiteExchange }
   const comparedRolls =
-    holders === undefined ? [] : await requireOneGroupEach(holders, groups, findings.under('other-groups'))
-  noteGaps(found, findings)
+    holders === undefined ? [] : await requireOneGroupEach(holders, groups, collector.under('other-groups'))
+  noteGaps(found, collector)
   // Anybody could have written a register without a valid seal.
   const unproven = options.unproven === 'trust' ? [] : files.filter((_, i) => proofs[i] === undefined)
   if (unproven.length > 0 && options.unproven === 'refuse')
     throw new OfficeError('register-unproven', 'the register has no valid seal')
-  for (const one of unproven) findings.add('unsealed', (t) => t.unsealed({ file: one }))
-  if (isOpen && isPartlySealed(own)) findings.add('partly-sealed', (t) => t.partlySealed)
+  for (const one of unproven) collector.add('unsealed', (t) => t.unsealed({ file: one }))
+  if (isOpen && isPartlySealed(own)) collector.add('partly-sealed', (t) => t.partlySealed)
   const whole = read.filter((one) => registers.includes(one.people)).map(linesIn)
   return {
     roll: sealed,
@@ -163,16 +163,16 @@ export async function compareWithList(
 
 /** Returns the registrar's list; for a corrected copy, after the changes of the cancelled election. */
 async function expectedVoters(
-  place: RollPlace | undefined,
+  target: RollTarget | undefined,
   options: ListInput,
   reporter: Reporter,
 ): Promise<VoterList['voters'] | undefined> {
   const { oldRegister, signer } = options
   const listed = options.list?.voters
   if (oldRegister === undefined) return listed
-  if (place === undefined || listed === undefined)
+  if (target === undefined || listed === undefined)
     throw usageError('--old-register needs the election and your list of voters (--voters)')
-  const { client, record } = place
+  const { client, record } = target
   const book = await originalRegister(client, record, { ...options, oldRegister })
   const { draft, roll } = book.elections[0]!.record
   if (roll === undefined)
@@ -185,7 +185,7 @@ async function expectedVoters(
     const original = await client.election(draft.uuid)
     const files = { key: signer.key, register: [oldRegister] }
     const advice = 'so nothing was signed. Give that one'
-    for (const doubt of await checkRegisters(place, original, signer.signingKey, files, advice))
+    for (const doubt of await checkRegisters(target, original, signer.signingKey, files, advice))
       reporter.warn(`${oldRegister}: ${doubt}`)
   }
   return correctedList(listed, book, reporter)
@@ -222,7 +222,7 @@ function requireOwnRoll(
  * Fails if the roll comes from exchanges. An exchange hides which voter owns which credential, so any
  * register for such a roll must be forged.
  */
-async function requireNoExchanges({ client, record: { draft } }: RollPlace, voters: number): Promise<void> {
+async function requireNoExchanges({ client, record: { draft } }: RollTarget, voters: number): Promise<void> {
   const exchanges = await client.exchanges(await client.election(draft.uuid))
   if (!canBeExchanged(heldExchanges(exchanges), voters)) return
   throw new OfficeError(
@@ -236,19 +236,19 @@ async function requireNoExchanges({ client, record: { draft } }: RollPlace, vote
  * Warns about voters without a ticket or credential. Also warns about voter numbers and e-mail addresses that
  * are in the register but not in the list of voters.
  */
-function noteGaps({ withoutTicket, omitted, aliased }: ComparedPeople, findings: Findings): void {
+function noteGaps({ withoutTicket, omitted, aliased }: ComparedPeople, collector: ProblemCollector): void {
   if (withoutTicket.length > 0)
-    findings.add('without-ticket', (t) =>
+    collector.add('without-ticket', (t) =>
       t.withoutTicket({ count: withoutTicket.length, names: quotedNames(withoutTicket) }),
     )
   // Name every omitted voter. If the warning were cut short, the roll's author could hide an omission in the
   // part that is not shown.
   if (omitted.length > 0)
-    findings.add('omitted', (t) =>
+    collector.add('omitted', (t) =>
       t.omitted({ count: omitted.length, names: omitted.map((name) => `"${name}"`).join(', ') }),
     )
   if (aliased.length > 0)
-    findings.add('aliased', (t) => t.aliased({ count: aliased.length, names: quotedNames(aliased) }))
+    collector.add('aliased', (t) => t.aliased({ count: aliased.length, names: quotedNames(aliased) }))
 }
 
 /** Whether a sealed register covers only a part of a roll, and the rest does not come from voters' own entries. */

@@ -20,9 +20,9 @@ import {
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
-import { Impossible } from '../../impossible.ts'
-import type { Session } from '../../offices.ts'
-import type { Approved, Plan } from '../../plan.ts'
+import { ImpossibleError } from '../../impossible.ts'
+import type { SigningSession } from '../../offices.ts'
+import type { ApprovedPlan, ActPlan } from '../../plan.ts'
 import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
 import { fetchPapers, requireSameTerms } from '../../reading/chain/papers.ts'
 import { warnOfDescriptions } from '../../reading/chain/polls.ts'
@@ -45,15 +45,15 @@ import {
 } from '../../register/rolls/exchange/compare.ts'
 import type { ListedExchangeOptions } from '../../register/rolls/exchange/credentials.ts'
 import { noteHolders, warnOfUncomparedGroups } from '../../register/rolls/exchange/groups.ts'
-import { type Findings, withFindings } from '../../register/rolls/findings.ts'
+import { type ProblemCollector, withProblems } from '../../register/rolls/findings.ts'
 import { limitedPaperName } from '../../register/rolls/series/allot.ts'
-import type { RollFiles } from '../../register/rolls/series/registers.ts'
+import type { RollPaths } from '../../register/rolls/series/registers.ts'
 import type { Reporter } from '../../reporter.ts'
-import { lookUntil } from '../../transact.ts'
+import { pollUntil } from '../../transact.ts'
 import { readOrigin } from '../changes/scope.ts'
 import { custodyProblems } from '../drafts/custody.ts'
 import { readTerms } from '../drafts/terms.ts'
-import { replacementProblems, requireMakersRegister, requireMakersTurn, withOwnRegister } from './maker.ts'
+import { replacementProblems, requireMakersRegister, requireMakerFirst, withOwnRegister } from './maker.ts'
 import {
   afterSigning,
   awaitsReturnKey,
@@ -61,8 +61,8 @@ import {
   requireFitForReturnCodes,
   requirePrintersRoll,
 } from './return-key.ts'
-import { type Comparison, compareWithList, type ListInput } from './roll-list.ts'
-import { despiteCopies, publishRoll, signRoll, standingOf } from './roll-transactions.ts'
+import { type RollComparison, compareWithList, type ListInput } from './roll-list.ts'
+import { despiteCopies, publishRoll, signRoll, rollStatusOf } from './roll-transactions.ts'
 import { comparePapers, ofPaper } from './series-rolls.ts'
 
 export interface RollInput extends ListInput, ListedExchangeOptions {
@@ -79,7 +79,7 @@ export interface RollInput extends ListInput, ListedExchangeOptions {
 }
 
 /** A roll that has passed the checks for its election. */
-export interface CheckedRoll extends Comparison {
+export interface CheckedRoll extends RollComparison {
   readonly record: ElectionRecord
   /** The election as the network has it, in lines for a terminal. */
   readonly terms: readonly string[]
@@ -89,14 +89,14 @@ export interface CheckedRoll extends Comparison {
 }
 
 export interface RollPlan
-  extends Plan<{
+  extends ActPlan<{
     readonly publishes: boolean
     readonly rolls: readonly Pick<RollFile, 'hash' | 'spares' | 'fingerprint'>[]
   }> {
   /** The entries behind the content's hashes. Abandoned and corrected ballot papers are left out. */
   readonly rolls: readonly CheckedRoll[]
   /** The roll of all voters. For ballot papers, it is never published. */
-  readonly all: Comparison
+  readonly all: RollComparison
   readonly custody: Custody
   /** The directory of the file, in which the printer has the secrets of the return codes. */
   readonly directory: string
@@ -113,24 +113,24 @@ export function planRolls(
   reporter: Reporter,
 ): Promise<RollPlan> {
   const { publishes = false } = input
-  return withFindings(reporter, async (findings) => {
-    const check = async (uuid: string, files: RollFiles, own: ListInput): Promise<CheckedRoll> =>
+  return withProblems(reporter, async (collector) => {
+    const check = async (uuid: string, files: RollPaths, own: ListInput): Promise<CheckedRoll> =>
       checkFor(
         client,
         uuid,
         { ...(input.content ?? (await readRoll(files.roll))), file },
         { ...input, ...own, id, ownRegister: files.register },
-        findings,
+        collector,
       )
     const papers =
-      isSeriesId(id) && (await comparePapers(await fetchPapers(client, id), file, input, check, findings))
+      isSeriesId(id) && (await comparePapers(await fetchPapers(client, id), file, input, check, collector))
     const rolls = papers
       ? papers.rolls
       : [await check(id, { roll: file, register: await registerIn(dirname(file)) }, input)]
     const elections = rolls.map(({ record }) => record.draft.uuid)
     const custody = await client.custody(elections[0]!)
     const problems = [...custodyProblems(custody), ...(input.registrar ? replacementProblems(rolls) : [])]
-    for (const { code, message } of problems) findings.add(code, message)
+    for (const { code, message } of problems) collector.add(code, message)
     return {
       act: 'roll',
       office: 'registrar' as const,
@@ -154,11 +154,11 @@ export function checkRoll(
   file: string,
   input: ListInput,
   reporter: Reporter,
-): Promise<Comparison & Pick<CheckedRoll, 'weights'> & Pick<Plan, 'problems'>> {
-  return withFindings(reporter, async (findings) => {
+): Promise<RollComparison & Pick<CheckedRoll, 'weights'> & Pick<ActPlan, 'problems'>> {
+  return withProblems(reporter, async (collector) => {
     const roll = await readRoll(file)
-    const weights = warnOfWeights(rollOfPeople(roll), findings.under('weights'))
-    return { weights, ...(await compareWithList({ ...roll, file }, undefined, input, findings)) }
+    const weights = warnOfWeights(rollOfPeople(roll), collector.under('weights'))
+    return { weights, ...(await compareWithList({ ...roll, file }, undefined, input, collector)) }
   })
 }
 
@@ -176,19 +176,19 @@ async function checkFor(
   uuid: string,
   given: NamedRoll,
   input: MemberInput,
-  findings: Findings,
+  collector: ProblemCollector,
 ): Promise<CheckedRoll> {
   const { registrar, publishes, id } = input
-  const record = await lookUntil(
+  const record = await pollUntil(
     async () => (await client.election(uuid)).record,
-    (now) => !registrar || publishes || isVoid(now) || (now.roll ?? standingOf(now, given)) !== undefined,
+    (now) => !registrar || publishes || isVoid(now) || (now.roll ?? rollStatusOf(now, given)) !== undefined,
   )
   const accepted = { ...given, ...asAccepted(given, record) }
   requireTakes(record, accepted, input)
   await requireFitForPoll(client, record)
   const roll = await withScale(client, record, accepted, input)
   const made = provisionsOf(record).maker && { client, record, registrar }
-  if (made) await requireMakersTurn(made, roll, input)
+  if (made) await requireMakerFirst(made, roll, input)
   requireEnoughVoters(record, rollOfPeople(roll).voters)
   await requireFitForReturnCodes(client, record)
   const member = membershipOf(record)
@@ -196,13 +196,13 @@ async function checkFor(
     await requirePrintersRoll(client, record, { roll, directory: dirname(roll.file) }, registrar)
     if (id === uuid && member?.series.kind === 'papers')
       requireSameTerms(await fetchPapers(client, member.id))
-    await warnOfDescriptions(client, uuid, findings.under('descriptions'))
+    await warnOfDescriptions(client, uuid, collector.under('descriptions'))
     if (input.earlyReserve !== 'sign')
-      await checkReserve(client, record, input.earlyReserve === 'refuse', findings)
+      await checkReserve(client, record, input.earlyReserve === 'refuse', collector)
   }
   const terms = await readTerms(client, record)
-  const isExchanged = await checkExchanges(client, record, roll, input, findings)
-  const comparison = await compareWithList(roll, { client, record }, input, findings)
+  const isExchanged = await checkExchanges(client, record, roll, input, collector)
+  const comparison = await compareWithList(roll, { client, record }, input, collector)
   const own = { directory: dirname(roll.file), register: input.ownRegister }
   const sealed = made ? await withOwnRegister(made, comparison.roll, own) : comparison.roll
   if (made) await requireMakersRegister(made, sealed)
@@ -210,7 +210,7 @@ async function checkFor(
   const isExchange = exchangeIn(record.draft.questions) !== undefined
   const weights = warnOfWeights(
     rollOfPeople(roll),
-    isExchange ? { warn: () => {} } : findings.under('weights'),
+    isExchange ? { warn: () => {} } : collector.under('weights'),
     member?.series.kind === 'papers' ? limitedPaperName(member.series, member.number) : undefined,
   )
   return { ...comparison, roll: sealed, record, terms, weights, isExchanged }
@@ -223,11 +223,11 @@ async function checkFor(
 async function requireFitForPoll(client: Client, record: ElectionRecord): Promise<void> {
   if (!isCopy(record) || record.roll !== undefined) return
   const origin = await readOrigin(client, record)
-  if (awaitsItsPoll(origin)) throw new Impossible((t) => t.earlyCopy, 'poll-incomplete')
+  if (awaitsItsPoll(origin)) throw new ImpossibleError((t) => t.earlyCopy, 'poll-incomplete')
   if (origin.ending?.electorates === undefined) return
   requireSameQuestions([origin, record])
   const { record: original } = await client.election(companionOf(record).corrects!)
-  if (!haveSameTexts(record, original)) throw new Impossible((t) => t.otherTexts)
+  if (!haveSameTexts(record, original)) throw new ImpossibleError((t) => t.otherTexts)
 }
 
 /** Fails unless the roll has the scale that its election needs. A roll without one has that of the list. */
@@ -250,7 +250,7 @@ function requireTakes(
   { id, registrar, publishes, isRepeatable }: MemberInput,
 ): void {
   const { uuid } = record.draft
-  const isKnown = standingOf(record, roll) !== undefined
+  const isKnown = rollStatusOf(record, roll) !== undefined
   if (isRepeatable && isKnown && record.roll !== undefined) return
   const cosigns = registrar !== undefined && !publishes
   if (isVoid(record) && (cosigns || (publishes && record.roll === undefined)))
@@ -285,7 +285,7 @@ function requireTakes(
 function requireEnoughVoters(record: ElectionRecord, voters: number): void {
   const { leastBallots = 0, paper } = provisionsOf(record)
   if (paper !== true && record.roll === undefined && voters < leastBallots)
-    throw new Impossible((t) => t.ending.fewVoters({ voters, least: leastBallots }), 'roll-too-short')
+    throw new ImpossibleError((t) => t.ending.fewVoters({ voters, least: leastBallots }), 'roll-too-short')
 }
 
 /** Fails unless the roll follows from the election's exchanges. Returns false if it was compared with none. */
@@ -294,10 +294,10 @@ async function checkExchanges(
   record: ElectionRecord,
   roll: NamedRoll,
   input: RollInput,
-  findings: Findings,
+  collector: ProblemCollector,
 ): Promise<boolean> {
   const { uuid } = record.draft
-  const reporter = findings.under('exchanges')
+  const reporter = collector.under('exchanges')
   if (input.despiteExchange === true) {
     requireOwnTickets(record, roll)
     reporter.warn('this roll is not compared with the exchanges of the election, as you asked')
@@ -307,13 +307,13 @@ async function checkExchanges(
   if (!(await requireExchanged(client, uuid, roll, { listed, ...input }, reporter))) return false
   reporter.progress(`${roll.file} is the roll that follows from the exchanges of the election`)
   if (input.signer)
-    await warnOfUncomparedGroups(client, uuid, input.signer.key, findings.under('other-groups'))
-  await noteShortExchanges(client, uuid, findings)
+    await warnOfUncomparedGroups(client, uuid, input.signer.key, collector.under('other-groups'))
+  await noteShortExchanges(client, uuid, collector)
   return true
 }
 
 /** Notes the compared registers beside the key. Fails if a roll was compared with another register before. */
-async function noteRegisters({ rolls, notes }: RollPlan, { key, reporter }: Session): Promise<void> {
+async function noteRegisters({ rolls, notes }: RollPlan, { key, reporter }: SigningSession): Promise<void> {
   if (notes === undefined) return
   for (const { record, roll, registers, groups } of rolls) {
     const fingerprints = registers.map((register) => fingerprintOf(register, key))
@@ -325,13 +325,13 @@ async function noteRegisters({ rolls, notes }: RollPlan, { key, reporter }: Sess
 /** Returns what {@link signRolls} would, if the chain has the registrar's signatures and no return key is due. */
 export async function signedRolls(
   plan: RollPlan,
-  session: Session,
+  session: SigningSession,
 ): Promise<readonly CheckedRoll[] | undefined> {
   const { client, key } = session
   const rolls: CheckedRoll[] = []
   for (const one of plan.rolls) {
     const { record } = await client.election(one.record.draft.uuid)
-    const { accepted, signers = [] } = standingOf(record, one.roll) ?? {}
+    const { accepted, signers = [] } = rollStatusOf(record, one.roll) ?? {}
     const isKeyDue = accepted && awaitsReturnKey(record) && isPrinter(record, key.publicKey)
     if (isKeyDue || !signers.some((signer) => equalBytes(signer, key.publicKey))) return undefined
     rolls.push({ ...one, record })
@@ -341,7 +341,7 @@ export async function signedRolls(
 }
 
 /** Signs the rolls, and sends the return keys that this makes due. Returns the rolls with the new records. */
-export async function signRolls(plan: Approved<RollPlan>, session: Session): Promise<readonly CheckedRoll[]> {
+export async function signRolls(plan: ApprovedPlan<RollPlan>, session: SigningSession): Promise<readonly CheckedRoll[]> {
   const { reporter } = session
   const { rolls } = plan
   await noteRegisters(plan, session)

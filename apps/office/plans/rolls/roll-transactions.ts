@@ -15,12 +15,12 @@ import {
   withStep,
 } from '../../../../core/ledger/index.ts'
 import { isFailure } from '../../error.ts'
-import type { Session } from '../../offices.ts'
+import type { SigningSession } from '../../offices.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
 import { isAsMakerSigned, isSignedBy, signedFields } from '../../register/codes/signed-roll.ts'
 import { send } from '../../transact.ts'
 
-type Sender = Pick<Session, 'client' | 'trust' | 'key' | 'timeoutS'>
+type Sender = Pick<SigningSession, 'client' | 'trust' | 'key' | 'timeoutS'>
 
 /**
  * Maximum number of roll chunks in a batch. At most two batches wait for a block, and the peers' transaction
@@ -121,7 +121,7 @@ export async function signRoll(
   const { record: before } = await client.election(uuid)
   const transaction = signTransaction(trust.networkId, withStep(before, body), privateKey)
   const hasSigned = (record: ElectionRecord): boolean => {
-    const standing = standingOf(record, roll)
+    const standing = rollStatusOf(record, roll)
     return standing?.accepted === true || standing?.signers.some((one) => equalBytes(one, publicKey)) === true
   }
   if (hasSigned(before)) return before
@@ -143,7 +143,7 @@ export interface RollStatus {
  * published roll is ignored, because its publisher can claim any hash for it. A roll with a
  * fingerprint is signed or accepted only together with that register.
  */
-export function standingOf(record: ElectionRecord, file: RollFile): RollStatus | undefined {
+export function rollStatusOf(record: ElectionRecord, file: RollFile): RollStatus | undefined {
   const { hash, fingerprint } = file
   const { roll: accepted, rolls } = record
   const isSameRegister = fingerprint === undefined || isAsMakerSigned(record, file)
@@ -162,7 +162,7 @@ export function standingOf(record: ElectionRecord, file: RollFile): RollStatus |
  * registrar has published the whole roll.
  */
 function receivedOf(record: ElectionRecord, roll: RollFile, registrar: Uint8Array): number {
-  if (standingOf(record, roll) !== undefined) return Number.POSITIVE_INFINITY
+  if (rollStatusOf(record, roll) !== undefined) return Number.POSITIVE_INFINITY
   const own = record.rolls.find(
     (one) => equalBytes(one.registrar, registrar) && equalBytes(one.hash, roll.hash),
   )

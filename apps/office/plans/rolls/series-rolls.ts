@@ -8,41 +8,41 @@ import { personKey } from '../../reading/voters/directory.ts'
 import { labelOf, PeopleDiffer } from '../../register/codes/compare.ts'
 import { readRoll } from '../../register/codes/roll.ts'
 import { requireSameSpares } from '../../register/codes/signed-roll.ts'
-import type { Findings } from '../../register/rolls/findings.ts'
+import type { ProblemCollector } from '../../register/rolls/findings.ts'
 import { audienceOf, audienceText, requireAllotment } from '../../register/rolls/series/allot.ts'
-import { type RollFiles, withRegisters } from '../../register/rolls/series/registers.ts'
+import { type RollPaths, withRegisters } from '../../register/rolls/series/registers.ts'
 import { oneLine } from '../../text.ts'
-import { type Comparison, compareWithList, type ListInput } from './roll-list.ts'
+import { type RollComparison, compareWithList, type ListInput } from './roll-list.ts'
 
-type PaperRoll = Comparison & { readonly record: ElectionRecord; readonly terms: readonly string[] }
+type PaperRoll = RollComparison & { readonly record: ElectionRecord; readonly terms: readonly string[] }
 
 /** Runs `check` for each paper's roll in a `registers.zip`, with the voters who get that paper by the list. */
 export async function comparePapers<Roll extends PaperRoll>(
   certified: CertifiedPapers,
   file: string,
   { list, register, missing }: ListInput,
-  check: (uuid: string, files: RollFiles, input: ListInput) => Promise<Roll>,
-  findings: Findings,
-): Promise<{ readonly all: Comparison; readonly rolls: readonly Roll[] }> {
+  check: (uuid: string, files: RollPaths, input: ListInput) => Promise<Roll>,
+  collector: ProblemCollector,
+): Promise<{ readonly all: RollComparison; readonly rolls: readonly Roll[] }> {
   const { id, series, papers } = certified
   if (register !== undefined || missing !== undefined)
     throw usageError(`leave out --register and --missing: ${file} has the registers of all voters`)
   requireSameTerms(certified)
-  const places = list && requireAllotment(series, list)
-  const inputOf = (files: RollFiles, own: ListInput['list']): ListInput => ({
+  const indexes = list && requireAllotment(series, list)
+  const inputOf = (files: RollPaths, own: ListInput['list']): ListInput => ({
     list: own,
     register: own ? [files.register] : [],
     unproven: 'refuse',
   })
   return withRegisters(file, certified, async (files) => {
     const roll = { ...(await readRoll(files.get(id)!.roll)), file }
-    const all = await compareWithList(roll, undefined, inputOf(files.get(id)!, list), findings)
+    const all = await compareWithList(roll, undefined, inputOf(files.get(id)!, list), collector)
     const lines = linesOf(all)
     const rolls: Roll[] = []
     for (const [i, { record }] of papers.entries()) {
       const own = files.get(record.draft.uuid)
       if (own === undefined || isVoid(record)) continue
-      const part = list && { ...list, voters: places![i]!.map((place) => list.voters[place]!) }
+      const part = list && { ...list, voters: indexes![i]!.map((index) => list.voters[index]!) }
       const paper = await check(record.draft.uuid, own, inputOf(own, part)).catch(ofPaper(record))
       requireSameLines(lines, paper)
       requireSameSpares(all.lines, paper.lines, paper.record)
@@ -72,7 +72,7 @@ export function ofPaper({ draft }: ElectionRecord): (error: unknown) => never {
 }
 
 /** Maps each voter of the own list to the way in which the register writes that voter. */
-function linesOf({ people, registers }: Comparison): ReadonlyMap<string, string | undefined> {
+function linesOf({ people, registers }: RollComparison): ReadonlyMap<string, string | undefined> {
   const written = new Map(registers.flat().map((line) => [toHex(line.credentialOf()), personKey(line)]))
   return new Map(people.map((voter) => [personKey(voter), written.get(voter.credential)]))
 }

@@ -4,12 +4,12 @@
  * page's address. It only warns, because one trustee or page must stop nothing.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import type { CertifiedElection, Client, Trust } from '../../../../client/index.ts'
+import type { CertifiedElection, Client, TrustRoot } from '../../../../client/index.ts'
 import { allTrustees } from '../../../../core/ledger/index.ts'
 import { interrupted, isFailure } from '../../error.ts'
 import { PAGE_TEST_TIMEOUT_MS } from '../../limits.ts'
 import { warn } from '../../message.ts'
-import { type Connection, withClient } from '../../network.ts'
+import { type NetworkConnection, withClient } from '../../network.ts'
 import type { Reporter } from '../../reporter.ts'
 import { readSite } from '../../site.ts'
 import { oneLine } from '../../text.ts'
@@ -22,7 +22,7 @@ interface Silent {
 
 /** Warns of trustees that the voters' `pages` do not reach. Without a page, it asks the connection's peers. */
 export async function testTrustees(
-  { client, trust }: Pick<Connection, 'client' | 'trust'>,
+  { client, trust }: Pick<NetworkConnection, 'client' | 'trust'>,
   elections: readonly CertifiedElection[],
   pages: readonly string[],
   reporter: Pick<Reporter, 'signal' | 'warn'>,
@@ -45,7 +45,7 @@ export async function testTrustees(
 /** Asks exactly the nodes that a page asks. Returns undefined if they take too long. */
 async function silentAtPage(
   address: string,
-  trust: Trust,
+  trust: TrustRoot,
   elections: readonly CertifiedElection[],
   signal: AbortSignal,
 ): Promise<readonly Silent[] | undefined> {

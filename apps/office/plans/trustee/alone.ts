@@ -12,18 +12,18 @@ import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import {
   type Client,
-  type Connection,
-  clientOf,
+  type ClientConnection,
+  wrapReader,
   compareCheckpoints,
   connect,
   createClientTransport,
   createRecount,
   NO_CHANGES,
   PsephosError,
-  type Trust,
+  type TrustRoot,
   trustedStart,
 } from '../../../../client/index.ts'
-import { Turns } from '../../../../core/base/index.ts'
+import { Mutex } from '../../../../core/base/index.ts'
 import { isWebSocket } from '../../../../network/multiaddrs.ts'
 import { systemClock, type Timer } from '../../../../node/clock.ts'
 import { NodeError } from '../../../../node/error.ts'
@@ -34,7 +34,7 @@ import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
 import {
   createLifetime,
-  type Lifetime,
+  type ServiceLifetime,
   nodeError,
   stopWith,
   throwNodeError,
@@ -58,7 +58,7 @@ interface Options {
   readonly signal?: AbortSignal
 }
 
-interface TrusteeProcess extends Pick<Lifetime, 'stop' | 'done'> {
+interface TrusteeProcess extends Pick<ServiceLifetime, 'stop' | 'done'> {
   readonly publicKey: Uint8Array
 }
 
@@ -96,7 +96,7 @@ export async function startTrustee(given: Options): Promise<TrusteeProcess> {
   }
 }
 
-function connectTo({ peers, logger }: Options, trust: Trust, path: string): Promise<Connection> {
+function connectTo({ peers, logger }: Options, trust: TrustRoot, path: string): Promise<ClientConnection> {
   return connect(
     {
       trust,
@@ -121,7 +121,7 @@ async function run(
   { home, peers, pollMs, logger, signal }: Options,
   seed: Uint8Array,
   lock: Database,
-  connection: Connection,
+  connection: ClientConnection,
 ): Promise<TrusteeProcess> {
   const { reader, transport } = connection
   const clock = systemClock
@@ -137,7 +137,7 @@ async function run(
     const stopped = trustee.stop()
     await transport.stop()
     await stopped
-    await syncs.ended()
+    await syncs.waitForUnlock()
     await connection.close()
     await lock.close()
     logger.info('stopped')
@@ -148,7 +148,7 @@ async function run(
   }
   const lifetime = createLifetime('trustee', closeOnce, { logger })
   const onFailure = lifetime.fail
-  const client = clientOf(reader)
+  const client = wrapReader(reader)
   const { verifierThreads: threads, trusteeMinVoters: minVoters = 0 } = inForce(home.settings)
   const startVerifier = () => createVerifierPool({ threads, logger, onFailure })
   const board = createClientBoard(publicKey, {
@@ -175,13 +175,13 @@ async function run(
     { clock, random: systemRandom, board, decryptions, logger, onFailure },
   )
   const stopPolling = every(pollMs, () => trustee.look())
-  const syncs = new Turns()
+  const syncs = new Mutex()
   const followChain = chainFollower(client, reader.trust, home.directory)
   /**
    * Verifies and stores the newest block header, so that a restart continues from there. Errors can be
    * ignored here: a fork would also be reported by the trustee's next read.
    */
-  const follow = (): void => void syncs.take(followChain).catch(() => undefined)
+  const follow = (): void => void syncs.runExclusive(followChain).catch(() => undefined)
   const stopFollowing = every(LIGHT_SYNC_MS, follow)
   follow()
   trustee.start()
@@ -191,7 +191,7 @@ async function run(
 }
 
 /** Returns a function that follows the chain, and saves the checkpoint after a change of validators. */
-function chainFollower(client: Client, given: Trust, directory: string): () => Promise<void> {
+function chainFollower(client: Client, given: TrustRoot, directory: string): () => Promise<void> {
   let saved = given
   return async () => {
     const followed = await client.light.sync()

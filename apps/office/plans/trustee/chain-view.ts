@@ -1,5 +1,5 @@
 /** Shows a trustee's commands all elections of the network, from a validator's own chain or from peers. */
-import type { Client, ElectionWithCeremony, Trust } from '../../../../client/index.ts'
+import type { Client, ElectionWithCeremony, TrustRoot } from '../../../../client/index.ts'
 import { electionCeremony, elections, protocolVersionAt } from '../../../../core/ledger/index.ts'
 import { openStoredChain } from '../../../../node/chain/migration.ts'
 import { checkedState } from '../../../../node/repair/check-chain.ts'
@@ -16,7 +16,7 @@ export interface ChainView {
 }
 
 /** Returns the view of a stopped node's database; undefined if it has no block. */
-export async function viewOfDatabase(database: Database, trust: Trust): Promise<ChainView | undefined> {
+export async function viewOfDatabase(database: Database, trust: TrustRoot): Promise<ChainView | undefined> {
   const store = await openStoredChain(database, trust.networkId)
   if (store.height() === 0) return undefined
   const state = await checkedState(store, trust)

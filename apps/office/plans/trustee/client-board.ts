@@ -17,10 +17,10 @@ import {
   type CertifiedElection,
   type Client,
   type ClientError,
-  ELECTIONS_PIECE_MIN,
-  fateOf,
+  ELECTIONS_PAGE_MIN,
+  summariseSubmission,
 } from '../../../../client/index.ts'
-import { assert, equalBytes, RecentMap, type Result, toHex } from '../../../../core/base/index.ts'
+import { assert, equalBytes, LruMap, type Result, toHex } from '../../../../core/base/index.ts'
 import { exchangeUuid } from '../../../../core/election/internal.ts'
 import {
   allTrustees,
@@ -43,11 +43,11 @@ import {
   MAX_NEW_READS,
   MAX_OWN_READS,
   MAX_SETTLED_ELECTIONS,
-  MAX_TRANSACTION_QUESTIONS,
+  MAX_TRANSACTION_REQUESTS,
   WHOLE_LIST_PASSES,
 } from '../../../../node/trustee/limits.ts'
-import { byTurns } from '../../../../node/trustee/turns.ts'
-import { type Read, Reads } from './reads.ts'
+import { roundRobin } from '../../../../node/trustee/turns.ts'
+import { type QueuedRead, ReadQueues } from './reads.ts'
 
 interface Dependencies {
   readonly client: Pick<
@@ -72,15 +72,15 @@ export function createClientBoard(
    * off tickets, which the trustee must then open.
    */
   const hasExchange = new Map<string, boolean>()
-  const settled = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
+  const settled = new LruMap<true>(MAX_SETTLED_ELECTIONS)
   /**
    * The listed elections that are not over and have not been read yet. Maps each election's uuid to its
    * administrator.
    */
   const unread = new Map<string, string>()
   const list = listInPasses(client)
-  const [ownReads, newReads] = [new Reads(clock), new Reads(clock)]
-  const [exchangeReads, batchReads] = [new Reads(clock), new Reads(clock)]
+  const [ownReads, newReads] = [new ReadQueues(clock), new ReadQueues(clock)]
+  const [exchangeReads, batchReads] = [new ReadQueues(clock), new ReadQueues(clock)]
   const takeOwn = inTurn(MAX_OWN_READS, ownReads)
   const takeNew = inTurn(MAX_NEW_READS, newReads)
   let areThere = true
@@ -132,7 +132,7 @@ export function createClientBoard(
         hasExchange.get(record.draft.uuid) === true,
     )
     const owners = new Map(known.map(({ record }) => [record.draft.uuid, toHex(record.administrator)]))
-    const readsOf = (uuids: readonly string[], of: ReadonlyMap<string, string>): Read[] =>
+    const readsOf = (uuids: readonly string[], of: ReadonlyMap<string, string>): QueuedRead[] =>
       uuids.map((uuid) => ({ administrator: of.get(uuid)!, read: () => readElection(uuid) }))
     return (
       (await ownReads.run(readsOf(takeOwn(owners), owners))) &&
@@ -169,7 +169,7 @@ export function createClientBoard(
   }
 
   /** Caches the exchanges that have a result, because a result never changes. */
-  const exchanges = new RecentMap<CertifiedElection>(MAX_KNOWN_EXCHANGES)
+  const exchanges = new LruMap<CertifiedElection>(MAX_KNOWN_EXCHANGES)
   const readExchange = async (uuid: string): Promise<CertifiedElection | undefined> => {
     const known = exchanges.get(uuid)
     if (known !== undefined) return known
@@ -181,7 +181,7 @@ export function createClientBoard(
     return read.value
   }
   /** Caches whether each exchange is a valid exchange of its election, because that never changes. */
-  const counting = new RecentMap<boolean>(MAX_KNOWN_EXCHANGES)
+  const counting = new LruMap<boolean>(MAX_KNOWN_EXCHANGES)
   const readCounting = async (election: ElectionRecord, last: number): Promise<boolean | undefined> => {
     const uuidOf = (number: number): string => exchangeUuid(election.draft.uuid, number)
     const known = counting.get(uuidOf(last))
@@ -233,7 +233,7 @@ export function createClientBoard(
     transaction: async (id) => {
       // Ask several times, because some peers may be one block behind the peer that gave us the transaction's
       // id. Each request goes to different peers.
-      for (let question = 0; question < MAX_TRANSACTION_QUESTIONS; question++) {
+      for (let question = 0; question < MAX_TRANSACTION_REQUESTS; question++) {
         const read = await asResult(client.transaction(id))
         if (!read.ok) return undefined
         if (read.value !== undefined) return read.value
@@ -245,7 +245,7 @@ export function createClientBoard(
       assert(decoded.ok, 'a trustee hands in what it has encoded')
       const submitted = await asResult(client.submit([decoded.value]))
       if (!submitted.ok) return submitted.error
-      const { takenBy, refusals } = fateOf(submitted.value, 0)
+      const { takenBy, refusals } = summariseSubmission(submitted.value, 0)
       if (takenBy.length > 0) return { code: 'accepted', detail: '' }
       return (
         refusals.find(({ code }) => code !== 'busy') ?? { code: 'busy', detail: 'all peers are too busy' }
@@ -265,7 +265,7 @@ export function createClientBoard(
 function readsFor(
   elections: readonly ElectionRecord[],
   read: (election: ElectionRecord) => Promise<boolean>,
-): Read[] {
+): QueuedRead[] {
   return elections.map((one) => ({ administrator: toHex(one.administrator), read: () => read(one) }))
 }
 
@@ -295,11 +295,11 @@ function listInPasses(
 ): () => Promise<Result<Awaited<ReturnType<Client['elections']>>, ClientError>> {
   let [total, passes] = [0, 0]
   return async () => {
-    const isWhole = total <= ELECTIONS_PIECE_MIN || passes >= WHOLE_LIST_PASSES
+    const isWhole = total <= ELECTIONS_PAGE_MIN || passes >= WHOLE_LIST_PASSES
     // Start at the last known election rather than after it, because peers refuse a start index beyond the
     // end of the list.
     const listed = await asResult(
-      isWhole && total > ELECTIONS_PIECE_MIN
+      isWhole && total > ELECTIONS_PAGE_MIN
         ? client.currentElections()
         : client.elections(isWhole ? 0 : total - 1),
     )
@@ -310,12 +310,12 @@ function listInPasses(
 }
 
 /**
- * Returns a function that picks up to `most` elections per call. It picks round-robin: administrators take
+ * Returns a function that picks up to `max` elections per call. It picks round-robin: administrators take
  * turns, and so do the elections of each administrator.
  */
 function inTurn(
-  most: number,
-  reads: Reads,
+  max: number,
+  reads: ReadQueues,
 ): (administrators: ReadonlyMap<string, string>) => readonly string[] {
   const takenAt = new Map<string, number>()
   let call = 0
@@ -324,7 +324,7 @@ function inTurn(
     const longestWaiting = [...administrators.keys()]
       .filter((uuid) => !reads.isBusy(administrators.get(uuid)!))
       .sort((a, b) => (takenAt.get(a) ?? 0) - (takenAt.get(b) ?? 0))
-    const taken = byTurns(longestWaiting, (uuid) => administrators.get(uuid)!).slice(0, most)
+    const taken = roundRobin(longestWaiting, (uuid) => administrators.get(uuid)!).slice(0, max)
     call++
     for (const uuid of taken) takenAt.set(uuid, call)
     return taken

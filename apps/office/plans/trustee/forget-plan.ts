@@ -21,7 +21,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { type MonthKey, monthOf, monthText } from '../../../../node/keys/trustee-months.ts'
 import { trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
-import { attemptSecrets, type Holder, hasPublished } from '../../../../node/trustee/secrets.ts'
+import { attemptSecrets, type SecretHolder, hasPublished } from '../../../../node/trustee/secrets.ts'
 import type { ChainView } from './chain-view.ts'
 
 /**
@@ -33,7 +33,7 @@ import type { ChainView } from './chain-view.ts'
  * - `unknown`: no key of this home fits it. While the election needs that key, nothing can be forgotten,
  *   because the operator would then destroy the older backup that has it.
  */
-export type Fate = 'forgotten' | 'needed' | 'later' | 'seed' | 'unknown'
+export type ShareOutcome = 'forgotten' | 'needed' | 'later' | 'seed' | 'unknown'
 
 export interface PlannedElection {
   readonly uuid: string
@@ -41,7 +41,7 @@ export interface PlannedElection {
   readonly status: ElectionStatus
   /** The month of the drafted closing, such as `2031-03`. */
   readonly month: string
-  readonly fate: Fate
+  readonly fate: ShareOutcome
   /** Why the trustee still needs the key. */
   readonly need: string | undefined
   readonly hasReturnCodes: boolean
@@ -61,15 +61,15 @@ export interface ForgetPlan {
   /** The absent elections that the operator has given up, and that would otherwise be obstacles. */
   readonly givenUp: readonly string[]
   /** Why the trustee may not forget. Empty if it may. */
-  readonly obstacles: readonly Obstacle[]
+  readonly obstacles: readonly ForgetObstacle[]
 }
 
-export interface Obstacle {
+export interface ForgetObstacle {
   readonly code: 'month-not-over' | 'chain-behind' | 'key-needed'
   readonly detail: string
 }
 
-export interface ForgetWish {
+export interface ForgetRequest {
   /** Default: the latest month that is allowed. */
   readonly before?: number | undefined
   /** The uuids of elections that the network does not have, and that will never be held. */
@@ -93,16 +93,16 @@ const ELSEWHERE =
 
 /** Makes the plan. Changes nothing, and throws if the view cannot read an election. */
 export async function planForgetting(
-  holder: Holder & { readonly months: MonthKey },
+  holder: SecretHolder & { readonly months: MonthKey },
   view: ChainView,
-  wish: ForgetWish,
+  wish: ForgetRequest,
 ): Promise<ForgetPlan> {
   const [all, own] = [new Map<string, WithStatus>(), [] as Own[]]
   const publicKey = trusteePublicKey(holder.seed)
   for await (const election of view.elections()) {
     all.set(election.record.draft.uuid, { status: statusOf(election.record) })
-    const place = trusteePlace(election.record.draft, publicKey)
-    const part = place === undefined ? undefined : partIn(holder, place, election)
+    const index = trusteePlace(election.record.draft, publicKey)
+    const part = index === undefined ? undefined : partIn(holder, index, election)
     if (part !== undefined) own.push(part)
   }
   const isGivenUp = (uuid: string): boolean => !all.has(uuid) && wish.giveUp.includes(uuid)
@@ -138,10 +138,10 @@ export async function planForgetting(
 }
 
 /** Returns undefined if the trustee has no share and will get none, or has forgotten it already. */
-function partIn(holder: Holder, place: number, election: ElectionWithCeremony): Own | undefined {
+function partIn(holder: SecretHolder, index: number, election: ElectionWithCeremony): Own | undefined {
   const { record, ceremony } = election
   const { uuid, name, closesAt, questions, trusteeThreshold } = record.draft
-  const source = sourceOf(holder, place, election)
+  const source = sourceOf(holder, index, election)
   const members = ceremony.members.length
   const enough = fewestToBlock(members, trusteeThreshold)
   return (
@@ -158,8 +158,8 @@ function partIn(holder: Holder, place: number, election: ElectionWithCeremony): 
   )
 }
 
-function sourceOf(holder: Holder, place: number, election: ElectionWithCeremony): Own['source'] | undefined {
-  const secrets = hasPublished(election, place) ? attemptSecrets(holder, place, election) : undefined
+function sourceOf(holder: SecretHolder, index: number, election: ElectionWithCeremony): Own['source'] | undefined {
+  const secrets = hasPublished(election, index) ? attemptSecrets(holder, index, election) : undefined
   if (secrets?.ok === false && secrets.error.code !== 'forgotten') return 'unknown'
   // A draft can still get a new attempt at its ceremony, which takes the month key.
   if (isDraft(election.record)) return 'month'
@@ -181,7 +181,7 @@ function needOf(
   return `it is the exchange for ${serves}, whose tickets it opens, and that election ${state}`
 }
 
-function timeObstacles(before: number, now: number, { height, time }: ChainView): readonly Obstacle[] {
+function timeObstacles(before: number, now: number, { height, time }: ChainView): readonly ForgetObstacle[] {
   const last = monthText(before - 1)
   if (monthOf(now) < before) return [{ code: 'month-not-over', detail: `${last} is not over yet in UTC` }]
   if (monthOf(time) >= before) return []
@@ -191,7 +191,7 @@ function timeObstacles(before: number, now: number, { height, time }: ChainView)
   return [{ code: 'chain-behind', detail }]
 }
 
-function keyNeeded(uuid: string, why: string): Obstacle {
+function keyNeeded(uuid: string, why: string): ForgetObstacle {
   return { code: 'key-needed', detail: `election ${uuid} needs its key: ${why}` }
 }
 

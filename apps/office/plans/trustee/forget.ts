@@ -20,7 +20,7 @@ import { asCaller } from '../../../../node/home/owner.ts'
 import { beginRecord, type ForgettingRecord, settleRecords } from '../../../../node/home/trustee-forgotten.ts'
 import { sweepKeyDrafts, withKeyLock } from '../../../../node/keys/key-lock.ts'
 import { type AskPassphrase, keyFile, readKeyFile } from '../../../../node/keys/keys.ts'
-import { decodeKeystore, type Protection } from '../../../../node/keys/keystore.ts'
+import { decodeKeystore, type KeyProtection } from '../../../../node/keys/keystore.ts'
 import { MAX_KEY_FILE_BYTES } from '../../../../node/keys/limits.ts'
 import { decodeBackup, openBackup } from '../../../../node/keys/trustee-backup.ts'
 import {
@@ -34,7 +34,7 @@ import { nodeError } from '../../../../node/lifetime.ts'
 import { systemRandom } from '../../../../node/random.ts'
 import { type Database, openLevelDatabase } from '../../../../storage/index.ts'
 import { readInput, requireFree, writeNewFile } from '../../files.ts'
-import type { Fate, ForgetPlan } from './forget-plan.ts'
+import type { ShareOutcome, ForgetPlan } from './forget-plan.ts'
 import { backupTrustee, requireSeed } from './trustee-home.ts'
 
 /** A trustee's home that no other process uses. */
@@ -46,9 +46,9 @@ export interface StoppedHome {
 }
 
 /** Where the new backup goes, and its passphrase. */
-export interface BackupPlace {
+export interface BackupTarget {
   readonly out: string
-  readonly protection: Protection
+  readonly protection: KeyProtection
 }
 
 /**
@@ -96,17 +96,17 @@ function stopFirst(directory: string): string {
 /** Gives the trustee a month key unless it has one, and backs it up. */
 export async function beginMonthKeys(
   { home, store }: StoppedHome,
-  place: BackupPlace,
+  target: BackupTarget,
 ): Promise<{ readonly card: TrusteeCard; readonly months: MonthKey }> {
   let months = home.keys.trusteeMonths
   if (months === undefined) {
-    await requireFree(place.out)
+    await requireFree(target.out)
     // Begin with the network's first month, so that a wrong clock shuts out no election.
     months = { month: monthOf(home.genesis.time), key: systemRandom(PRIVATE_KEY_BYTES), isBackedUp: false }
     await store(months)
   }
   const backedUp = { ...months, isBackedUp: true }
-  const card = await asCaller(place.out, () => saveBackup(home, backedUp, place))
+  const card = await asCaller(target.out, () => saveBackup(home, backedUp, target))
   if (!months.isBackedUp) await store(backedUp)
   return { card, months: backedUp }
 }
@@ -115,16 +115,16 @@ export async function beginMonthKeys(
 export async function forget(
   { home, store }: StoppedHome,
   plan: ForgetPlan,
-  place: BackupPlace,
+  target: BackupTarget,
   now: number,
 ): Promise<ForgettingRecord> {
   const { directory, keys } = home
   const key = keys.trusteeMonths && keyOfMonth(keys.trusteeMonths, plan.before)
   assert(key !== undefined && plan.obstacles.length === 0, 'the plan is for this key, and is allowed')
   const months = { month: plan.before, key, isBackedUp: true }
-  const { name, publicKey } = await asCaller(place.out, () => saveBackup(home, months, place))
+  const { name, publicKey } = await asCaller(target.out, () => saveBackup(home, months, target))
   const before = monthText(plan.before)
-  const named = (wanted: Fate): ForgettingRecord['forgotten'] =>
+  const named = (wanted: ShareOutcome): ForgettingRecord['forgotten'] =>
     plan.elections
       .filter(({ fate, month }) => fate === wanted && month < before)
       .map(({ uuid, name, status, month }) => ({ uuid, name, status, month }))
@@ -136,7 +136,7 @@ export async function forget(
     before,
     at: isoTime(now),
     height: plan.height,
-    backup: resolve(place.out),
+    backup: resolve(target.out),
     forgotten: named('forgotten'),
     keptBySeed: named('seed'),
     givenUp: plan.givenUp,
@@ -151,13 +151,13 @@ export async function forget(
  * Writes a backup with this month key durably, and reads it back. Accepts what a killed command has left at
  * the place: the same backup, or an empty file. Uses no temporary file, which would be a hidden copy.
  */
-async function saveBackup(home: Home, months: MonthKey, place: BackupPlace): Promise<TrusteeCard> {
-  const { out, protection } = place
+async function saveBackup(home: Home, months: MonthKey, target: BackupTarget): Promise<TrusteeCard> {
+  const { out, protection } = target
   const secret = joinTrusteeKeys({ seed: requireSeed(home), months })
   const keys = { ...home.keys, trusteeMonths: months }
   const { file, card } = await backupTrustee({ ...home, keys }, protection)
   const found = await stat(out).catch(() => undefined)
-  if (found?.isFile() && (await holds(place, secret))) {
+  if (found?.isFile() && (await holds(target, secret))) {
     const handle = await open(out, 'r+')
     await handle.sync().finally(() => handle.close())
     await syncDirectory(dirname(out))
@@ -165,11 +165,11 @@ async function saveBackup(home: Home, months: MonthKey, place: BackupPlace): Pro
   }
   if (found?.isFile() && found.size === 0) await unlink(out)
   await writeNewFile(out, file, 0o600)
-  if (await holds(place, secret)) return card
+  if (await holds(target, secret)) return card
   throw new NodeError('backup-invalid', `${out} cannot be read back: write the backup to another disk`)
 }
 
-async function holds({ out, protection }: BackupPlace, secret: Uint8Array): Promise<boolean> {
+async function holds({ out, protection }: BackupTarget, secret: Uint8Array): Promise<boolean> {
   const backup = decodeBackup(await readInput(out, MAX_KEY_FILE_BYTES).catch(() => new Uint8Array(0)))
   const opened = backup.ok ? await openBackup(backup.value, protection.passphrase) : backup
   return opened.ok && equalBytes(opened.value, secret)

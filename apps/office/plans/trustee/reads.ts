@@ -3,18 +3,18 @@
  * go on in the background, and the trustee uses their results when it next polls.
  */
 import type { Clock } from '../../../../node/clock.ts'
-import { Lanes } from '../../../../node/trustee/lanes.ts'
+import { JobLanes } from '../../../../node/trustee/lanes.ts'
 import { TRUSTEE_READ_WAIT_MS } from '../../../../node/trustee/limits.ts'
 
-export interface Read {
+export interface QueuedRead {
   readonly administrator: string
   /** Performs the read. Returns false if no peer answers. */
   readonly read: () => Promise<boolean>
 }
 
-export class Reads {
+export class ReadQueues {
   readonly #clock: Pick<Clock, 'setTimer'>
-  readonly #lanes = new Lanes()
+  readonly #lanes = new JobLanes()
   #failure: { readonly error: unknown } | undefined
 
   constructor(clock: Pick<Clock, 'setTimer'>) {
@@ -33,7 +33,7 @@ export class Reads {
    * Starts the reads, and waits a short time for them. Returns false if no peer answers. Rejects if any read
    * has thrown.
    */
-  async run(reads: readonly Read[]): Promise<boolean> {
+  async run(reads: readonly QueuedRead[]): Promise<boolean> {
     let isAnswered = true
     const started = reads
       .filter(({ administrator }) => !this.isBusy(administrator))

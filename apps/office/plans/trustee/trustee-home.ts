@@ -31,7 +31,7 @@ import {
 } from '../../../../node/home/home.ts'
 import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { createKeys, loadKey, readKeyFile, saveKey } from '../../../../node/keys/keys.ts'
-import { isKeystore, type Protection } from '../../../../node/keys/keystore.ts'
+import { isKeystore, type KeyProtection } from '../../../../node/keys/keystore.ts'
 import { encodeBackup, type TrusteeBackup } from '../../../../node/keys/trustee-backup.ts'
 import { joinTrusteeKeys, type TrusteeKeys } from '../../../../node/keys/trustee-months.ts'
 import { systemRandom } from '../../../../node/random.ts'
@@ -50,7 +50,7 @@ export interface TrusteeHomeContent extends Partial<TrusteeKeys> {
 export async function createTrusteeHome(
   directory: string,
   { genesisFile, name, peers, seed, months }: TrusteeHomeContent,
-  protection?: Protection,
+  protection?: KeyProtection,
 ): Promise<{ readonly home: Home; readonly card: TrusteeCard }> {
   const nameless = peers.find((peer) => !/\/p2p\/[^/]+$/.test(peer))
   if (nameless !== undefined)
@@ -75,7 +75,7 @@ export function requireSeed({ directory, keys }: Home): Uint8Array {
 /** Makes a backup of the trustee in a home. The backup is encrypted with its own passphrase. */
 export async function backupTrustee(
   home: Home,
-  protection: Protection,
+  protection: KeyProtection,
 ): Promise<{ readonly file: Uint8Array; readonly card: TrusteeCard }> {
   const { directory, settings, networkId } = home
   const [seed, months] = [requireSeed(home), home.keys.trusteeMonths]
@@ -88,7 +88,7 @@ export async function backupTrustee(
   return { file, card }
 }
 
-export type RestorePlace =
+export type RestoreTarget =
   | { readonly kind: 'new'; readonly directory: string; readonly genesisFile: Uint8Array }
   | { readonly kind: 'existing'; readonly directory: string; readonly isEncrypted: boolean }
 
@@ -97,7 +97,7 @@ export async function planRestore(
   directory: string,
   { network }: TrusteeBackup,
   genesisFile: Uint8Array | undefined,
-): Promise<RestorePlace> {
+): Promise<RestoreTarget> {
   if (genesisFile !== undefined) {
     requireNetwork(network, requireGenesis(genesisFile).networkId, 'the genesis file is')
   }
@@ -128,16 +128,16 @@ export async function requirePassphraseOf(directory: string, passphrase: string)
 
 /** Restores a trustee from a decrypted backup. Returns the trustee's card, which is the same as before. */
 export async function restoreTrustee(
-  place: RestorePlace,
+  target: RestoreTarget,
   trustee: TrusteeKeys & Pick<TrusteeHomeContent, 'name' | 'peers'>,
-  protection?: Protection,
+  protection?: KeyProtection,
 ): Promise<TrusteeCard> {
-  const { directory } = place
+  const { directory } = target
   // Mark the trustee as restored before writing the seed, so that a restored seed never exists without the
   // mark.
   await openDecryptions(directory).markRestored(systemClock.now())
-  if (place.kind === 'new') {
-    const { genesisFile } = place
+  if (target.kind === 'new') {
+    const { genesisFile } = target
     return (await createTrusteeHome(directory, { genesisFile, ...trustee }, protection)).card
   }
   const card = trusteeCard(trustee.name, trustee.seed)

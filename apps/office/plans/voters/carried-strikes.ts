@@ -3,7 +3,7 @@ import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, firstCredential, isCopy } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
-import type { Person } from '../../reading/voters/directory.ts'
+import type { ListedPerson } from '../../reading/voters/directory.ts'
 import { singleRegister } from '../../register/codes/changes/added.ts'
 import { type OldFiles, ownRegister } from '../../register/codes/changes/copy.ts'
 import { labelOf } from '../../register/codes/compare.ts'
@@ -12,7 +12,7 @@ import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
 import { readOriginals } from '../ending/release.ts'
 
 export interface CarriedVoter extends PaperVoter {
-  readonly person: Person
+  readonly person: ListedPerson
 }
 
 export interface CarriedStrikes {

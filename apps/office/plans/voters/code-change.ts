@@ -23,12 +23,12 @@ import {
   statusOf,
   type VoterChange,
 } from '../../../../core/ledger/index.ts'
-import { Impossible } from '../../impossible.ts'
-import type { Message } from '../../message.ts'
+import { ImpossibleError } from '../../impossible.ts'
+import type { TranslatableMessage } from '../../message.ts'
 import type { Problem } from '../../problem.ts'
 import { fetchPapers, paperOf } from '../../reading/chain/papers.ts'
 import { waitingRequests } from '../../reading/chain/standing.ts'
-import { type Person, personKey } from '../../reading/voters/directory.ts'
+import { type ListedPerson, personKey } from '../../reading/voters/directory.ts'
 import { lookalikesIn } from '../../register/codes/changes/added.ts'
 import { changeOn, nextLetter, progressOf } from '../../register/codes/changes/next-letter.ts'
 import { labelOf } from '../../register/codes/compare.ts'
@@ -37,11 +37,11 @@ import { type ElectionCodes, isLive, type VoterRegister } from '../../register/c
 import { exclusivePapers } from '../../register/rolls/series/allot.ts'
 import { oneLine } from '../../text.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
-import { planRequests, registrarIndex, type Signer } from '../changes/requests.ts'
+import { planRequests, registrarIndex, type RequestSigner } from '../changes/requests.ts'
 
-export interface Decision {
+export interface VoterDecision {
   readonly kind: VoterChange['kind']
-  readonly person: Person
+  readonly person: ListedPerson
   /** The weight of a new voter, in the scale of the spares. */
   readonly weight?: bigint
   /** The uuids of a new voter's ballot papers. Default: all. */
@@ -53,7 +53,7 @@ export interface Decision {
 
 export interface VoterPlan extends ChangePlan {
   /** Says which person changes, and how. */
-  readonly summary: readonly Message[]
+  readonly summary: readonly TranslatableMessage[]
   readonly spare: number | undefined
   /** Whether the old letter has check numbers, which a cheating page may have seen. */
   readonly hasReturnCodes: boolean
@@ -66,8 +66,8 @@ export interface VoterPlan extends ChangePlan {
 export async function planVoterChange(
   client: Pick<Client, 'voter' | 'election'>,
   register: VoterRegister,
-  decision: Decision,
-  signer: Signer,
+  decision: VoterDecision,
+  signer: RequestSigner,
 ): Promise<VoterPlan> {
   const { kind, person, weight = 1n, newReason } = decision
   const { elections, spare, problems } = await chooseCodes(client, register, decision, signer)
@@ -79,7 +79,7 @@ export async function planVoterChange(
     waitingRequests([record]).filter(({ request }) => isSameChange(request.change, change)),
   )
   const reason = decision.reason ?? (newReason && (waiting?.request.reason ?? newReason))
-  const summary: Message[] = [(t) => t.spares.acts[kind]({ name: labelOf(person) })]
+  const summary: TranslatableMessage[] = [(t) => t.spares.acts[kind]({ name: labelOf(person) })]
   if (kind === 'add')
     summary.push((t) => t.spares.weight({ weight: votesText(weight, register.weightScale) }))
   const hasReturnCodes =
@@ -91,8 +91,8 @@ export async function planVoterChange(
 async function chooseCodes(
   client: Pick<Client, 'voter' | 'election'>,
   register: VoterRegister,
-  decision: Decision,
-  signer: Signer,
+  decision: VoterDecision,
+  signer: RequestSigner,
 ): Promise<{
   elections: readonly ElectionCodes[]
   spare?: number | undefined
@@ -105,13 +105,13 @@ async function chooseCodes(
   const live = register.elections.filter((codes) => isLive(codes, kind))
   if (kind === 'add' && noted && live.length === 0) return { elections: [], problems }
   if (!live.some(({ record }) => takesVoterChanges(record) && (kind === 'remove' || givesCodes(record))))
-    throw new Impossible((t) => t.spares.fixed)
+    throw new ImpossibleError((t) => t.spares.fixed)
   await requireAllPapers(client, register)
   const missed = await missedPapers(client, register)
   const own = live.filter((codes) => register.currentCode(person, codes))
   if (kind === 'add') requireNew(register, person, own.length > 0)
   else if (own.length === 0)
-    throw new Impossible((t) => [t.spares.noCode({ name }), ...missed.map((one) => one(t))].join(' '))
+    throw new ImpossibleError((t) => [t.spares.noCode({ name }), ...missed.map((one) => one(t))].join(' '))
   const isChosen = (codes: ElectionCodes): boolean =>
     !codes.firsts.has(personKey(person)) && (papers?.includes(codes.record.draft.uuid) ?? true)
   const all = kind === 'add' ? live.filter(isChosen) : own
@@ -119,7 +119,7 @@ async function chooseCodes(
   if (elections.length === 0) return { elections, spare: held, problems }
   // Protocol version 5 would void the ballot, and give out a code that cannot vote.
   if (kind !== 'remove' && !all.some(({ record }) => givesCodes(record)))
-    throw new Impossible((t) => t.spares.fixed)
+    throw new ImpossibleError((t) => t.spares.fixed)
   if (kind === 'add') {
     requireSamePapers(register, elections, person, signer)
     await requireCompatible(client, register, elections, person)
@@ -128,8 +128,8 @@ async function chooseCodes(
   let hasBallot = false
   for (const codes of kind === 'add' ? [] : elections) {
     const standing = await client.voter(codes.record.draft.uuid, register.currentCode(person, codes)!)
-    if (!standing.isOnRoll) throw new Impossible((t) => t.spares.noCode({ name }))
-    if (standing.isStruckOff) throw new Impossible((t) => t.spares.onPaper({ name }))
+    if (!standing.isOnRoll) throw new ImpossibleError((t) => t.spares.noCode({ name }))
+    if (standing.isStruckOff) throw new ImpossibleError((t) => t.spares.onPaper({ name }))
     weight = standing.weight
     hasBallot ||= standing.tracker !== undefined
   }
@@ -147,7 +147,7 @@ async function chooseCodes(
   const seatIn = (record: ElectionRecord): number => registrarIndex(record, signer)
   const spare = await nextLetter(client, register, { person, weight, begun, elections, seatIn })
   if (spare === undefined)
-    throw new Impossible((t) => t.spares.usedUp({ weight: votesText(weight, register.weightScale) }))
+    throw new ImpossibleError((t) => t.spares.usedUp({ weight: votesText(weight, register.weightScale) }))
   for (const { record } of elections.filter(({ hasOwnLetters }) => hasOwnLetters))
     problems.push({
       code: 'own-letters',
@@ -177,11 +177,11 @@ export function unseenProblems({ unseenAdditions: count }: VoterRegister): reado
 export async function missedPapers(
   client: Pick<Client, 'election'>,
   { elections }: VoterRegister,
-): Promise<readonly Message[]> {
+): Promise<readonly TranslatableMessage[]> {
   const member = await paperOf(elections[0]?.record, client.election)
   if (member === undefined) return []
   const { papers } = await fetchPapers(client, member.id)
-  const warnings: Message[] = []
+  const warnings: TranslatableMessage[] = []
   for (const { record } of papers)
     if (canBeCopied(record)) warnings.push((t) => t.spares.missed({ paper: oneLine(record.draft.name) }))
   return warnings
@@ -195,7 +195,7 @@ async function requireAllPapers(
   const record = registers.papers.find(({ register }) => register === registers.all)?.read.record
   const paper = await paperOf(record, client.election)
   if (paper !== undefined)
-    throw new Impossible((t) => t.spares.ofSeries({ name: oneLine(paper.series.name), id: paper.id }))
+    throw new ImpossibleError((t) => t.spares.ofSeries({ name: oneLine(paper.series.name), id: paper.id }))
 }
 
 /** Fails if a new voter's papers, held or chosen, exclude each other, like those of two wards. */
@@ -203,7 +203,7 @@ async function requireCompatible(
   client: Pick<Client, 'election'>,
   { registers, tagOf }: VoterRegister,
   chosen: readonly ElectionCodes[],
-  person: Person,
+  person: ListedPerson,
 ): Promise<void> {
   const tag = toHex(tagOf(person))
   // A cancelled paper counts, because its copy takes over its voters.
@@ -217,7 +217,7 @@ async function requireCompatible(
   const places = await Promise.all([...held, ...chosen].map(({ record }) => paperOf(record, client.election)))
   const numbers = places.flatMap((place) => place?.number ?? [])
   const names = places[0] ? exclusivePapers(places[0].series, numbers) : []
-  if (names.length > 0) throw new Impossible((t) => t.spares.exclusive({ papers: oneLine(names.join(', ')) }))
+  if (names.length > 0) throw new ImpossibleError((t) => t.spares.exclusive({ papers: oneLine(names.join(', ')) }))
 }
 
 /**
@@ -227,8 +227,8 @@ async function requireCompatible(
 function requireSamePapers(
   register: VoterRegister,
   chosen: readonly ElectionCodes[],
-  person: Person,
-  signer: Signer,
+  person: ListedPerson,
+  signer: RequestSigner,
 ): void {
   const tag = toHex(register.tagOf(person))
   const requests = register.elections
@@ -242,13 +242,13 @@ function requireSamePapers(
   const coversAll = asked.every((codes) => chosen.includes(codes))
   if (coversAll && (asked.length === chosen.length || requests.every(({ isOwn }) => isOwn))) return
   const papers = asked.map(({ record }) => oneLine(record.draft.name)).join(', ')
-  throw new Impossible((t) => t.spares.otherPapers({ name: labelOf(person), papers }))
+  throw new ImpossibleError((t) => t.spares.otherPapers({ name: labelOf(person), papers }))
 }
 
 /** Fails if the person may be a voter, or was one. A removed voter may have voted on paper before. */
-function requireNew({ people, added, tagOf }: VoterRegister, person: Person, hasCode: boolean): void {
+function requireNew({ people, added, tagOf }: VoterRegister, person: ListedPerson, hasCode: boolean): void {
   const tag = toHex(tagOf(person))
   if (hasCode && added.some((one) => toHex(tagOf(one)) === tag)) return
   const known = lookalikesIn(people)(person)
-  if (known !== undefined) throw new Impossible((t) => t.spares.onList({ name: labelOf(known) }))
+  if (known !== undefined) throw new ImpossibleError((t) => t.spares.onList({ name: labelOf(known) }))
 }

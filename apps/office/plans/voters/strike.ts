@@ -35,9 +35,9 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError, orFail } from '../../error.ts'
 import { PROPAGATION_MS } from '../../limits.ts'
-import type { Connection } from '../../network.ts'
-import type { Session, SigningKey } from '../../offices.ts'
-import type { Approved, Plan } from '../../plan.ts'
+import type { NetworkConnection } from '../../network.ts'
+import type { SigningSession, SigningKey } from '../../offices.ts'
+import type { ApprovedPlan, ActPlan } from '../../plan.ts'
 import type { Problem } from '../../problem.ts'
 import { quotedNames } from '../../register/codes/compare.ts'
 import {
@@ -47,12 +47,12 @@ import {
   heldExchanges,
 } from '../../register/codes/fixed-registers.ts'
 import { linesIn, readRegisterFile } from '../../register/codes/register.ts'
-import { type BallotBox, credentialIn } from '../../register/codes/voter-register.ts'
+import { type RegisterElection, credentialIn } from '../../register/codes/voter-register.ts'
 import { takesPaperCodes } from '../../register/turnout/paper-codes.ts'
-import { type Copies, listed, type PaperVoter } from '../../register/turnout/paper-voters.ts'
+import { type CopyDecisions, joinErrors, type PaperVoter } from '../../register/turnout/paper-voters.ts'
 import { type Reporter, slowProgress } from '../../reporter.ts'
 import { oneLine } from '../../text.ts'
-import { DoubtfulRefusal, send } from '../../transact.ts'
+import { UnconfirmedRejectionError, send } from '../../transact.ts'
 import { requireRetractable } from '../changes/retract.ts'
 import { signedAtOnce } from '../changes/send.ts'
 
@@ -69,7 +69,7 @@ interface Strike {
 type Strikes = Readonly<Record<'credentials' | 'tickets', readonly Strike[]>>
 
 /** `content` and `records` are in the order of `elections`. */
-export interface StrikePlan extends Plan<readonly Strikes[]> {
+export interface StrikePlan extends ActPlan<readonly Strikes[]> {
   readonly act: 'strike' | 'strike-retraction'
   readonly records: readonly ElectionRecord[]
 }
@@ -79,15 +79,15 @@ export function isDraftOfCopy(record: ElectionRecord): boolean {
 }
 
 /** Says whether a voter's paper ballot is for a box. Undefined if no clerk has decided. */
-export function answerFor({ read, credentials }: BallotBox, copies?: Copies): Copies[string] | undefined {
+export function isPaperBallotFor({ read, credentials }: RegisterElection, copies?: CopyDecisions): CopyDecisions[string] | undefined {
   if (!copies || !companionOf(read.record).corrects) return 'yes'
   return copies[read.record.draft.uuid] ?? (credentials ? undefined : 'yes')
 }
 
 /** Plans to strike voters off in each box that has them and is still open. */
 export async function planStrikes(
-  connection: Pick<Connection, 'client'>,
-  boxes: readonly BallotBox[],
+  connection: Pick<NetworkConnection, 'client'>,
+  boxes: readonly RegisterElection[],
   voters: readonly PaperVoter[],
   reporter?: Reporter,
 ): Promise<StrikePlan> {
@@ -101,8 +101,8 @@ export async function planStrikes(
 }
 
 async function planLists(
-  connection: Pick<Connection, 'client'>,
-  boxes: readonly BallotBox[],
+  connection: Pick<NetworkConnection, 'client'>,
+  boxes: readonly RegisterElection[],
   voters: readonly PaperVoter[],
   reporter?: Reporter,
 ): Promise<StrikePlan> {
@@ -136,8 +136,8 @@ async function planLists(
 
 /** Plans to take back this registrar's signature under the strikes of these voters. A made strike stays. */
 export async function planStrikeRetraction(
-  connection: Pick<Connection, 'client'>,
-  boxes: readonly BallotBox[],
+  connection: Pick<NetworkConnection, 'client'>,
+  boxes: readonly RegisterElection[],
   voters: readonly PaperVoter[],
   reporter?: Reporter,
 ): Promise<StrikePlan> {
@@ -148,7 +148,7 @@ export async function planStrikeRetraction(
 }
 
 /** The outcome in one election. */
-export interface Struck {
+export interface StrikeOutcome {
   /** Number of sent lists that named at least one new voter. */
   readonly lists: number
   readonly record: ElectionRecord
@@ -161,15 +161,15 @@ interface LeftOut extends Strike {
 }
 
 /** Signs or retracts the strikes of each election, and waits until they are final. */
-export async function signStrikes(plan: Approved<StrikePlan>, session: Session): Promise<readonly Struck[]> {
-  const struck: Struck[] = []
+export async function signStrikes(plan: ApprovedPlan<StrikePlan>, session: SigningSession): Promise<readonly StrikeOutcome[]> {
+  const struck: StrikeOutcome[] = []
   for (const [i, strikes] of plan.content.entries())
     struck.push(await strikeOff(session, plan.records[i]!, strikes, plan.act === 'strike-retraction'))
   return struck
 }
 
 /** Fails if any voter could not be struck off. The error names the voters. */
-export function requireAllStruck(struck: readonly Struck[]): void {
+export function requireAllStruck(struck: readonly StrikeOutcome[]): void {
   const leftOut = struck.flatMap((one) => one.leftOut)
   const [first] = leftOut
   if (first === undefined) return
@@ -182,7 +182,7 @@ export function requireAllStruck(struck: readonly Struck[]): void {
   )
   throw new OfficeError(
     first.code,
-    `${listed([...new Set(faults)])}. You have struck off all other voters of the list`,
+    `${joinErrors([...new Set(faults)])}. You have struck off all other voters of the list`,
   )
 }
 
@@ -194,7 +194,7 @@ const STRIKE_ADVICE =
  * saved at that time, or if `despiteRegister` is set, skips the check and returns a warning.
  */
 export async function checkRegisters(
-  { client }: Pick<Connection, 'client'>,
+  { client }: Pick<NetworkConnection, 'client'>,
   election: CertifiedElection,
   registrar: SigningKey,
   {
@@ -231,8 +231,8 @@ export async function checkRegisters(
  * exchange. If a voter has several tickets, uses the ticket for the exchange that took place.
  */
 async function splitByKind(
-  { client }: Pick<Connection, 'client'>,
-  box: BallotBox,
+  { client }: Pick<NetworkConnection, 'client'>,
+  box: RegisterElection,
   voters: readonly PaperVoter[],
   reporter: Pick<Reporter, 'progress'> = { progress: () => {} },
 ): Promise<Strikes> {
@@ -246,7 +246,7 @@ async function splitByKind(
   for (const [i, voter] of voters.entries()) {
     const { name, others = [], isCode } = voter
     const first = credentialIn(box, voter.credential)
-    if (first === undefined || answerFor(box, voter.copies) !== 'yes') continue
+    if (first === undefined || isPaperBallotFor(box, voter.copies) !== 'yes') continue
     // A scanned code is always a credential, even if the same public key is also another voter's ticket.
     if (isCode || box.credentials || exchanges.length + others.length === 0) {
       credentials.push({ voter, key: first })
@@ -300,11 +300,11 @@ function requireOpen(record: ElectionRecord): void {
 
 /** Packs credentials and tickets into lists of paper voters, sends them, and waits until they are final. */
 async function strikeOff(
-  session: Session,
+  session: SigningSession,
   planned: ElectionRecord,
   { credentials, tickets }: Strikes,
   isRetraction: boolean,
-): Promise<Struck> {
+): Promise<StrikeOutcome> {
   const { publicKey } = session.key
   const { uuid } = planned.draft
   let read = await session.client.election(uuid)
@@ -323,11 +323,11 @@ async function strikeOff(
   const leftOut: LeftOut[] = removed.map((one) => ({ ...one, code: 'unknown-credential' }))
   let sent = 0
   let pending: Transaction[] = []
-  let doubt: DoubtfulRefusal | undefined
+  let doubt: UnconfirmedRejectionError | undefined
   // Peers cannot prove which voters a registrar has already listed. So `already-struck` could be a lie unless
   // most peers say it. Send the remaining lists anyway, and throw the doubtful refusal at the end.
   const noteDoubt = (error: unknown): Awaited<ReturnType<typeof sendKnown>> => {
-    if (!(error instanceof DoubtfulRefusal && error.code === 'already-struck')) throw error
+    if (!(error instanceof UnconfirmedRejectionError && error.code === 'already-struck')) throw error
     doubt = error
     return { taken: [], unknown: [] }
   }
@@ -357,7 +357,7 @@ const UNKNOWN: readonly string[] = ['unknown-credential', 'unknown-ticket', 'str
 
 /** Sends a list of paper voters. If it is refused because some are on no roll, resends it without them. */
 async function sendKnown(
-  session: Session,
+  session: SigningSession,
   uuid: string,
   list: List,
   sign: (list: List) => Transaction,
@@ -389,13 +389,13 @@ function exchangesFor(ticket: Uint8Array, held: readonly ElectionRecord[]): read
 }
 
 /** Sends a list, and returns it. Returns none if it changes the strike of no voter. */
-async function sendList(session: Session, list: Transaction): Promise<readonly Transaction[]> {
+async function sendList(session: SigningSession, list: Transaction): Promise<readonly Transaction[]> {
   try {
     await send(session, [list])
     return [list]
   } catch (error) {
     if (!isFailure(error)) throw error
-    if (error.code === 'already-struck' && !(error instanceof DoubtfulRefusal)) return []
+    if (error.code === 'already-struck' && !(error instanceof UnconfirmedRejectionError)) return []
     if (error.code !== 'wrong-version') throw error
     throw new OfficeError(
       error.code,
@@ -408,7 +408,7 @@ async function sendList(session: Session, list: Transaction): Promise<readonly T
 
 /** Whether a voter has or had this credential. Unused spares and removed voters do not count. */
 async function isOfVoter(
-  { client }: Pick<Connection, 'client'>,
+  { client }: Pick<NetworkConnection, 'client'>,
   uuid: string,
   key: Uint8Array,
 ): Promise<boolean> {
@@ -425,7 +425,7 @@ async function isOfVoter(
  * other registrars have sent lists with the same tickets, and their lists become final first.
  */
 async function waitForLists(
-  { client, timeoutS }: Session,
+  { client, timeoutS }: SigningSession,
   uuid: string,
   lists: readonly Transaction[],
   isDone: (record: ElectionRecord) => boolean,
@@ -449,11 +449,11 @@ async function waitForLists(
  * stops at the first list that the peers do not reject with `already-struck`.
  */
 async function areNeedless(
-  connection: Pick<Connection, 'client'>,
+  connection: Pick<NetworkConnection, 'client'>,
   lists: readonly Transaction[],
 ): Promise<boolean> {
   const isKnown = (error: unknown): boolean =>
-    isFailure(error, 'already-struck') && !(error instanceof DoubtfulRefusal)
+    isFailure(error, 'already-struck') && !(error instanceof UnconfirmedRejectionError)
   for (const list of lists) if (!(await send(connection, [list]).then(() => false, isKnown))) return false
   return true
 }

@@ -10,14 +10,14 @@ import {
   type Unstrike,
   unstrikeAct,
 } from '../../../../core/ledger/index.ts'
-import { Impossible } from '../../impossible.ts'
-import type { Connection } from '../../network.ts'
+import { ImpossibleError } from '../../impossible.ts'
+import type { NetworkConnection } from '../../network.ts'
 import { quotedNames } from '../../register/codes/compare.ts'
-import type { BallotBox } from '../../register/codes/voter-register.ts'
+import type { RegisterElection } from '../../register/codes/voter-register.ts'
 import { struckKeys } from '../../register/turnout/double-votes.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
-import { planRequests, type Signer } from '../changes/requests.ts'
+import { planRequests, type RequestSigner } from '../changes/requests.ts'
 import { planStrikeRetraction } from './strike.ts'
 
 export type UnstrikePlan = ChangePlan<Unstrike>
@@ -32,10 +32,10 @@ export function takesUnstrikes(record: ElectionRecord): boolean {
  * in none. Without `reason`, it joins the waiting requests for exactly the same voters.
  */
 export async function planUnstrike(
-  connection: Pick<Connection, 'client'>,
-  boxes: readonly BallotBox[],
+  connection: Pick<NetworkConnection, 'client'>,
+  boxes: readonly RegisterElection[],
   voters: readonly PaperVoter[],
-  signer: Signer,
+  signer: RequestSigner,
   { reason, now }: { readonly reason?: string | undefined; readonly now?: number } = {},
 ): Promise<UnstrikePlan> {
   const { records, content, problems } = await planStrikeRetraction(connection, boxes, voters)
@@ -55,6 +55,6 @@ export async function planUnstrike(
     if (change.voters.length + change.tickets.length > 0) wishes.push({ record, change })
   }
   const names = voters.filter((voter) => !found.has(voter)).map(({ name }) => name)
-  if (names.length > 0) throw new Impossible((t) => t.ending.notStruck({ names: quotedNames(names) }))
+  if (names.length > 0) throw new ImpossibleError((t) => t.ending.notStruck({ names: quotedNames(names) }))
   return { ...changePlan(wishes.flatMap((wish) => planRequests([wish], reason, signer, now))), problems }
 }

@@ -3,10 +3,10 @@ import {
   BALLOTS_AT_ONCE,
   BALLOTS_WITH_HINTS,
   type BadCredential,
-  type BallotsSeen,
+  type ExaminedBallots,
   type BallotWork,
   ballotCount,
-  type FilePlace,
+  type FileLocation,
 } from '../../../../core/election/audit/index.ts'
 import type { SharedArchive, SharedFile } from './file-source.ts'
 
@@ -31,7 +31,7 @@ export interface MadeHints {
 /** The task of checking the credentials on an archive's roll. Each thread checks a part of the roll. */
 export interface RollTask {
   readonly archive: SharedArchive
-  readonly place: FilePlace
+  readonly place: FileLocation
   /** The index of this thread, from 0, and the number of threads. */
   readonly share: number
   readonly of: number
@@ -41,14 +41,14 @@ export interface RollTask {
  * A message to a worker thread. A thread might first get a part of the roll to check. Its last task is always
  * to process ballots, and then it exits.
  */
-export type Order =
+export type AuditRequest =
   | { readonly kind: 'roll'; readonly task: RollTask }
   | { readonly kind: 'ballots' | 'hints'; readonly task: AuditTask }
 
 /** A thread's answer to an order. */
-export interface Answer {
-  readonly kind: Order['kind']
-  readonly found: BadCredential | undefined | BallotsSeen | MadeHints
+export interface AuditResponse {
+  readonly kind: AuditRequest['kind']
+  readonly found: BadCredential | undefined | ExaminedBallots | MadeHints
 }
 
 /**

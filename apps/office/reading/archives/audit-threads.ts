@@ -4,9 +4,9 @@
  */
 import { availableParallelism } from 'node:os'
 import type { Worker } from 'node:worker_threads'
-import type { BadCredential, BallotsSeen, FilePlace } from '../../../../core/election/audit/index.ts'
+import type { BadCredential, ExaminedBallots, FileLocation } from '../../../../core/election/audit/index.ts'
 import { startThread } from '../../../../node/thread.ts'
-import type { Answer, AuditTask, MadeHints, Order } from './audit-task.ts'
+import type { AuditResponse, AuditTask, MadeHints, AuditRequest } from './audit-task.ts'
 import type { SharedArchive } from './file-source.ts'
 
 /** The default number of threads that verify ballots, including the main thread. */
@@ -26,9 +26,9 @@ export interface AuditThreads {
    * Makes all threads check a roll's credentials together. When all threads have answered, `take` gets the
    * first invalid credential, if any.
    */
-  checkRoll(archive: SharedArchive, place: FilePlace, take: (bad: BadCredential | undefined) => void): void
+  checkRoll(archive: SharedArchive, place: FileLocation, take: (bad: BadCredential | undefined) => void): void
   /** Gives all threads their last task, which is to examine ballots. Their findings arrive in any order. */
-  examine(task: AuditTask, take: (seen: BallotsSeen) => void): void
+  examine(task: AuditTask, take: (seen: ExaminedBallots) => void): void
   /** Like `examine`, but the threads compute hints, which make later audits faster. */
   makeHints(task: AuditTask, take: (made: MadeHints) => void): void
   stop(): void
@@ -44,7 +44,7 @@ function threadsFor(archiveBytes: number, cores: number = DEFAULT_THREADS): numb
 
 /**
  * Starts the worker threads. Set `isOnlyTask` if the process exits after the audit. The threads then call
- * `compileLate`, which affects the whole process.
+ * `delayJit`, which affects the whole process.
  */
 export function startAuditThreads(archiveBytes: number, cores?: number, isOnlyTask = false): AuditThreads {
   const count = threadsFor(archiveBytes, cores)
@@ -57,8 +57,8 @@ export function startAuditThreads(archiveBytes: number, cores?: number, isOnlyTa
       worker.on('exit', resolve)
     })
   })
-  const order = <T>(worker: Worker, given: Order, take: (found: T) => void): void => {
-    worker.on('message', ({ kind, found }: Answer) => {
+  const order = <T>(worker: Worker, given: AuditRequest, take: (found: T) => void): void => {
+    worker.on('message', ({ kind, found }: AuditResponse) => {
       if (kind === given.kind) take(found as T)
     })
     worker.postMessage(given)

@@ -7,18 +7,18 @@ import { parentPort, workerData } from 'node:worker_threads'
 import { assert } from '../../../../core/base/index.ts'
 import { arithmetic } from '../../../../core/crypto/index.ts'
 import { createHintMaker, findBadCredential, rollAt } from '../../../../core/election/audit/index.ts'
-import { compileLate } from '../../../../node/compile-late.ts'
-import { type Answer, type AuditTask, type MadeHints, nextBallots, type Order } from './audit-task.ts'
+import { delayJit } from '../../../../node/compile-late.ts'
+import { type AuditResponse, type AuditTask, type MadeHints, nextBallots, type AuditRequest } from './audit-task.ts'
 import { sourceOfShared } from './file-source.ts'
 import { examinerOf } from './task-examiner.ts'
 
 const port = parentPort
 assert(port !== null, 'this file is run as a thread')
-if (workerData === true) compileLate('audit')
+if (workerData === true) delayJit('audit')
 // Load and self-test the curve arithmetic while the main thread is still opening the archive.
 arithmetic()
-const tell = (answer: Answer): void => port.postMessage(answer)
-port.on('message', ({ kind, task }: Order) => {
+const tell = (answer: AuditResponse): void => port.postMessage(answer)
+port.on('message', ({ kind, task }: AuditRequest) => {
   if (kind === 'roll') {
     const { archive, place, share, of } = task
     const roll = rollAt(sourceOfShared(archive), place)

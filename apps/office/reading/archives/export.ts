@@ -14,7 +14,7 @@ import { type ElectionRecord, isRoster, leftOutCount, statusOf } from '../../../
 import { exists } from '../../../../node/home/home.ts'
 import { isFailure, OfficeError, orFail } from '../../error.ts'
 import { fileName, makePrivateDirectory, replaceFileBy } from '../../files.ts'
-import type { NetworkOptions } from '../../network.ts'
+import type { ConnectionOptions } from '../../network.ts'
 import { type Reporter, slowProgress } from '../../reporter.ts'
 import { oneLine } from '../../text.ts'
 import { pollOf } from '../chain/polls.ts'
@@ -26,11 +26,11 @@ import { writeCompanion } from './companion.ts'
 import { withFile } from './file-source.ts'
 import { writeProofs } from './proofs.ts'
 
-export interface ExportOptions extends NetworkOptions {
+export interface ArchiveExportOptions extends ConnectionOptions {
   readonly out: string
 }
 
-export interface Exported {
+export interface ExportedArchive {
   /** The name of the electorate, if the archive belongs to a poll. */
   readonly electorate?: string
   readonly archive: string
@@ -57,7 +57,7 @@ export async function exportArchives(
   id: string,
   out: string,
   reporter: Reporter,
-): Promise<{ readonly of: 'election' | 'poll' | 'series'; readonly archives: readonly Exported[] }> {
+): Promise<{ readonly of: 'election' | 'poll' | 'series'; readonly archives: readonly ExportedArchive[] }> {
   const poll = await pollOf(client, id)
   const series = await wholeSeries(client, id)
   const parts =
@@ -76,7 +76,7 @@ export async function exportArchives(
   await makePrivateDirectory(out)
   for (const name of series?.missing ?? [])
     reporter.warn(`${oneLine(name)} has no archive: it is not drafted`)
-  const archives: Exported[] = []
+  const archives: ExportedArchive[] = []
   for (const { name, record, prefix } of parts) {
     const { uuid } = record.draft
     const path = join(out, `${prefix}-${fileName(name)}.bel`)
@@ -97,7 +97,7 @@ export async function exportArchives(
  * Writes an archive, its factor proofs and its companion. If `out` already holds an archive, the new archive
  * must extend it (T25).
  */
-async function exportTo(client: Client, uuid: string, out: string, reporter: Reporter): Promise<Exported> {
+async function exportTo(client: Client, uuid: string, out: string, reporter: Reporter): Promise<ExportedArchive> {
   const isUpdate = await exists(out)
   const { record, bytes } = await replaceFileBy(out, async (draft) => {
     const exported = await fetchArchive(client, uuid, draft, reporter)

@@ -9,7 +9,7 @@ import {
   createHintMaker,
   openAudit,
 } from '../../../../core/election/audit/index.ts'
-import type { Draft } from '../../../../node/file-system.ts'
+import type { PendingFile } from '../../../../node/file-system.ts'
 import { replaceFileBy } from '../../files.ts'
 import { type Reporter, slowProgress } from '../../reporter.ts'
 import { type MadeHints, nextBallots } from './audit-task.ts'
@@ -37,7 +37,7 @@ export async function writeHints(
   const threads = startAuditThreads(file.length)
   const path = hintsPath(archive)
   const tell = slowProgress(reporter)
-  const write = async (draft: Draft): Promise<void> => {
+  const write = async (draft: PendingFile): Promise<void> => {
     await draft.write(maker.head)
     const made = new Map<number, MadeHints>()
     let written = 0

@@ -4,15 +4,15 @@
  * about the same time, even if one started late.
  */
 import {
-  type Audit,
+  type OpenAudit,
   type AuditReport,
   BALLOTS_AT_ONCE,
-  type BallotsSeen,
+  type ExaminedBallots,
   ballotCount,
   findBadCredential,
   findRoll,
   openAudit,
-  type Progress,
+  type AuditProgress,
   rollAt,
 } from '../../../../core/election/audit/index.ts'
 import { nextBallots } from './audit-task.ts'
@@ -34,7 +34,7 @@ export interface FilesBeside {
 export async function auditWith(
   threads: AuditThreads,
   archive: SharedArchive,
-  onProgress: Progress,
+  onProgress: AuditProgress,
   signal?: AbortSignal,
   { hints, proofs }: FilesBeside = {},
 ): Promise<AuditReport> {
@@ -46,8 +46,8 @@ export async function auditWith(
     onEnd = resolve
   })
   /** Holds the workers' findings about ballots until the check of the roll has finished. */
-  let early: BallotsSeen[] | undefined = []
-  const take = (seen: BallotsSeen): void => {
+  let early: ExaminedBallots[] | undefined = []
+  const take = (seen: ExaminedBallots): void => {
     if (early !== undefined) {
       early.push(seen)
       return
@@ -56,7 +56,7 @@ export async function auditWith(
     onProgress(audit.done, ballots)
     if (audit.done === ballots) onEnd()
   }
-  const judgeRoll = (bad: Parameters<Audit['judgeRoll']>[0]): void => {
+  const judgeRoll = (bad: Parameters<OpenAudit['judgeRoll']>[0]): void => {
     if (early === undefined) return
     audit.judgeRoll(bad)
     const waiting = early

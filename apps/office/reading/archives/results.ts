@@ -8,7 +8,7 @@ import { auditFigures, type CheckedCompanion, checkCompanion } from '../../../..
 import { blankIn } from '../../../../client/counting/index.ts'
 import {
   type DecidedNumbers,
-  type Decision,
+  type DecidedElection,
   type DecisionField,
   decide,
   decisionField,
@@ -16,7 +16,7 @@ import {
   publishedCount,
 } from '../../../../client/verdict/index.ts'
 import type { AuditReport, QuestionOutcome } from '../../../../core/election/audit/index.ts'
-import type { Method } from '../../../../core/election/counting/index.ts'
+import type { CountingMethod } from '../../../../core/election/counting/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { drawResult } from '../../terminal/result-drawing.ts'
@@ -32,7 +32,7 @@ interface CountSummary {
   }
   /** The number of credentials that came out of an exchange. */
   readonly exchanged?: number
-  readonly method?: Method
+  readonly method?: CountingMethod
   /** Empty unless the verdict names winners. */
   readonly winners?: readonly string[]
   /** Set if the rankings or grades on paper are missing. */
@@ -81,7 +81,7 @@ async function decisionOf(
   report: AuditReport,
   { companion }: CheckedCompanion,
   record?: ElectionRecord,
-): Promise<{ readonly decision: Decision; readonly shown?: Decision }> {
+): Promise<{ readonly decision: DecidedElection; readonly shown?: DecidedElection }> {
   if (record === undefined) return { decision: decide(auditFigures(report, companion), 'archive') }
   const { differenceOf, recordFigures, shownFigures } = await import('../../../../client/records/index.ts')
   if (differenceOf(record, report) !== undefined)

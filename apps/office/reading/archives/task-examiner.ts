@@ -1,5 +1,5 @@
 /** Creates the function that examines the ballots of an audit task. It works on any thread. */
-import { type BallotsSeen, createExaminer } from '../../../../core/election/audit/index.ts'
+import { type ExaminedBallots, createExaminer } from '../../../../core/election/audit/index.ts'
 import { systemRandom } from '../../../../node/random.ts'
 import type { AuditTask } from './audit-task.ts'
 import { fileSource, sourceOfShared } from './file-source.ts'
@@ -14,7 +14,7 @@ export function examinerOf({
   archive,
   work,
   hints,
-}: Omit<AuditTask, 'taken'>): (from: number, to: number) => BallotsSeen {
+}: Omit<AuditTask, 'taken'>): (from: number, to: number) => ExaminedBallots {
   const source = hints && fileSource(hints.path, hints.file, hints.length, HINTS_PIECE_BYTES)
   return createExaminer(
     { ...work, archive: sourceOfShared(archive) },

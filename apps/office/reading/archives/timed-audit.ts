@@ -6,7 +6,7 @@ import {
   auditArchive,
   isNotYet,
   isPending,
-  type Progress,
+  type AuditProgress,
 } from '../../../../core/election/audit/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
@@ -63,7 +63,7 @@ export async function timedAudit(
 ): Promise<TimedAudit> {
   const start = process.uptime()
   const tell = slowProgress(reporter)
-  const onProgress: Progress = (verified, ballots) =>
+  const onProgress: AuditProgress = (verified, ballots) =>
     tell(() => `audit: ${verified} of ${ballots} ballots verified`, verified / ballots)
   const report =
     threads.count > 0 || signal !== undefined || beside.hints !== undefined

@@ -10,11 +10,11 @@ import {
   companionFileOf,
   differenceOf,
   proofsFileOf,
-  type Urn,
+  type UrnCounts,
 } from '../../../../client/index.ts'
 import type { Genesis } from '../../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../../error.ts'
-import type { NetworkOptions } from '../../network.ts'
+import type { ConnectionOptions } from '../../network.ts'
 import type { Reporter } from '../../reporter.ts'
 import { oneLine } from '../../text.ts'
 import { startAuditThreads } from './audit-threads.ts'
@@ -23,7 +23,7 @@ import { sourceOfShared } from './file-source.ts'
 import { withTemporaryFile } from './temporary-file.ts'
 import { type TimedAudit, timedAudit } from './timed-audit.ts'
 
-export interface VerifyOptions extends NetworkOptions {
+export interface VerifyOptions extends ConnectionOptions {
   readonly threads?: number
 }
 
@@ -35,7 +35,7 @@ export interface VerifiedElection {
    * The number of ballots and the number of struck-off voters. Undefined if no ballot was left out of the
    * archive because its voter was struck off.
    */
-  readonly urn: Urn | undefined
+  readonly urn: UrnCounts | undefined
   readonly audit: TimedAudit
   readonly problem: string | undefined
 }
@@ -63,7 +63,7 @@ export function verifyElection(
       companion: companionFileOf(record),
       record,
     })
-    return { certified, genesis: genesis.at(height), urn, audit, problem: problemOf(certified, audit) }
+    return { certified, genesis: genesis.at(height), urn, audit, problem: describeFailure(certified, audit) }
   })
 }
 
@@ -80,7 +80,7 @@ export function auditFailure(problem: string): OfficeError {
  * Describes the first failed check. If all checks passed, describes any difference between the archive and
  * the certified record.
  */
-export function problemOf(
+export function describeFailure(
   { record }: Pick<CertifiedExport, 'record'>,
   { report }: Pick<TimedAudit, 'report'>,
 ): string | undefined {

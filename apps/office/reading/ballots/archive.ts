@@ -21,7 +21,7 @@ import {
 import { oneLine } from '../../text.ts'
 import { KINDS } from './kinds.ts'
 import { rowsOf } from './plain-lists.ts'
-import type { Rankings, RankingsRefusal } from './rankings.ts'
+import type { FileRankings, RankingsRejection } from './rankings.ts'
 
 /** Whether these bytes begin like a Belenios archive. */
 export function isArchive(bytes: Uint8Array): boolean {
@@ -42,7 +42,7 @@ interface Ranked {
 export function readArchivedRankings(
   bytes: Uint8Array,
   number: number | undefined,
-): Result<Rankings, RankingsRefusal> {
+): Result<FileRankings, RankingsRejection> {
   const questions = questionsIn(bytes)
   if (!questions.ok) return questions
   const [question, ...others] = questions.value.filter((one) => number === undefined || one.number === number)
@@ -93,7 +93,7 @@ function isTexts(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === 'string')
 }
 
-function questionsIn(bytes: Uint8Array): Result<readonly Ranked[], RankingsRefusal> {
+function questionsIn(bytes: Uint8Array): Result<readonly Ranked[], RankingsRejection> {
   const directory = archiveDirectory(bytes)
   if (!directory.ok) return directory
   const { files } = directory.value

@@ -16,14 +16,14 @@ import { count } from '../../text.ts'
 import {
   ballotsOf,
   checkSize,
-  fault,
-  type Line,
+  rejectFile,
+  type NumberedLine,
   linesOf,
   lineText,
   numbered,
   quote,
   type RankedLine,
-  type Rankings,
+  type FileRankings,
   someOf,
 } from './rankings.ts'
 
@@ -38,15 +38,15 @@ export function isBlt(text: string): boolean {
 }
 
 /** Reads a BLT file. A fault names the line. */
-export function bltRankings(text: string): Rankings {
+export function bltRankings(text: string): FileRankings {
   const [head, ...lines] = linesOf(text.replace(/^# ALTERNATIVE NAME \d+:/gm, '')).filter(
     (one) => !/^#|^[\s,;]*$/.test(one.text),
   )
   const [size = 0, seats = 0] = wordsOf(head?.text ?? '').map(Number)
   checkSize(size)
-  if (seats < 1 || seats > size) fault(`line ${head!.line}: ${size} answers cannot fill ${seats} seats`)
+  if (seats < 1 || seats > size) rejectFile(`line ${head!.line}: ${size} answers cannot fill ${seats} seats`)
   const end = lines.map((one) => END.test(one.text)).lastIndexOf(true)
-  if (end === -1) fault('the line with only a 0, which ends the ballots, is missing; is the file complete?')
+  if (end === -1) rejectFile('the line with only a 0, which ends the ballots, is missing; is the file complete?')
   const start = lines.findIndex((one) => !/^-\d/.test(one.text))
   const { entries, joined } = entriesOf(lines.slice(start, end), size)
   const names = namesOf(lines.slice(end + 1), size)
@@ -87,12 +87,12 @@ function negated(word: string): string {
 
 function answerOf(word: string, size: number, line: number): number {
   if (/^\d+$/.test(word) && Number(word) >= 1 && Number(word) <= size) return Number(word) - 1
-  return fault(`line ${line}: ${quote(word)} is not the number of an answer; there are ${size}`)
+  return rejectFile(`line ${line}: ${quote(word)} is not the number of an answer; there are ${size}`)
 }
 
 /** Reads the ballots. Each ends at its 0, or with its line if the file has no such zeros at all. */
 function entriesOf(
-  lines: readonly Line[],
+  lines: readonly NumberedLine[],
   size: number,
 ): { readonly entries: readonly RankedLine[]; readonly joined: readonly number[] } {
   const hasZeros = lines.some(({ text }) => wordsOf(text).at(-1) === '0')
@@ -102,11 +102,11 @@ function entriesOf(
   for (const { line, text } of lines) {
     const words = wordsOf(text)
     if (!hasZeros) open = undefined
-    if (open === undefined && words.join() === '0') fault(`line ${line} ends the ballots, but more follow`)
+    if (open === undefined && words.join() === '0') rejectFile(`line ${line} ends the ballots, but more follow`)
     for (const word of words) {
       if (open === undefined) {
         if (!/^\d{1,9}(?:\.00?)?$/.test(word))
-          fault(`line ${line}: ${quote(word)} is not a number of ballots`)
+          rejectFile(`line ${line}: ${quote(word)} is not a number of ballots`)
         open = { line, count: Number(word), places: [] }
         entries.push(open)
       } else if (word === '0') open = undefined
@@ -115,13 +115,13 @@ function entriesOf(
         if (open.line !== line) {
           joined.add(open.line)
           if (place.some((answer) => open!.places.some((earlier) => earlier.includes(answer))))
-            fault(`line ${open.line}: the 0 at the end of the ballot is missing`)
+            rejectFile(`line ${open.line}: the 0 at the end of the ballot is missing`)
         }
         open.places.push(place)
       }
     }
     if (hasZeros && open?.line === line && words.includes('0'))
-      fault(`line ${line}: there are numbers after the 0 that ends the ballot`)
+      rejectFile(`line ${line}: there are numbers after the 0 that ends the ballot`)
   }
   return { entries, joined: [...joined] }
 }
@@ -132,14 +132,14 @@ const QUOTED = /"(?:[^"]|"")*"/g
  * Returns the names of the answers, the title and any further texts. Names in quotation marks can share a
  * line. But Scotland's councils write a line for each answer, with its name and party in quotation marks.
  */
-function namesOf(lines: readonly Line[], size: number): readonly Line[] {
+function namesOf(lines: readonly NumberedLine[], size: number): readonly NumberedLine[] {
   const parted = lines.map(({ line, text }) => partsOf(text).map((part) => ({ line, text: part })))
   const parts = parted.flat()
   if (parts.length > 0 && parts.length < size)
-    fault(`it has ${size} answers, but only ${count(parts.length, 'name')}; write each name on a line`)
+    rejectFile(`it has ${size} answers, but only ${count(parts.length, 'name')}; write each name on a line`)
   if (parts.length <= size + 1 || parts.length === lines.length) return parts
   if (lines.length < size || parted[0]!.length >= size + Number(parted[1]?.length === size))
-    fault(`it has ${size} answers, but ${parts.length} names; write each name on a line, and then the title`)
+    rejectFile(`it has ${size} answers, but ${parts.length} names; write each name on a line, and then the title`)
   return parted.map((some) => ({ ...some[0]!, text: some.flatMap(({ text }) => text || []).join(', ') }))
 }
 

@@ -1,31 +1,31 @@
 /** Reads spreadsheets that have a column for each answer, with the answer's places, grades or points. */
 
 import { labelled, numberInName } from '../../../../client/counting/index.ts'
-import type { Ballot } from '../../../../core/election/counting/index.ts'
+import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { listText } from '../../terminal/figures.ts'
 import { columnsOption, optionText } from './advice.ts'
 import { isAmong, numberIn, placeIn, wordKey } from './cells.ts'
-import { type Column, columnText, copiesIn, type Parts, rowText, type Table } from './layout.ts'
+import { type BallotColumn, columnText, copiesIn, type CountColumns, rowText, type BallotTable } from './layout.ts'
 import type { BallotMapping } from './mapping.ts'
 import {
   ballotsOf,
-  fault,
+  rejectFile,
   neededKind,
   numbered,
   quote,
   type RankingOptions,
-  type Rankings,
+  type FileRankings,
   someOf,
 } from './rankings.ts'
 import { OWN_HEADING } from './write.ts'
 
 /** Reads the columns of the answers. */
 export function byAnswer(
-  table: Table,
-  parts: Parts,
+  table: BallotTable,
+  parts: CountColumns,
   mapping: BallotMapping,
   options: RankingOptions,
-): Rankings {
+): FileRankings {
   const { hasHeading, rows, number } = table
   const { used } = parts
   const isUnnamed = !hasHeading && mapping.answers === undefined
@@ -33,7 +33,7 @@ export function byAnswer(
   const counts = rows.map((row) => copiesIn(row, parts, table))
   const twice = answers.findIndex((name, i) => isAmong(name, answers.slice(0, i)))
   if (twice !== -1)
-    fault(
+    rejectFile(
       `two columns are headed ${quote(answers[twice]!)}; rename one. ` +
         `To count without the second, give ${columnsOption('--leave-out', used[twice]!)}`,
     )
@@ -41,7 +41,7 @@ export function byAnswer(
     used.map(
       (column, i) =>
         number(cells[column.at] ?? '') ??
-        fault(
+        rejectFile(
           `line ${line}: ${quote(cells[column.at]!)} for ${answers[i]} ` +
             (options.grades ? 'is none of the grades; ' : 'is neither a whole number nor a mark; ') +
             'correct the cell, or name the words for grades, best first, with --grades. ' +
@@ -73,8 +73,8 @@ export function byAnswer(
  * refuses a sheet in which one number would count by its name, and another by its position.
  */
 function refuseOtherGrades(
-  { headingRow, number }: Table,
-  used: readonly Column[],
+  { headingRow, number }: BallotTable,
+  used: readonly BallotColumn[],
   { grades = [] }: RankingOptions,
 ): void {
   if (headingRow?.cells[0] === OWN_HEADING) return
@@ -88,7 +88,7 @@ function refuseOtherGrades(
   for (const text of numbers) {
     const named = namedBy(text)
     if (named > 0 && named !== number(text) && !isAmong(text, grades))
-      fault(
+      rejectFile(
         `${quote(text)} can mean the grade ${quote(grades[named - 1]!)}, or count from the best grade; ` +
           'write the whole names of the grades in the cells. ' +
           `If the numbers are the grades, you can give ${optionText('--grades', labels)}`,
@@ -98,7 +98,7 @@ function refuseOtherGrades(
   const moved = positions.find((text) => number(text) !== numberIn(text))
   const unnamed = positions.find((text) => namedBy(text) === 0)
   if (moved !== undefined && unnamed !== undefined)
-    fault(
+    rejectFile(
       `${quote(moved)} would count as the grade ${quote(grades[number(moved)! - 1]!)}, but ` +
         `${quote(unnamed)} as a position from the best grade; write the whole names of the grades in the ` +
         'cells, or give the numbers of the cells with --grades, best first',
@@ -107,8 +107,8 @@ function refuseOtherGrades(
 
 /** Warns of numbers that stand for grades. They can be stars, of which the most are best. */
 function numberedGrades(
-  { headingRow }: Table,
-  used: readonly Column[],
+  { headingRow }: BallotTable,
+  used: readonly BallotColumn[],
   { grades }: RankingOptions,
 ): readonly string[] {
   if (grades === undefined || headingRow?.cells[0] === OWN_HEADING) return []
@@ -131,8 +131,8 @@ function numberedGrades(
 }
 
 /** Warns of ballots whose best place is beyond the last one, such as 213 for 2, 1, 3. */
-function runTogether({ rows }: Table, ballots: readonly Ballot[]): readonly string[] {
-  const isBeyond = (ballot: Ballot): boolean =>
+function runTogether({ rows }: BallotTable, ballots: readonly NumbersBallot[]): readonly string[] {
+  const isBeyond = (ballot: NumbersBallot): boolean =>
     ballot.some((place) => place > 0) && ballot.every((place) => place === 0 || place > ballot.length)
   const odd = rows.filter((_, i) => isBeyond(ballots[i]!)).map(rowText)
   if (odd.length === 0) return []
@@ -140,14 +140,14 @@ function runTogether({ rows }: Table, ballots: readonly Ballot[]): readonly stri
 }
 
 /** Refuses a cross beside a tick or a first place. There, it can mean "no". */
-function refuseCrosses({ rows, number }: Table, used: readonly Column[]): void {
+function refuseCrosses({ rows, number }: BallotTable, used: readonly BallotColumn[]): void {
   const isCross = (cell: string): boolean => /^[x×]$/.test(wordKey(cell))
   if (!used.some(({ texts }) => texts.some(isCross))) return
   for (const row of rows) {
     const marked = used.filter(({ at }) => number(row.cells[at] ?? '') === 1)
     const other = marked.find(({ at }) => !isCross(row.cells[at]!))
     if (other !== undefined && marked.some(({ at }) => isCross(row.cells[at]!)))
-      fault(
+      rejectFile(
         `${rowText(row)} has a cross that can mean yes or no; write 1 for yes, and nothing for no. ` +
           `If ${columnText(other)} is no answer, give ${columnsOption('--leave-out', other)}`,
       )

@@ -3,23 +3,23 @@
  * ballot.
  */
 
-import { isAmong, remembering } from './cells.ts'
-import { columnText, copiesIn, type Parts, type Table } from './layout.ts'
+import { isAmong, memoizeCells } from './cells.ts'
+import { columnText, copiesIn, type CountColumns, type BallotTable } from './layout.ts'
 import type { BallotMapping } from './mapping.ts'
 import { namedBallots } from './names.ts'
-import { type RankingOptions, type Rankings, someOf } from './rankings.ts'
+import { type RankingOptions, type FileRankings, someOf } from './rankings.ts'
 
 /** Reads the columns of the places. Without known answers, each name in them is an answer. */
 export function byPlace(
-  table: Table,
-  parts: Parts,
+  table: BallotTable,
+  parts: CountColumns,
   mapping: Omit<BallotMapping, 'columns'>,
   options: RankingOptions,
-): Rankings {
+): FileRankings {
   const { used } = parts
   const { nameSeparator, namesAre = 'names' } = mapping
   const answers = options.answers ?? mapping.answers
-  const divided = remembering((cell: string) =>
+  const divided = memoizeCells((cell: string) =>
     nameSeparator === undefined ? [cell] : namesIn(cell, nameSeparator, answers),
   )
   const entries = table.rows.map((row) => ({
@@ -38,10 +38,10 @@ export function byPlace(
 /** Divides a cell at a separator, but not within the name of a known answer. */
 function namesIn(cell: string, separator: string, answers: readonly string[] = []): readonly string[] {
   const parts = cell.split(separator)
-  const most = Math.max(1, ...answers.map((name) => name.split(separator).length))
+  const max = Math.max(1, ...answers.map((name) => name.split(separator).length))
   const names: string[] = []
   for (let at = 0; at < parts.length; ) {
-    let length = most
+    let length = max
     while (length > 1 && !isAmong(parts.slice(at, at + length).join(separator), answers)) length -= 1
     names.push(parts.slice(at, at + length).join(separator))
     at += length

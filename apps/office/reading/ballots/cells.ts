@@ -144,7 +144,7 @@ export function isAmong(name: string, names: readonly string[] = []): boolean {
 }
 
 /** Caches the results of a function, because long lists repeat the same cells and ballots. */
-export function remembering<K, T>(read: (key: K) => T): (key: K) => T {
+export function memoizeCells<K, T>(read: (key: K) => T): (key: K) => T {
   const known = new Map<K, T>()
   return (key) => {
     if (!known.has(key)) known.set(key, read(key))

@@ -1,12 +1,12 @@
 /** Counts the rankings, grades or points in one or more files. */
-import { type Counted, mistakesOf } from '../../../../client/counting/index.ts'
-import { type Ballot, countBallots } from '../../../../core/election/counting/index.ts'
+import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
+import { type NumbersBallot, countBallots } from '../../../../core/election/counting/index.ts'
 import { ofFile, orFail, usageError } from '../../error.ts'
 import { numberIn } from './cells.ts'
 import { KINDS } from './kinds.ts'
-import { type KnownBallots, prepared } from './known.ts'
+import { type KnownBallots, prepareKnownBallots } from './known.ts'
 import { type LoadedFile, loadFiles } from './load-files.ts'
-import { checkSize, refusing } from './rankings.ts'
+import { checkSize, catchRejection } from './rankings.ts'
 import { type CountOptions, type CountPlan, planOf } from './settings.ts'
 
 export interface CountedFile extends KnownBallots {
@@ -14,11 +14,11 @@ export interface CountedFile extends KnownBallots {
 }
 
 /** A count. In `outcome.invalid`, the indexes beyond `ballots` stand for the files' spoiled ballots. */
-export interface FileCount extends Counted {
+export interface FileCount extends CountedNumbers {
   readonly title?: string
   readonly files: readonly CountedFile[]
   /** The ballots of all files, in the order of `files`. */
-  readonly ballots: readonly Ballot[]
+  readonly ballots: readonly NumbersBallot[]
 }
 
 /** Counts the ballots of files together. Each file of the result says how it was read. */
@@ -26,7 +26,7 @@ export async function countFiles(paths: readonly string[], options: CountOptions
   const read = await loadFiles(paths, options)
   const plan = planOf(read, options)
   const { method, answers, grades, settings } = plan
-  const { mistakes, most, withdrawn = [] } = settings
+  const { mistakes, most: max, withdrawn = [] } = settings
   const known = {
     ...options,
     method,
@@ -34,7 +34,7 @@ export async function countFiles(paths: readonly string[], options: CountOptions
     grades,
     withdrawn,
     ...(mistakes !== undefined && { mistakes }),
-    ...(most !== undefined && { points: most }),
+    ...(max !== undefined && { points: max }),
   }
   const unused = unusedOptions(read, plan, options)
   const files = read.map((one, i) => {
@@ -42,11 +42,11 @@ export async function countFiles(paths: readonly string[], options: CountOptions
     const note =
       seats === settings.seats ? [] : [`seats: the file states ${seats}, this count has ${settings.seats}`]
     const warnings = [...(i === 0 ? unused : []), ...(one.warnings ?? [])]
-    const ballots = refusing(() => prepared({ ...one, account: [...one.account, ...note], warnings }, known))
+    const ballots = catchRejection(() => prepareKnownBallots({ ...one, account: [...one.account, ...note], warnings }, known))
     return { ...ofFile(one.file, ballots), file: one.file }
   })
   const ballots = files.flatMap((file) => file.ballots)
-  orFail(refusing(() => checkSize(answers.length, ballots.length)))
+  orFail(catchRejection(() => checkSize(answers.length, ballots.length)))
   const outcome = countBallots(method, ballots, settings)
   const spoiled = files.flatMap((file) => file.spoiled).map((_, i) => ballots.length + i)
   const { title } = files[0]!

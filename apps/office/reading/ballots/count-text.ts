@@ -1,10 +1,10 @@
 /** Explains how the ballots of files were counted, in plain text and for programs. */
 
 import { countView, explainCount, mistakesOf, PLAIN_ENGLISH } from '../../../../client/counting/index.ts'
-import type { Ballot, CountSettings, Method } from '../../../../core/election/counting/index.ts'
+import type { NumbersBallot, CountSettings, CountingMethod } from '../../../../core/election/counting/index.ts'
 import { partsText } from '../../terminal/parts-text.ts'
 import { count, oneLine } from '../../text.ts'
-import { remembering } from './cells.ts'
+import { memoizeCells } from './cells.ts'
 import { type FileCount, sizeOf } from './count-file.ts'
 import { LISTED_MAX } from './rankings.ts'
 
@@ -40,7 +40,7 @@ export function fileCountView(counted: FileCount): object {
 /** Lists the first lines with invalid ballots. An archive has no lines, so its ballots are never shown. */
 function invalidText({ files, answers, method, settings, outcome }: FileCount): readonly string[] {
   const invalid = new Set(outcome.invalid)
-  const reason = remembering((ballot: readonly number[]) => faultOf(ballot, method, settings, answers))
+  const reason = memoizeCells((ballot: readonly number[]) => faultOf(ballot, method, settings, answers))
   let index = 0
   const faults = files.flatMap(({ file, ballots, lines, spoiled }) => {
     const reasons = new Map(spoiled.map((line) => [line, 'an overvote, or too many empty places']))
@@ -60,9 +60,9 @@ function invalidText({ files, answers, method, settings, outcome }: FileCount): 
 
 /** Says why a ballot is invalid, such as `place 2 is missing`. */
 function faultOf(
-  ballot: Ballot,
-  method: Method,
-  { grades = 0, most, withdrawn = [] }: CountSettings,
+  ballot: NumbersBallot,
+  method: CountingMethod,
+  { grades = 0, most: max, withdrawn = [] }: CountSettings,
   answers: readonly string[],
 ): string {
   const stands = (answer: number): boolean => !withdrawn.includes(answer)
@@ -73,7 +73,7 @@ function faultOf(
       : `${answers[at]} has ${ballot[at]}, which is none of the grades`
   }
   if (method === 'score' || method === 'approval') {
-    const limit = method === 'approval' ? 1 : (most ?? 0)
+    const limit = method === 'approval' ? 1 : (max ?? 0)
     const at = ballot.findIndex((points, answer) => stands(answer) && points > limit)
     return `${answers[at]} has ${ballot[at]} points, more than ${limit}`
   }

@@ -4,7 +4,7 @@
  */
 import { wholeNumberIn } from '../tables/numbers.ts'
 import { type NamedEntry, namedBallots } from './names.ts'
-import { fault, linesOf, lineText, type RankingOptions, type Rankings } from './rankings.ts'
+import { rejectFile, linesOf, lineText, type RankingOptions, type FileRankings } from './rankings.ts'
 
 /** A sign between the digits of a number: a separator, a fraction bar or an exponent. */
 const INNER_SIGN = String.raw`(?:[.,．，'’٫٬\p{Zs}]| ?[/⁄] ?|[Ee][+-]?)`
@@ -31,7 +31,7 @@ export function isCountedLines(text: string): boolean {
 const HASH_IN_NAME = /^[^#*]+# ?(?:\d[^>:]*)?>/
 
 /** Reads such a text. A fault names the line. */
-export function countedLinesRankings(text: string, options: RankingOptions): Rankings {
+export function countedLinesRankings(text: string, options: RankingOptions): FileRankings {
   const entries: NamedEntry[] = []
   const leftOut: string[] = []
   let { answers } = options
@@ -44,18 +44,18 @@ export function countedLinesRankings(text: string, options: RankingOptions): Ran
     const [, parameter = '', value = ''] = /^#\/([^:]*):(.*)/.exec(content)?.map((one) => one.trim()) ?? []
     if (/^candidates$/i.test(parameter)) answers = value.split(';').flatMap((name) => name.trim() || [])
     else if (/^number of seats$/i.test(parameter))
-      seats = /^[1-9]\d?\d?$/.test(value) ? Number(value) : fault(`${lineText(line)} is no number of seats`)
+      seats = /^[1-9]\d?\d?$/.test(value) ? Number(value) : rejectFile(`${lineText(line)} is no number of seats`)
     else if (/^implicit ranking$/i.test(parameter) && !/^true$/i.test(value))
-      fault(`${lineText(line)} cannot be counted, because psephos puts unranked answers last`)
+      rejectFile(`${lineText(line)} cannot be counted, because psephos puts unranked answers last`)
     else if (line.text.startsWith('#')) leftOut.push(lineText(line))
     else {
       const [, tags = '', ballot = ''] = /^(.*\|\|)?(.*)$/s.exec(content)!
       if (tags + comment !== '') leftOut.push(lineText({ ...line, text: tags + comment }))
-      if (ballot.includes('^')) fault(`${lineText(line)} has a weight; write a number of ballots, as in * 3`)
+      if (ballot.includes('^')) rejectFile(`${lineText(line)} has a weight; write a number of ballots, as in * 3`)
       const [written = '', amount = '1'] = countIn(ballot, answers) ?? []
       const count =
         wholeNumberIn(amount) ??
-        fault(`${lineText(line)} has no clear number of ballots; write it with digits only`)
+        rejectFile(`${lineText(line)} has no clear number of ballots; write it with digits only`)
       const cells = ballot.replace(written, '').replace('/EMPTY_RANKING/', '').split('>')
       entries.push({ line: line.line, count: Number(count), cells })
     }

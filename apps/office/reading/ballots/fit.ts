@@ -1,12 +1,12 @@
 /** Checks that a counting method fits the ballots of a file, and converts them to what the method needs. */
-import type { Ballot, Method } from '../../../../core/election/counting/index.ts'
+import type { NumbersBallot, CountingMethod } from '../../../../core/election/counting/index.ts'
 import { listText } from '../../terminal/figures.ts'
-import { isAmong, isMark, remembering, wordKey } from './cells.ts'
-import { isStrictRanking, KINDS, type Kind } from './kinds.ts'
-import { fault, quote, type Rankings } from './rankings.ts'
+import { isAmong, isMark, memoizeCells, wordKey } from './cells.ts'
+import { isStrictRanking, KINDS, type BallotKind } from './kinds.ts'
+import { rejectFile, quote, type FileRankings } from './rankings.ts'
 
 export interface FitOptions {
-  readonly method: Method
+  readonly method: CountingMethod
   /** The grades of the count, best first. */
   readonly grades?: readonly string[]
   /** The grades that count as a mark for `approval`. */
@@ -16,19 +16,19 @@ export interface FitOptions {
 }
 
 /** Returns the ballots as the method needs them. Places are never taken for points, nor points for places. */
-export function fitted(read: Rankings, options: FitOptions): Rankings {
+export function fitToMethod(read: FileRankings, options: FitOptions): FileRankings {
   const { method } = options
   const { kind, ballots } = read
   const needed = KINDS[method]
-  const wrong = (has: Kind | 'names', advice = ''): never => {
+  const wrong = (has: BallotKind | 'names', advice = ''): never => {
     const fitting = Object.entries(KINDS).filter(([, one]) => one === (has === 'names' ? 'places' : has))
     const methods = fitting.map(([name]) => name).join(' or ')
     const stray = read.table !== undefined ? '. If a column is no answer, name it with --leave-out' : ''
-    return fault(`it has ${has}, but ${method} counts ${needed}; use --method ${methods}${advice}${stray}`)
+    return rejectFile(`it has ${has}, but ${method} counts ${needed}; use --method ${methods}${advice}${stray}`)
   }
   if (kind === undefined) {
-    const isRanking = (ballot: Ballot): boolean => isStrictRanking(ballot) && ballot.includes(2)
-    const isMost = (test: (ballot: Ballot) => boolean, among = ballots): boolean =>
+    const isRanking = (ballot: NumbersBallot): boolean => isStrictRanking(ballot) && ballot.includes(2)
+    const isMost = (test: (ballot: NumbersBallot) => boolean, among = ballots): boolean =>
       among.filter(test).length * 2 > among.length
     if (needed === 'points' && options.points === undefined && isMost(isRanking, ballots.filter(showsKind)))
       wrong('places', '. If the numbers are points, give the most that a voter may give with --points')
@@ -63,17 +63,17 @@ export function fitted(read: Rankings, options: FitOptions): Rankings {
 }
 
 /** Whether a ballot can tell places from points. A blank ballot or a single 1 fits both. */
-function showsKind(ballot: Ballot): boolean {
+function showsKind(ballot: NumbersBallot): boolean {
   return ballot.reduce((sum, number) => sum + number, 0) > 1
 }
 
 /** Turns grades into marks. Of two grades such as "Yes" and "No", the first is the mark by default. */
-function approved(read: Rankings, options: FitOptions): Rankings {
+function approved(read: FileRankings, options: FitOptions): FileRankings {
   const { grades = [] } = read
   const evident = grades.filter((grade) => grades.length === 1 || (grades.length === 2 && isMark(grade)))
   const { marks = evident } = options
   if (marks.length === 0 || marks.some((mark) => !isAmong(mark, grades)))
-    fault(`it has the grades ${listText(grades)}; name those that count as a mark with --marks`)
+    rejectFile(`it has the grades ${listText(grades)}; name those that count as a mark with --marks`)
   return {
     ...renumbered(read, (grade) => Number(isAmong(grades[grade - 1] ?? '', marks))),
     account: [...read.account, `counted as a mark: ${listText(marks.map(quote))}`],
@@ -81,18 +81,18 @@ function approved(read: Rankings, options: FitOptions): Rankings {
 }
 
 /** Matches the grades of a file with those of the count by name. All new names only rename the grades. */
-function regraded(read: Rankings, { grades = [] }: FitOptions): Rankings {
+function regraded(read: FileRankings, { grades = [] }: FitOptions): FileRankings {
   const own = read.grades ?? []
   const numbers = own.map((grade) => grades.map(wordKey).indexOf(wordKey(grade)) + 1)
   if (grades.length === 0 || own.every((grade, i) => grade === grades[i])) return read
   if (own.length === grades.length && numbers.every((number) => number === 0)) return read
-  if (numbers.includes(0)) fault(`it has the grades ${listText(own)}, not ${listText(grades)}`)
+  if (numbers.includes(0)) rejectFile(`it has the grades ${listText(own)}, not ${listText(grades)}`)
   return renumbered(read, (grade) => numbers[grade - 1] ?? grades.length + 1)
 }
 
-function renumbered(read: Rankings, change: (number: number) => number): Rankings {
-  const changed = remembering(change)
-  const convert = remembering((ballot: Ballot): Ballot => ballot.map((number) => number && changed(number)))
+function renumbered(read: FileRankings, change: (number: number) => number): FileRankings {
+  const changed = memoizeCells(change)
+  const convert = memoizeCells((ballot: NumbersBallot): NumbersBallot => ballot.map((number) => number && changed(number)))
   const irregular = new Map([...(read.irregular ?? [])].map(([ballot, places]) => [convert(ballot), places]))
   return { ...read, ballots: read.ballots.map(convert), irregular }
 }

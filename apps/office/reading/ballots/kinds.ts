@@ -1,10 +1,10 @@
 /** Says what each counting method needs from a ballot. */
-import type { Ballot, Method } from '../../../../core/election/counting/index.ts'
+import type { NumbersBallot, CountingMethod } from '../../../../core/election/counting/index.ts'
 
 /** The meaning of the numbers on a ballot. */
-export type Kind = 'places' | 'grades' | 'points' | 'marks'
+export type BallotKind = 'places' | 'grades' | 'points' | 'marks'
 
-export const KINDS: Readonly<Record<Method, Kind>> = {
+export const KINDS: Readonly<Record<CountingMethod, BallotKind>> = {
   'instant-runoff': 'places',
   stv: 'places',
   'scottish-stv': 'places',
@@ -17,7 +17,7 @@ export const KINDS: Readonly<Record<Method, Kind>> = {
 }
 
 /** Whether a ballot has the places 1, 2, 3 and so on, each once. It may stop early, or be blank. */
-export function isStrictRanking(ballot: Ballot): boolean {
+export function isStrictRanking(ballot: NumbersBallot): boolean {
   const places = ballot.filter((place) => place > 0)
   return places.every((place) => place <= places.length) && new Set(places).size === places.length
 }

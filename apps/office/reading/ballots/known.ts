@@ -1,18 +1,18 @@
 /** Prepares the ballots of a file for a count whose answers and method are known. */
 import type { Result } from '../../../../core/base/index.ts'
-import type { Ballot } from '../../../../core/election/counting/index.ts'
+import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { listText } from '../../terminal/figures.ts'
-import { remembering, wordKey } from './cells.ts'
-import { type FitOptions, fitted } from './fit.ts'
-import { fault, quote, type Rankings, type RankingsRefusal, refusing, someOf } from './rankings.ts'
+import { memoizeCells, wordKey } from './cells.ts'
+import { type FitOptions, fitToMethod } from './fit.ts'
+import { rejectFile, quote, type FileRankings, type RankingsRejection, catchRejection, someOf } from './rankings.ts'
 import { type ReadRankingsOptions, readRankings } from './read.ts'
-import { type MistakeOptions, type Settled, settled } from './scanned.ts'
+import { type IrregularMarkOptions, type SettledBallots, settleBallots } from './scanned.ts'
 
-export interface KnownOptions extends FitOptions, MistakeOptions {
+export interface KnownOptions extends FitOptions, IrregularMarkOptions {
   readonly answers: readonly string[]
 }
 
-export interface KnownBallots extends Settled {
+export interface KnownBallots extends SettledBallots {
   readonly leftOut: readonly string[]
   readonly warnings: readonly string[]
 }
@@ -24,27 +24,27 @@ export interface KnownBallots extends Settled {
 export function readKnownBallots(
   bytes: Uint8Array,
   { grades = [], ...known }: KnownOptions & ReadRankingsOptions,
-): Result<KnownBallots, RankingsRefusal> {
+): Result<KnownBallots, RankingsRejection> {
   const options = { ...known, isInherited: true, ...(grades.length > 0 && { grades }) }
   const read = readRankings(bytes, options)
   if (!read.ok) return read
-  return refusing(() => {
+  return catchRejection(() => {
     const { answers, withdrawn = [], isUnnamed } = read.value
-    if (isUnnamed) fault(`it does not name its answers; they are ${listText(options.answers)}`)
+    if (isUnnamed) rejectFile(`it does not name its answers; they are ${listText(options.answers)}`)
     const names = withdrawn.map((answer) => answers[answer]!)
-    if (names.length > 0) fault(`it says that ${listText(names)} withdrew; delete that line`)
-    return prepared(read.value, options)
+    if (names.length > 0) rejectFile(`it says that ${listText(names)} withdrew; delete that line`)
+    return prepareKnownBallots(read.value, options)
   })
 }
 
 /** Fits ballots to the method and the rule for mistakes, and matches their answers by name. */
-export function prepared(read: Rankings, options: KnownOptions): KnownBallots {
+export function prepareKnownBallots(read: FileRankings, options: KnownOptions): KnownBallots {
   const { answers } = options
   const sources = sourcesOf(read.answers, answers)
   const missing = answers.filter((_, answer) => sources[answer] === -1)
   const own = { ...options, withdrawn: (options.withdrawn ?? []).map((answer) => sources[answer]!) }
-  const { ballots, account, leftOut = [], warnings = [], ...rest } = settled(fitted(read, options), own)
-  const reordered = remembering((ballot: Ballot): Ballot => sources.map((at) => ballot[at] ?? 0))
+  const { ballots, account, leftOut = [], warnings = [], ...rest } = settleBallots(fitToMethod(read, options), own)
+  const reordered = memoizeCells((ballot: NumbersBallot): NumbersBallot => sources.map((at) => ballot[at] ?? 0))
   return {
     ...rest,
     answers,
@@ -68,9 +68,9 @@ function sourcesOf(own: readonly string[], answers: readonly string[]): readonly
   const keys = own.map(wordKey)
   const sources = answers.map((name) => keys.indexOf(wordKey(name)))
   const twice = [keys, answers.map(wordKey)].flatMap((all) => all.filter((key, i) => all.indexOf(key) !== i))
-  if (twice.length > 0) fault(`two answers are called ${quote(twice[0]!)}; rename one`)
+  if (twice.length > 0) rejectFile(`two answers are called ${quote(twice[0]!)}; rename one`)
   const unknown = own.find((_, at) => !sources.includes(at))
   if (unknown !== undefined)
-    fault(`${quote(unknown)} is none of the answers ${listText(answers)}; correct the name`)
+    rejectFile(`${quote(unknown)} is none of the answers ${listText(answers)}; correct the name`)
   return sources
 }

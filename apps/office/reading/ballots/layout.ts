@@ -1,15 +1,15 @@
 /** Divides a sheet of ballots into its heading, its rows and its columns, as a mapping says. */
 
-import { headingsOf, mappedColumns, type Roles, typedColumn } from '../tables/mapping.ts'
+import { headingsOf, mappedColumns, type RoleColumns, typedColumn } from '../tables/mapping.ts'
 import { plainSigns, wholeNumberIn, withoutExponent } from '../tables/numbers.ts'
-import type { Row } from '../tables/table.ts'
+import type { TableRow } from '../tables/table.ts'
 import { columnsOption } from './advice.ts'
-import { isAmong, numberIn, remembering, wordKey } from './cells.ts'
+import { isAmong, numberIn, memoizeCells, wordKey } from './cells.ts'
 import type { BallotMapping, BallotRole } from './mapping.ts'
-import { fault, lineText, quote, type RankingOptions, someOf } from './rankings.ts'
+import { rejectFile, lineText, quote, type RankingOptions, someOf } from './rankings.ts'
 import { OWN_HEADING } from './write.ts'
 
-export interface Column {
+export interface BallotColumn {
   readonly at: number
   readonly heading: string
   /** Names the column in an option: its heading if that is printable and unique, or else its number. */
@@ -20,15 +20,15 @@ export interface Column {
   readonly texts: readonly string[]
 }
 
-export interface Table {
+export interface BallotTable {
   readonly hasHeading: boolean
-  readonly headingRow: Row | undefined
+  readonly headingRow: TableRow | undefined
   /** The heading of every column, also of the empty ones. */
   readonly headings: readonly string[]
   /** The rows with ballots. */
-  readonly rows: readonly Row[]
+  readonly rows: readonly TableRow[]
   /** The columns that have a heading or a text. */
-  readonly columns: readonly Column[]
+  readonly columns: readonly BallotColumn[]
   /** The lines that are neither the heading nor ballots. */
   readonly leftOut: readonly string[]
   /** Returns the number in a cell, like {@link numberIn}. */
@@ -39,22 +39,22 @@ export interface Table {
 export type RowMapping = Pick<BallotMapping, 'headingRow' | 'skippedRows' | 'hiddenRows'>
 
 /** Returns the function that reads the numbers in the cells of a sheet. */
-export function numbersOf(all: readonly Row[], options: RankingOptions): Table['number'] {
+export function numbersOf(all: readonly TableRow[], options: RankingOptions): BallotTable['number'] {
   // A list that psephos wrote has the position of each grade, whatever the grades are called.
   const grades = all[0]?.cells[0] === OWN_HEADING ? [] : options.grades
-  return remembering((cell: string) => numberIn(cell, grades))
+  return memoizeCells((cell: string) => numberIn(cell, grades))
 }
 
 /** Divides rows into title, heading and ballots. */
-export function tableOf(all: readonly Row[], mapping: RowMapping, options: RankingOptions): Table {
+export function tableOf(all: readonly TableRow[], mapping: RowMapping, options: RankingOptions): BallotTable {
   const { headingRow: top = 0, hiddenRows } = mapping
   const headingRow = all.find(({ number }) => number === top)
   const skipped = new Set(mapping.skippedRows)
-  const isBallot = ({ number, isHidden }: Row): boolean =>
+  const isBallot = ({ number, isHidden }: TableRow): boolean =>
     number > top && !skipped.has(number) && !(isHidden && hiddenRows === 'skip')
   const rows = all.filter(isBallot)
   if (rows.length === 0)
-    fault(headingRow ? 'there is a heading, but no ballot below it' : 'every row is left out')
+    rejectFile(headingRow ? 'there is a heading, but no ballot below it' : 'every row is left out')
   const headings = headingsOf(headingRow, rows)
   const columns = headings.map((_, at) => columnAt({ headings, rows }, at))
   return {
@@ -68,7 +68,7 @@ export function tableOf(all: readonly Row[], mapping: RowMapping, options: Ranki
   }
 }
 
-function columnAt({ headings, rows }: Pick<Table, 'headings' | 'rows'>, at: number): Column {
+function columnAt({ headings, rows }: Pick<BallotTable, 'headings' | 'rows'>, at: number): BallotColumn {
   const cells = rows.map((row) => row.cells[at] ?? '')
   const heading = headings[at] ?? ''
   const isUnique = /^\P{C}+$/u.test(heading) && !isAmong(heading, headings.slice(0, at))
@@ -82,50 +82,50 @@ function columnAt({ headings, rows }: Pick<Table, 'headings' | 'rows'>, at: numb
 }
 
 /** The columns that a count uses. */
-export interface Parts {
+export interface CountColumns {
   readonly role: 'answer' | 'place'
   /** The columns with the votes. */
-  readonly used: readonly Column[]
-  readonly copies?: Column | undefined
+  readonly used: readonly BallotColumn[]
+  readonly copies?: BallotColumn | undefined
 }
 
 /** Finds the columns of a mapping. Refuses a mapping whose roles contradict each other. */
-export function partsOf(table: Table, { columns, answers, headings }: BallotMapping): Parts {
-  const columnsOf = (role: BallotRole): readonly Column[] => {
+export function partsOf(table: BallotTable, { columns, answers, headings }: BallotMapping): CountColumns {
+  const columnsOf = (role: BallotRole): readonly BallotColumn[] => {
     const found = mappedColumns(columns[role] ?? [], table.headings, headings)
-    if (!found.ok) fault(found.error.detail)
+    if (!found.ok) rejectFile(found.error.detail)
     return found.value.map((at) => table.columns.find((one) => one.at === at) ?? columnAt(table, at))
   }
   const [answer, place, copies] = [columnsOf('answer'), columnsOf('place'), columnsOf('copies')]
   if (answer.length > 0 === place.length > 0)
-    fault('the mapping must have columns either under "answer" or under "place"')
-  if (copies.length > 1) fault('the mapping has several columns under "copies"; name only one')
+    rejectFile('the mapping must have columns either under "answer" or under "place"')
+  if (copies.length > 1) rejectFile('the mapping has several columns under "copies"; name only one')
   const twice = [...answer, ...place, ...copies].find(
     ({ at }, i, all) => all.findIndex((one) => one.at === at) < i,
   )
-  if (twice !== undefined) fault(`the mapping has ${columnText(twice)} twice; name each column once`)
+  if (twice !== undefined) rejectFile(`the mapping has ${columnText(twice)} twice; name each column once`)
   if (place.length > 0) return { role: 'place', used: place, copies: copies[0] }
   const isNamed = answers
     ? answers.length === answer.length
     : !table.hasHeading || answer.every((one) => one.heading)
-  if (!isNamed) fault(`the mapping needs ${answer.length} "answers", a name for each column under "answer"`)
+  if (!isNamed) rejectFile(`the mapping needs ${answer.length} "answers", a name for each column under "answer"`)
   return { role: 'answer', used: answer, copies: copies[0] }
 }
 
 /** Returns the indexes of the columns in each role. */
-export function rolesIn({ role, used, copies }: Parts): Roles<BallotRole> {
+export function rolesIn({ role, used, copies }: CountColumns): RoleColumns<BallotRole> {
   return { [role]: used.map(({ at }) => at), ...(copies && { copies: [copies.at] }) }
 }
 
 /** Returns the number of ballots that a row stands for. */
-export function copiesIn({ number: line, cells }: Row, { copies }: Parts, { number }: Table): number {
+export function copiesIn({ number: line, cells }: TableRow, { copies }: CountColumns, { number }: BallotTable): number {
   if (copies === undefined) return 1
   const cell = cells[copies.at] ?? ''
   const whole = wholeNumberIn(withoutExponent(plainSigns(cell)) ?? '')
   if (whole !== undefined) return Number(whole)
   return (
     (/^\p{Nd}/u.test(cell) ? number(cell) : undefined) ??
-    fault(
+    rejectFile(
       `line ${line}: ${quote(cell)} in ${columnText(copies)} is no number of ballots; correct it. ` +
         `To count without the column, give ${columnsOption('--leave-out', copies)}`,
     )
@@ -138,17 +138,17 @@ export function filled(cells: readonly string[]): readonly string[] {
 }
 
 /** Names a row and quotes it. */
-export function rowText({ number, cells }: Row): string {
+export function rowText({ number, cells }: TableRow): string {
   return lineText({ line: number, text: filled(cells).join(', ') })
 }
 
 /** Names a column in a message. */
-export function columnText({ heading, at }: Column): string {
+export function columnText({ heading, at }: BallotColumn): string {
   return heading === '' ? `column ${at + 1}` : `column ${quote(heading)}`
 }
 
 /** Finds a column by its heading, or else by its number or letter: "3", "C" or "column 3". */
-export function findColumn({ columns, headings }: Table, name: string): Column | undefined {
+export function findColumn({ columns, headings }: BallotTable, name: string): BallotColumn | undefined {
   const index = columnIndex(name, headings)
   return (
     columns.find(({ heading }) => wordKey(heading) === wordKey(name)) ??
@@ -173,9 +173,9 @@ export function isLetter(text: string): boolean {
 }
 
 /** Finds a column like {@link findColumn}, or refuses the sheet. */
-export function columnNamed(table: Table, name: string): Column {
+export function columnNamed(table: BallotTable, name: string): BallotColumn {
   return (
     findColumn(table, name) ??
-    fault(`it has no column ${quote(name)}, only ${someOf(table.columns.map(columnText))}`)
+    rejectFile(`it has no column ${quote(name)}, only ${someOf(table.columns.map(columnText))}`)
   )
 }

@@ -3,7 +3,7 @@ import { realpath } from 'node:fs/promises'
 import { mistakesOf } from '../../../../client/counting/index.ts'
 import { checkCompanion } from '../../../../client/index.ts'
 import { shell } from '../../../../core/base/index.ts'
-import type { Mistakes } from '../../../../core/election/counting/index.ts'
+import type { MistakeRule } from '../../../../core/election/counting/index.ts'
 import { OfficeError, ofFile, usageError } from '../../error.ts'
 import { readInput } from '../../files.ts'
 import { ARCHIVE_BYTES_MAX } from '../../limits.ts'
@@ -13,18 +13,18 @@ import { isZip } from '../tables/workbook.ts'
 import { isArchive } from './archive.ts'
 import { isAmong } from './cells.ts'
 import { columnIndex } from './layout.ts'
-import type { Rankings } from './rankings.ts'
+import type { FileRankings } from './rankings.ts'
 import { type ReadRankingsOptions, readRankings } from './read.ts'
 
-export interface LoadOptions extends ReadRankingsOptions {
-  readonly mistakes?: Mistakes
+export interface BallotLoadOptions extends ReadRankingsOptions {
+  readonly mistakes?: MistakeRule
   /** The answers that are left out of the count. */
   readonly withdraw?: readonly string[]
   /** States that no candidate has withdrawn, which an archive cannot show. */
   readonly noneWithdrawn?: boolean
 }
 
-export interface LoadedFile extends Rankings {
+export interface LoadedFile extends FileRankings {
   readonly file: string
   readonly isWorkbook: boolean
 }
@@ -35,7 +35,7 @@ export interface LoadedFile extends Rankings {
  */
 export async function loadFiles(
   files: readonly string[],
-  options: LoadOptions,
+  options: BallotLoadOptions,
 ): Promise<readonly LoadedFile[]> {
   const inputs: { file: string; path: string; bytes: Uint8Array }[] = []
   for (const file of files) {
@@ -47,7 +47,7 @@ export async function loadFiles(
   }
   inputs.sort((one, other) => Number(isArchive(other.bytes)) - Number(isArchive(one.bytes)))
   const all: LoadedFile[] = []
-  let known: LoadOptions = { ...options, isInherited: !options.answers, hasOtherFiles: files.length > 1 }
+  let known: BallotLoadOptions = { ...options, isInherited: !options.answers, hasOtherFiles: files.length > 1 }
   for (const { file, bytes } of inputs) {
     const read = await withRules(file, ofFile(file, readRankings(bytes, known)), options)
     const { method, grades, isUnnamed, archived, warnings = [] } = read
@@ -90,7 +90,7 @@ function requireOneMeaning(name: string, files: readonly LoadedFile[]): void {
 }
 
 /** Refuses options for a sheet if there is none, and the numbers of rows if there are several. */
-function checkSheetOptions(sheets: number, options: LoadOptions): void {
+function checkSheetOptions(sheets: number, options: BallotLoadOptions): void {
   const { leaveOut, places, copies, mapping, headingRow, skipRows } = options
   if (sheets === 0 && (leaveOut ?? places ?? copies) !== undefined)
     throw usageError(
@@ -110,7 +110,7 @@ function inferredText(answers: readonly string[]): string {
 }
 
 /** Adds an archive's rule for mistakes, which is in the companion beside it. Asks for withdrawals. */
-async function withRules(file: string, read: Rankings, options: LoadOptions): Promise<Rankings> {
+async function withRules(file: string, read: FileRankings, options: BallotLoadOptions): Promise<FileRankings> {
   const { archived, method, settings } = read
   if (archived === undefined) return read
   const { status, companion } = checkCompanion(archived, await readCompanion(file))

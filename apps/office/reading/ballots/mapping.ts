@@ -6,8 +6,8 @@
 
 import { z } from 'zod'
 import { COLUMNS_MAX } from '../../limits.ts'
-import { type Mapping, mappingSchema, type Roles } from '../tables/mapping.ts'
-import type { Row } from '../tables/table.ts'
+import { type TableMapping, mappingSchema, type RoleColumns } from '../tables/mapping.ts'
+import type { TableRow } from '../tables/table.ts'
 import { wordKey } from './cells.ts'
 
 /**
@@ -17,7 +17,7 @@ import { wordKey } from './cells.ts'
 const ROLES = ['answer', 'place', 'copies'] as const
 export type BallotRole = (typeof ROLES)[number]
 
-export interface BallotMapping extends Mapping<BallotRole> {
+export interface BallotMapping extends TableMapping<BallotRole> {
   /** The name of each `answer` column, by default its heading; or all names that a `place` can have. */
   readonly answers?: readonly string[]
   /** The sign between several names in one cell of a `place`. */
@@ -41,7 +41,7 @@ export const BALLOT_MAPPING: z.ZodType<BallotMapping> = mappingSchema(ROLES).ext
 export interface MappedSheet {
   readonly mapping: BallotMapping
   readonly headings: readonly string[]
-  readonly roles: Roles<BallotRole>
+  readonly roles: RoleColumns<BallotRole>
   /** The first and the last rows with ballots. */
-  readonly rows: readonly Row[]
+  readonly rows: readonly TableRow[]
 }

@@ -4,8 +4,8 @@ import { listText } from '../../terminal/figures.ts'
 import { count } from '../../text.ts'
 import { isDitto } from '../tables/table.ts'
 import { optionText } from './advice.ts'
-import { isEmptyPlace, isInvalidWord, isOvervote, placeIn, remembering, wordKey } from './cells.ts'
-import { ballotsOf, checkSize, fault, type Place, quote, type Rankings } from './rankings.ts'
+import { isEmptyPlace, isInvalidWord, isOvervote, placeIn, memoizeCells, wordKey } from './cells.ts'
+import { ballotsOf, checkSize, rejectFile, type RankGroup, quote, type FileRankings } from './rankings.ts'
 
 export interface NamedEntry {
   readonly line: number
@@ -28,21 +28,21 @@ const NAME_OR_EMPTY = /^\s*(?:Blank|Null|0)\s*$/
 const NOBODY = /^(?:none|abstain|abstention|abstención|enthaltung|棄権|write[ -]?ins?)$/i
 
 /** Reads the ballots. Without `known` answers, each name is an answer, in the order of the alphabet. */
-export function namedBallots(entries: readonly NamedEntry[], known?: readonly string[]): Rankings {
+export function namedBallots(entries: readonly NamedEntry[], known?: readonly string[]): FileRankings {
   const knownKeys = new Set(known?.map(wordKey))
-  const namesIn = remembering((cell: string): readonly string[] | 'overvote' => {
+  const namesIn = memoizeCells((cell: string): readonly string[] | 'overvote' => {
     if (knownKeys.has(wordKey(cell))) return [cell]
     if (isOvervote(cell)) return 'overvote'
     const names = cell.split(/[=|]/).map((name) => name.trim().replace(/^(\d+)[.,]00?$/, '$1'))
     return names.filter((name) => knownKeys.has(wordKey(name)) || !isNoName(name))
   })
-  const key = remembering(wordKey)
+  const key = memoizeCells(wordKey)
   const found = new Map<string, Found>()
   for (const { line, cells, count } of entries)
     for (const [place, names] of cells.map(namesIn).entries())
       for (const name of names === 'overvote' ? [] : names) {
         if (known !== undefined && !knownKeys.has(key(name)))
-          fault(`line ${line}: ${quote(name)} is none of the answers ${listText(known)}`)
+          rejectFile(`line ${line}: ${quote(name)} is none of the answers ${listText(known)}`)
         const before = found.get(key(name))
         const best = before !== undefined && before.place <= place ? before : { name, line, place }
         found.set(key(name), { ...best, times: (before?.times ?? 0) + count })
@@ -55,7 +55,7 @@ export function namedBallots(entries: readonly NamedEntry[], known?: readonly st
   }
   const answers = known ?? [...found.keys()].sort().map((one) => found.get(one)!.name)
   const numbers = new Map(answers.map((name, answer) => [key(name), answer]))
-  const placeOf = remembering((cell: string): Place => {
+  const placeOf = memoizeCells((cell: string): RankGroup => {
     const names = namesIn(cell)
     return names === 'overvote' ? names : names.map((name) => numbers.get(key(name))!)
   })
@@ -90,7 +90,7 @@ const FEW_ROWS = 4
 /** Refuses names that may be no answers, or two spellings of one answer. */
 function refuseUnclear(found: readonly Found[], rows: number): void {
   if (rows > FEW_ROWS && found.reduce((sum, { times }) => sum + times, 0) < 1.5 * found.length)
-    fault('nearly every row has other texts, so these are no rankings; if they are, give --answers')
+    rejectFile('nearly every row has other texts, so these are no rankings; if they are, give --answers')
   checkSize(found.length)
   const letters = found.map(({ name }) => lettersOf(name))
   const words = found.map(({ name }) =>
@@ -102,21 +102,21 @@ function refuseUnclear(found: readonly Found[], rows: number): void {
   )
   for (const [i, { name, line }] of found.entries()) {
     if (NOTATION.test(name) || isDitto(name) || placeIn(name)?.rest === '')
-      fault(`line ${line}: ${quote(name)} does not look like the name of an answer; ${remedy(found)}`)
+      rejectFile(`line ${line}: ${quote(name)} does not look like the name of an answer; ${remedy(found)}`)
     if (BLANK.test(name) || isInvalidWord(name))
-      fault(
+      rejectFile(
         `line ${line}: ${quote(name)} would count as an answer; write - for an empty place, delete ` +
           `an invalid ballot, or ${remedy(found)}`,
       )
     const last = lettersOf(name.split(/[,/<、，،]/).at(-1)!)
     if (last !== letters[i] && letters.includes(last))
-      fault(`line ${line}: ${quote(name)} can be one name or several; ${remedy(found)}`)
+      rejectFile(`line ${line}: ${quote(name)} can be one name or several; ${remedy(found)}`)
     const bare = letters[i]!.replace(/^\d+x?|x?\d+$/, '')
     const twin = found.find(
       (_, j) => j !== i && ([letters[i], bare].includes(letters[j]) || words[i] === words[j]),
     )
     if (twin !== undefined)
-      fault(`line ${line}: ${quote(name)} can be the same answer as ${quote(twin.name)}; ${remedy(found)}`)
+      rejectFile(`line ${line}: ${quote(name)} can be the same answer as ${quote(twin.name)}; ${remedy(found)}`)
   }
 }
 
@@ -131,7 +131,7 @@ function refuseBars(entries: readonly NamedEntry[]): void {
   const alone = new Set(texts.map(wordKey))
   const barred = texts.find((text) => !text.split('|').some((part) => alone.has(wordKey(part))))
   if (barred !== undefined)
-    fault(`${quote(barred)} can be one name or several; ${remedy(texts.map((name) => ({ name })))}`)
+    rejectFile(`${quote(barred)} can be one name or several; ${remedy(texts.map((name) => ({ name })))}`)
 }
 
 /** Warns of each word or number that makes ballots blank, because it can be an answer. */
@@ -151,7 +151,7 @@ function refuseRankedBlanks(entries: readonly NamedEntry[], found: readonly Foun
   for (const { line, cells } of entries) {
     const at = cells.findIndex((cell) => NAME_OR_EMPTY.test(cell))
     if (at !== -1 && !cells.slice(at).every(isNoName))
-      fault(
+      rejectFile(
         `line ${line}: ${quote(cells[at]!.trim())} can be a name or an empty place; ` +
           remedy([...found, { name: cells[at]!.trim() }]),
       )

@@ -18,7 +18,7 @@ import {
   pilesOf,
 } from '../../../../core/ledger/index.ts'
 import { statedScale } from '../voters/scale.ts'
-import { KINDS, type Kind } from './kinds.ts'
+import { KINDS, type BallotKind } from './kinds.ts'
 
 /** Says which figures the paper totals of an election have. */
 export interface CountingSheet {
@@ -45,12 +45,12 @@ export function sheetOf(record: ElectionRecord): CountingSheet {
 }
 
 /** Returns the scale of a row's number. Numbers of ballots have none. */
-export function rowScale({ weightScale }: CountingSheet, { kind }: Row): bigint | undefined {
+export function rowScale({ weightScale }: CountingSheet, { kind }: TotalsRow): bigint | undefined {
   return kind === 'ballots' || kind === 'pile' ? undefined : weightScale
 }
 
 /** One number of the totals. `question` and `choice` count from 0, as in the election's result. */
-export type Row = { readonly key: string } & (
+export type TotalsRow = { readonly key: string } & (
   | { readonly kind: 'ballots' | 'weight'; readonly question?: undefined }
   | { readonly kind: 'votes'; readonly question: number; readonly choice: number }
   | { readonly kind: 'invalid'; readonly question: number }
@@ -61,8 +61,8 @@ export type Row = { readonly key: string } & (
 export function rowsOf(
   { questions, hasDetails, isWeighted }: CountingSheet,
   piles: readonly (readonly PaperPile[])[] = [],
-): readonly Row[] {
-  const rows: Row[] = [{ key: 'ballots', kind: 'ballots' }]
+): readonly TotalsRow[] {
+  const rows: TotalsRow[] = [{ key: 'ballots', kind: 'ballots' }]
   if (hasDetails && isWeighted) rows.push({ key: 'weight', kind: 'weight' })
   for (const [question, asked] of questions.entries()) {
     for (let choice = 0; choice < choiceCount(asked); choice++)
@@ -79,10 +79,10 @@ function pileKey(question: number, numbers: readonly number[]): string {
 }
 
 /** A row with its value, which is undefined if the totals lack it. */
-export type Figure = Row & { readonly value: bigint | undefined }
+export type PaperFigure = TotalsRow & { readonly value: bigint | undefined }
 
 /** Returns every figure that a registrar signs with these totals. */
-export function figuresOf(sheet: CountingSheet, totals: PaperTotals): readonly Figure[] {
+export function figuresOf(sheet: CountingSheet, totals: PaperTotals): readonly PaperFigure[] {
   const { details } = totals
   const valueAt = valuesOf(totals)
   const rows = rowsOf({ ...sheet, hasDetails: details !== undefined }, details?.numbers)
@@ -90,14 +90,14 @@ export function figuresOf(sheet: CountingSheet, totals: PaperTotals): readonly F
 }
 
 /** A figure of one count, and the different value of another. */
-export type Difference = Figure & { readonly other: bigint | undefined }
+export type FigureDifference = PaperFigure & { readonly other: bigint | undefined }
 
 /** Returns the figures in which two totals differ. */
 export function differencesOf(
   sheet: CountingSheet,
   own: PaperTotals,
   other: PaperTotals,
-): readonly Difference[] {
+): readonly FigureDifference[] {
   const details = [own, other].flatMap((totals) => totals.details ?? [])
   const piles = sheet.questions.map((_, i) => pilesOf(details.flatMap(({ numbers }) => numbers[i] ?? [])))
   const [ownAt, otherAt] = [valuesOf(own), valuesOf(other)]
@@ -106,7 +106,7 @@ export function differencesOf(
     .filter((row) => row.value !== row.other)
 }
 
-function valuesOf({ ballots, counts, details }: PaperTotals): (row: Row) => bigint | undefined {
+function valuesOf({ ballots, counts, details }: PaperTotals): (row: TotalsRow) => bigint | undefined {
   const piles = new Map<string, number>()
   for (const [question, row] of details?.numbers.entries() ?? [])
     for (const { numbers, count } of row) piles.set(pileKey(question, numbers), count)
@@ -127,10 +127,10 @@ function valuesOf({ ballots, counts, details }: PaperTotals): (row: Row) => bigi
 }
 
 /** The labels of the rows that have no answer's name. */
-export type RowWords = Readonly<Record<'ballots' | 'weight' | 'blank' | 'invalid' | 'emptyOrInvalid', string>>
+export type RowLabels = Readonly<Record<'ballots' | 'weight' | 'blank' | 'invalid' | 'emptyOrInvalid', string>>
 
 /** Returns the label of a row, without its question. A pile has one part for each answer that it marks. */
-export function labelParts({ questions }: CountingSheet, row: Row, words: RowWords): readonly string[] {
+export function labelParts({ questions }: CountingSheet, row: TotalsRow, words: RowLabels): readonly string[] {
   if (row.question === undefined) return [words[row.kind]]
   const question = questions[row.question]!
   if (row.kind === 'votes') return [choiceLabels(question, words.blank)[row.choice]!]
@@ -149,7 +149,7 @@ function choiceLabels(question: AnyQuestion, blank: string): readonly string[] {
 }
 
 /** Returns the meaning of a question's numbers; undefined if it states no known method. */
-export function kindOf(question: NumbersQuestion): Kind | undefined {
+export function kindOf(question: NumbersQuestion): BallotKind | undefined {
   const stated = statedMethod(question)
   return stated && KINDS[stated.method]
 }

@@ -8,7 +8,7 @@
 import { dirname, resolve } from 'node:path'
 import * as z from 'zod'
 import { votesText } from '../../../../client/format/index.ts'
-import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
 import {
   type AnyQuestion,
   isLists,
@@ -40,7 +40,7 @@ import { BALLOT_MAPPING, type BallotMapping } from './mapping.ts'
 import { ballotsIn, sheetOf } from './paper-figures.ts'
 
 /** The content of a count file. */
-export interface PaperCount extends Pick<PaperTotals, 'ballots' | 'counts'> {
+export interface PaperCountFile extends Pick<PaperTotals, 'ballots' | 'counts'> {
   readonly weight?: number | undefined
   readonly invalid?: readonly number[] | undefined
   /** The ballot file of each ranked or graded question, by the question's number from 1. */
@@ -84,7 +84,7 @@ export function readPaperCount(
   bytes: Uint8Array,
   warn?: (line: string) => void,
   scale?: bigint,
-): Result<PaperCount, Refusal<'totals-invalid'>> {
+): Result<PaperCountFile, CodedError<'totals-invalid'>> {
   const invalid = (detail: string): ReturnType<typeof readPaperCount> =>
     refuse('totals-invalid', `${detail}; write it like {"ballots": 312, "result": [[200, 100]]}`)
   const json = readStructured(bytes, warn)
@@ -117,7 +117,7 @@ export function readPaperRankings(
   record: Pick<ElectionRecord, 'draft' | 'companion' | 'changes'>,
   index: number,
   mapping?: BallotMapping,
-): Result<PaperRankings, Refusal> {
+): Result<PaperRankings, CodedError> {
   const question = record.draft.questions[index] as NumbersQuestion
   // Schulze's method takes any numbers as they are, so it serves a question without a method.
   const { method = 'schulze', grades = [], settings } = statedMethod(question) ?? {}
@@ -141,11 +141,11 @@ export function readPaperRankings(
       'totals-invalid',
       `a ballot has the number ${wrong}, at most ${PAPER_NUMBER_MAX}; correct it`,
     )
-  const most = maxPaperPiles(question)
-  if (piles.length > most)
+  const max = maxPaperPiles(question)
+  if (piles.length > max)
     return refuse(
       'totals-invalid',
-      `it has ${piles.length} different ballots, but the network takes at most ${most}`,
+      `it has ${piles.length} different ballots, but the network takes at most ${max}`,
     )
   return ok({ piles, spoiled: spoiled.length, account, warnings: warnings.map(withOptionsNote) })
 }
@@ -167,7 +167,7 @@ export interface ReadTotals {
 /** Completes the count from `file` with its details. Fails if a figure is missing and does not follow. */
 export async function totalsFrom(
   file: string,
-  given: PaperCount,
+  given: PaperCountFile,
   record: ElectionRecord,
   reporter: Reporter,
 ): Promise<ReadTotals> {
@@ -216,7 +216,7 @@ export async function totalsFrom(
 const ADD_INVALID = 'add "invalid", a list with the number of invalid ballots of each question'
 
 /** Describes a field that a count with details lacks, or must not have. */
-function faultOfCount(given: PaperCount, record: ElectionRecord): string | undefined {
+function faultOfCount(given: PaperCountFile, record: ElectionRecord): string | undefined {
   const { ballots, counts, weight, invalid, rankings = {} } = given
   const { questions, hasDetails, isWeighted } = sheetOf(record)
   if (!hasDetails) {

@@ -1,15 +1,15 @@
 /** Reads two formats: ballots in the JSON that `belenios-tool method` accepts, and Debian's tally sheets. */
 
 import { jsonOf } from '../../../../core/base/index.ts'
-import type { Ballot } from '../../../../core/election/counting/index.ts'
+import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../../limits.ts'
-import { ballotsOf, fault, linesOf, lineText, numbered, type RankedLine, type Rankings } from './rankings.ts'
+import { ballotsOf, rejectFile, linesOf, lineText, numbered, type RankedLine, type FileRankings } from './rankings.ts'
 
 /** Reads `[[1,2,0],[2,1,3]]`: a row for each ballot, with a number for each answer. */
-export function jsonRankings(text: string): Rankings {
+export function jsonRankings(text: string): FileRankings {
   const ballots =
     rowsOf(jsonOf(text)) ??
-    fault(
+    rejectFile(
       'it is not a list of ballots in JSON, such as [[1,2,0],[2,1,3]]: a row for each ballot, ' +
         'with a whole number for each answer',
     )
@@ -18,14 +18,14 @@ export function jsonRankings(text: string): Rankings {
 }
 
 /** Returns parsed JSON as ballots; undefined if the JSON is not a list of ballots. */
-export function rowsOf(json: unknown): readonly Ballot[] | undefined {
+export function rowsOf(json: unknown): readonly NumbersBallot[] | undefined {
   if (!Array.isArray(json) || json.length === 0 || json.length > ROWS_MAX) return undefined
   const answers = Array.isArray(json[0]) ? json[0].length : 0
   const isBallot = (row: unknown): boolean =>
     Array.isArray(row) &&
     row.length === answers &&
     row.every((number) => Number.isSafeInteger(number) && number >= 0)
-  return answers > 0 && answers <= COLUMNS_MAX && json.every(isBallot) ? (json as Ballot[]) : undefined
+  return answers > 0 && answers <= COLUMNS_MAX && json.every(isBallot) ? (json as NumbersBallot[]) : undefined
 }
 
 /**
@@ -40,7 +40,7 @@ export function isTallySheet(text: string): boolean {
  * Reads the tally sheet of a Debian vote. Places after the ninth are written as A, B, C and so on. Lines
  * above the ballots name the answers: `Option 2--->: Ann`.
  */
-export function tallyRankings(text: string): Rankings {
+export function tallyRankings(text: string): FileRankings {
   const entries: RankedLine[] = []
   const names = new Map<number, string>()
   const leftOut: string[] = []
@@ -51,7 +51,7 @@ export function tallyRankings(text: string): Rankings {
     if (places !== undefined && option === undefined) {
       size ??= names.size || places.length
       if (places.length !== size || /[^-0-9A-Z]/.test(places))
-        fault(`${lineText(line)} does not have a place or a dash for each of the ${size} answers`)
+        rejectFile(`${lineText(line)} does not have a place or a dash for each of the ${size} answers`)
       const ballot = [...places].map((place) => (place === '-' ? 0 : Number.parseInt(place, 36)))
       entries.push({ line: line.line, count: 1, ballot })
     } else if (option !== undefined) names.set(Number.parseInt(option, 36) - 1, name.trim())

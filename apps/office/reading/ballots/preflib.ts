@@ -8,7 +8,7 @@
  * Files from before 2022 have another layout: the number of answers, a line such as `1,Ann` for each answer,
  * a line with three sums, and then rankings such as `12,1,{2,3}`.
  */
-import { ballotsOf, fault, type Line, linesOf, lineText, type Rankings } from './rankings.ts'
+import { ballotsOf, rejectFile, type NumberedLine, linesOf, lineText, type FileRankings } from './rankings.ts'
 
 /** Whether a text is in one of PrefLib's formats. */
 export function isPrefLib(text: string): boolean {
@@ -24,15 +24,15 @@ function isOld(text: string): boolean {
 }
 
 /** Reads a PrefLib file, and compares its ballots with the number that it states. A fault names the line. */
-export function prefLibRankings(text: string): Rankings {
+export function prefLibRankings(text: string): FileRankings {
   const lines = linesOf(text.replace(/[^\S\n]+/g, ' '))
   const { names, title, grades, type, voters, data } = isOld(text) ? oldHeader(lines) : newHeader(lines)
   if (type !== undefined && !/^(?:[st]o[ci]|cat)$/.test(type))
-    fault(`PrefLib's files of the type "${type}" have no ballots`)
+    rejectFile(`PrefLib's files of the type "${type}" have no ballots`)
   const numbers = new Map(names.map(([id], answer) => [id, answer]))
   const entries = data.map((line) => {
     const wrong = (): never =>
-      fault(`${lineText(line)} is no ranking of ${names.length} answers; it should look like 12: 1,{2,3}`)
+      rejectFile(`${lineText(line)} is no ranking of ${names.length} answers; it should look like 12: 1,{2,3}`)
     const [, count, ranking = ''] = /^(\d{1,9}) ?[:,](.*)$/.exec(line.text) ?? wrong()
     if (/[^ ,]/.test(ranking.replace(PLACE, ''))) wrong()
     const places = (ranking.match(PLACE) ?? []).map((place) =>
@@ -42,7 +42,7 @@ export function prefLibRankings(text: string): Rankings {
   })
   const sum = entries.reduce((all, { count }) => all + count, 0)
   if (voters !== undefined && Number(voters) !== sum)
-    fault(`it states ${voters} voters, but has ${sum} ballots; is the file complete?`)
+    rejectFile(`it states ${voters} voters, but has ${sum} ballots; is the file complete?`)
   const isGraded = type === 'cat' || grades.length > 0
   const isComplete = entries.every(({ places }) => places.flat().length === names.length)
   // PrefLib completes a ranking by giving all unranked answers one last place.
@@ -74,10 +74,10 @@ interface Header {
   readonly title?: string | undefined
   readonly type?: string | undefined
   readonly voters: string | undefined
-  readonly data: readonly Line[]
+  readonly data: readonly NumberedLine[]
 }
 
-function newHeader(lines: readonly Line[]): Header {
+function newHeader(lines: readonly NumberedLine[]): Header {
   const comments = lines.filter(({ text }) => text.startsWith('#'))
   const fields = (name: string): readonly Numbered[] =>
     numberedIn(comments, new RegExp(`^# ?${name} ?(\\d*) ?:(.*)$`, 'i'))
@@ -91,7 +91,7 @@ function newHeader(lines: readonly Line[]): Header {
   }
 }
 
-function oldHeader(lines: readonly Line[]): Header {
+function oldHeader(lines: readonly NumberedLine[]): Header {
   const answers = Number(lines[0]!.text)
   return {
     names: numberedIn(lines.slice(1, answers + 1), /^(\d+),(.*)$/),
@@ -102,7 +102,7 @@ function oldHeader(lines: readonly Line[]): Header {
 }
 
 /** Returns the number and the text of each line that matches, sorted by number. */
-function numberedIn(lines: readonly Line[], pattern: RegExp): readonly Numbered[] {
+function numberedIn(lines: readonly NumberedLine[], pattern: RegExp): readonly Numbered[] {
   return lines
     .flatMap(({ text }): readonly Numbered[] => {
       const [, number, name] = pattern.exec(text) ?? []

@@ -1,29 +1,29 @@
 /** Types and helpers for the rankings, grades or points that are read from a file. */
 
-import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
-import type { Ballot, CountSettings, Method } from '../../../../core/election/counting/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import type { NumbersBallot, CountSettings, CountingMethod } from '../../../../core/election/counting/index.ts'
 import type { AnyElection } from '../../../../core/election/internal.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../../limits.ts'
 import type { ReadOptions } from '../tables/read.ts'
-import { KINDS, type Kind } from './kinds.ts'
+import { KINDS, type BallotKind } from './kinds.ts'
 import type { BallotMapping, MappedSheet } from './mapping.ts'
 
-export interface Rankings {
+export interface FileRankings {
   readonly title?: string
   readonly answers: readonly string[]
   /** Whether the file has no names, so that `answers` only numbers the answers. */
   readonly isUnnamed?: boolean
   /** Each ballot has a number for each answer: a place, a grade or points. */
-  readonly ballots: readonly Ballot[]
+  readonly ballots: readonly NumbersBallot[]
   /** The line or row number of each ballot, if the format has lines. */
   readonly lines?: readonly number[]
   /**
    * The places of each ballot that has an overvote or names an answer twice. Numbers cannot express
    * these.
    */
-  readonly irregular?: ReadonlyMap<Ballot, readonly Place[]>
+  readonly irregular?: ReadonlyMap<NumbersBallot, readonly RankGroup[]>
   /** The meaning of the numbers, if the file shows it. A list of `names` is a ranking or a set of marks. */
-  readonly kind?: Kind | 'names'
+  readonly kind?: BallotKind | 'names'
   /** The number of answers that win, if the file specifies it. */
   readonly seats?: number
   /** The indexes of the answers that have withdrawn. */
@@ -31,7 +31,7 @@ export interface Rankings {
   /** Names of the grades, best first, if the file has them. */
   readonly grades?: readonly string[]
   /** The counting method and its settings, if the file is an archive whose question states them. */
-  readonly method?: Method
+  readonly method?: CountingMethod
   readonly settings?: CountSettings
   /** The election and the index of the question, if the file is an archive. */
   readonly archived?: AnyElection & { readonly index: number }
@@ -47,7 +47,7 @@ export interface Rankings {
 }
 
 export interface RankingOptions extends ReadOptions {
-  readonly method?: Method
+  readonly method?: CountingMethod
   /** The words for grades or places in the file, best first. */
   readonly grades?: readonly string[]
   /** The names of all answers. */
@@ -71,21 +71,21 @@ export interface RankingOptions extends ReadOptions {
 }
 
 /** Returns what the numbers in the cells must mean. */
-export function neededKind({ method = 'stv', grades }: RankingOptions): Kind {
+export function neededKind({ method = 'stv', grades }: RankingOptions): BallotKind {
   return grades === undefined ? KINDS[method] : 'grades'
 }
 
-export type RankingsRefusal = Refusal<string>
+export type RankingsRejection = CodedError<string>
 
 class FileFault extends Error {}
 
 /** Stops reading a file. The surrounding {@link refusing} returns `detail` as a refusal. */
-export function fault(detail: string): never {
+export function rejectFile(detail: string): never {
   throw new FileFault(detail)
 }
 
 /** Runs a reader that can call {@link fault}. */
-export function refusing<T>(read: () => T): Result<T, RankingsRefusal> {
+export function catchRejection<T>(read: () => T): Result<T, RankingsRejection> {
   try {
     return ok(read())
   } catch (error) {
@@ -95,12 +95,12 @@ export function refusing<T>(read: () => T): Result<T, RankingsRefusal> {
 }
 
 /** The answers in one place of a ranking. An `overvote` has several, but the file does not say which. */
-export type Place = readonly number[] | 'overvote'
+export type RankGroup = readonly number[] | 'overvote'
 
 /** A ballot that `count` voters cast, either as a number for each answer or as its places, best first. */
 export type RankedLine = { readonly line: number; readonly count: number } & (
-  | { readonly ballot: Ballot }
-  | { readonly places: readonly Place[] }
+  | { readonly ballot: NumbersBallot }
+  | { readonly places: readonly RankGroup[] }
 )
 
 /**
@@ -110,14 +110,14 @@ export type RankedLine = { readonly line: number; readonly count: number } & (
 export function ballotsOf(
   entries: readonly RankedLine[],
   answers: readonly string[],
-): Pick<Rankings, 'answers' | 'ballots' | 'lines' | 'irregular'> {
+): Pick<FileRankings, 'answers' | 'ballots' | 'lines' | 'irregular'> {
   checkSize(
     answers.length,
     entries.reduce((sum, { count }) => sum + count, 0),
   )
-  const ballots: Ballot[] = []
+  const ballots: NumbersBallot[] = []
   const lines: number[] = []
-  const irregular = new Map<Ballot, readonly Place[]>()
+  const irregular = new Map<NumbersBallot, readonly RankGroup[]>()
   for (const entry of entries) {
     const ballot = 'ballot' in entry ? entry.ballot : ballotOf(entry.places, answers.length)
     if ('places' in entry && entry.places.flat().length !== ballot.filter((place) => place > 0).length)
@@ -133,12 +133,12 @@ export function ballotsOf(
 /** Refuses more answers or ballots than a count can have. */
 export function checkSize(answers: number, ballots = 0): void {
   if (answers < 1 || answers > COLUMNS_MAX)
-    fault(`there are ${answers} answers; from 1 to ${COLUMNS_MAX} are possible`)
-  if (ballots > ROWS_MAX) fault(`there are ${ballots} ballots; at most ${ROWS_MAX} can be counted`)
+    rejectFile(`there are ${answers} answers; from 1 to ${COLUMNS_MAX} are possible`)
+  if (ballots > ROWS_MAX) rejectFile(`there are ${ballots} ballots; at most ${ROWS_MAX} can be counted`)
 }
 
 /** Gives each answer its best place. An overvote leaves its place empty. */
-export function ballotOf(places: readonly Place[], answers: number): Ballot {
+export function ballotOf(places: readonly RankGroup[], answers: number): NumbersBallot {
   const ballot = new Array<number>(answers).fill(0)
   for (const [i, place] of places.entries())
     if (place !== 'overvote') for (const answer of place) ballot[answer] ||= i + 1
@@ -150,13 +150,13 @@ export function numbered(answers: number): readonly string[] {
   return Array.from({ length: answers }, (_, i) => `answer ${i + 1}`)
 }
 
-export interface Line {
+export interface NumberedLine {
   readonly line: number
   readonly text: string
 }
 
 /** Returns the lines of a text that are not empty, trimmed and with their numbers. */
-export function linesOf(text: string): readonly Line[] {
+export function linesOf(text: string): readonly NumberedLine[] {
   return text.split('\n').flatMap((one, i) => (one.trim() === '' ? [] : { line: i + 1, text: one.trim() }))
 }
 
@@ -169,7 +169,7 @@ export function quote(text: string): string {
 }
 
 /** Names a line and quotes it. */
-export function lineText({ line, text }: Line): string {
+export function lineText({ line, text }: NumberedLine): string {
   return `line ${line}: ${quote(text)}`
 }
 

@@ -14,7 +14,7 @@ import { bltRankings, isBlt } from './blt.ts'
 import { countedLinesRankings, isCountedLines } from './counted-lines.ts'
 import { isTallySheet, jsonRankings, tallyRankings } from './plain-lists.ts'
 import { isPrefLib, prefLibRankings } from './preflib.ts'
-import { type RankingOptions, type Rankings, type RankingsRefusal, refusing } from './rankings.ts'
+import { type RankingOptions, type FileRankings, type RankingsRejection, catchRejection } from './rankings.ts'
 import { sheetRankings } from './sheet.ts'
 import { OWN_HEADING } from './write.ts'
 
@@ -27,11 +27,11 @@ export interface ReadRankingsOptions extends RankingOptions {
 export function readRankings(
   bytes: Uint8Array,
   options: ReadRankingsOptions = {},
-): Result<Rankings, RankingsRefusal> {
+): Result<FileRankings, RankingsRejection> {
   if (isArchive(bytes)) return readArchivedRankings(bytes, options.question)
   if (isZip(bytes)) {
     const list = readList(bytes)
-    return list.ok ? refusing(() => sheetRankings({ ...list.value, bytes }, options)) : list
+    return list.ok ? catchRejection(() => sheetRankings({ ...list.value, bytes }, options)) : list
   }
   const { mapping } = options
   const decoded = readTextBytes(bytes, options.encoding ?? mapping?.encoding)
@@ -39,13 +39,13 @@ export function readRankings(
   const { text, encoding } = decoded.value
   const isSheet = mapping !== undefined || text.startsWith(`"${OWN_HEADING}"`)
   const format = isSheet ? undefined : FORMATS.find(({ is }) => is(text))
-  if (format !== undefined) return refusing(() => format.read(text, options))
+  if (format !== undefined) return catchRejection(() => format.read(text, options))
   const separator = mapping?.separator ?? separatorOf(text)
   const rows = readDelimited(text, separator)
   if (!rows.ok) return rows
   const sheets = rows.value.length === 0 ? [] : [{ rows: rows.value }]
   const file = { bytes, text, separator, sheets, ...(encoding !== 'utf-8' && { encoding }) }
-  return refusing(() => sheetRankings(file, options))
+  return catchRejection(() => sheetRankings(file, options))
 }
 
 const FORMATS = [

@@ -6,30 +6,30 @@
  */
 
 import { mistakesOf } from '../../../../client/counting/index.ts'
-import type { Ballot, Method, Mistakes } from '../../../../core/election/counting/index.ts'
+import type { NumbersBallot, CountingMethod, MistakeRule } from '../../../../core/election/counting/index.ts'
 import { count } from '../../text.ts'
-import { ballotOf, type Place, type Rankings } from './rankings.ts'
+import { ballotOf, type RankGroup, type FileRankings } from './rankings.ts'
 
-export interface MistakeOptions {
-  readonly method: Method
-  readonly mistakes?: Mistakes
+export interface IrregularMarkOptions {
+  readonly method: CountingMethod
+  readonly mistakes?: MistakeRule
   /** Maximum number of empty places in a row that a ballot passes over. */
   readonly skipAtMost?: number
   /** The indexes of the withdrawn answers. Their marks are never a mistake. */
   readonly withdrawn?: readonly number[]
 }
 
-export interface Settled extends Rankings {
+export interface SettledBallots extends FileRankings {
   /** The lines of the ballots that these marks make invalid. They are not in `ballots`. */
   readonly spoiled: readonly number[]
 }
 
 /** Ends each ballot where the rule says, and sets aside those of which nothing counts. */
-export function settled(read: Rankings, options: MistakeOptions): Settled {
+export function settleBallots(read: FileRankings, options: IrregularMarkOptions): SettledBallots {
   const { method, mistakes, skipAtMost, withdrawn = [] } = options
-  const isBlank = (ballot: Ballot): boolean => ballot.every((place, at) => !place || withdrawn.includes(at))
+  const isBlank = (ballot: NumbersBallot): boolean => ballot.every((place, at) => !place || withdrawn.includes(at))
   const rule = mistakesOf(method, mistakes)
-  const ballots: Ballot[] = []
+  const ballots: NumbersBallot[] = []
   const lines: number[] = []
   const spoiled: number[] = []
   let overvotes = 0
@@ -37,7 +37,7 @@ export function settled(read: Rankings, options: MistakeOptions): Settled {
   for (const [i, ballot] of read.ballots.entries()) {
     const written = read.irregular?.get(ballot)
     const places = written && withoutWithdrawn(written, withdrawn)
-    let counting: Ballot | undefined = ballot
+    let counting: NumbersBallot | undefined = ballot
     if (places !== undefined) {
       const named = places.flat().filter((answer) => answer !== 'overvote')
       overvotes += Number(places.includes('overvote'))
@@ -70,15 +70,15 @@ export function settled(read: Rankings, options: MistakeOptions): Settled {
 }
 
 /** Removes withdrawn answers. If a place had no others, the later places move up. */
-function withoutWithdrawn(places: readonly Place[], withdrawn: readonly number[]): readonly Place[] {
-  return places.flatMap((place): readonly Place[] => {
+function withoutWithdrawn(places: readonly RankGroup[], withdrawn: readonly number[]): readonly RankGroup[] {
+  return places.flatMap((place): readonly RankGroup[] => {
     if (place === 'overvote' || place.length === 0) return [place]
     const standing = place.filter((answer) => !withdrawn.includes(answer))
     return standing.length === 0 ? [] : [standing]
   })
 }
 
-function upToOvervote(written: readonly Place[], answers: number, rule: Mistakes): Ballot | undefined {
+function upToOvervote(written: readonly RankGroup[], answers: number, rule: MistakeRule): NumbersBallot | undefined {
   // A shared place stays shared, even if one of its answers also has a better place.
   const places = written.map((place) =>
     place !== 'overvote' && new Set(place).size > 1 ? 'overvote' : place,
@@ -88,16 +88,16 @@ function upToOvervote(written: readonly Place[], answers: number, rule: Mistakes
   return rule === 'invalid' ? undefined : ballotOf(places.slice(0, first), answers)
 }
 
-/** Returns the first marked place that follows more than `most` empty ones, not counting withdrawn answers. */
+/** Returns the first marked place that follows more than `max` empty ones, not counting withdrawn answers. */
 function firstAfterGap(
   marked: readonly number[],
-  most: number,
+  max: number,
   withdrawn: readonly number[] = [],
 ): number | undefined {
   const sorted = marked.filter((_, at) => !withdrawn.includes(at)).sort((one, other) => one - other)
   const vacated = [...new Set(withdrawn.map((answer) => marked[answer] ?? 0))]
   return sorted.find((place, i) => {
     const before = sorted[i - 1] ?? 0
-    return place - before - 1 - vacated.filter((one) => one > before && one < place).length > most
+    return place - before - 1 - vacated.filter((one) => one > before && one < place).length > max
   })
 }

@@ -5,14 +5,14 @@
  * the ballots run the other way, so the count could elect the least popular answer.
  */
 
-import { type Counted, mistakesOf } from '../../../../client/counting/index.ts'
-import type { Method, Mistakes } from '../../../../core/election/counting/index.ts'
+import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
+import type { CountingMethod, MistakeRule } from '../../../../core/election/counting/index.ts'
 import { usageError } from '../../error.ts'
 import { wordKey } from './cells.ts'
 import { KINDS } from './kinds.ts'
-import type { LoadedFile, LoadOptions } from './load-files.ts'
+import type { LoadedFile, BallotLoadOptions } from './load-files.ts'
 
-export interface CountOptions extends LoadOptions {
+export interface CountOptions extends BallotLoadOptions {
   readonly seats?: number
   /**
    * The first tie-breaker for methods that count in rounds: either `tieOrder`, or the votes in earlier
@@ -29,7 +29,7 @@ export interface CountOptions extends LoadOptions {
   readonly skipAtMost?: number
 }
 
-export type CountPlan = Omit<Counted, 'outcome'>
+export type CountPlan = Omit<CountedNumbers, 'outcome'>
 
 /** Returns how to count. An option overrides the files, and the files must agree with each other. */
 export function planOf(files: readonly LoadedFile[], options: CountOptions): CountPlan {
@@ -91,7 +91,7 @@ function agreed<T>(
 }
 
 /** Refuses an option that the count would ignore. */
-function refuseUnused(method: Method, mistakes: Mistakes | undefined, options: CountOptions): void {
+function refuseUnused(method: CountingMethod, mistakes: MistakeRule | undefined, options: CountOptions): void {
   if (options.mistakes !== undefined && mistakesOf(method) === undefined)
     throw usageError('--mistakes is only for instant-runoff, stv and scottish-stv')
   if (options.skipAtMost !== undefined && !mistakes?.startsWith('skip'))

@@ -3,16 +3,16 @@
 import { createHash } from 'node:crypto'
 import type { Separator } from '../tables/delimited.ts'
 import { asciiDigits } from '../tables/numbers.ts'
-import type { List } from '../tables/read.ts'
-import { type Row, rowsAs, type Sheet, unclearText } from '../tables/table.ts'
+import type { TableFile } from '../tables/read.ts'
+import { type TableRow, rowsAs, type TableSheet, unclearText } from '../tables/table.ts'
 import { tableOf } from './layout.ts'
 import { secondHeading } from './proposal/doubts.ts'
 import { proposeColumns } from './proposal/propose.ts'
 import { proposeRows } from './proposal/rows.ts'
-import { fault, quote, type RankingOptions, type Rankings, refusing } from './rankings.ts'
+import { rejectFile, quote, type RankingOptions, type FileRankings, catchRejection } from './rankings.ts'
 import { emptyEnd, mappedRankings } from './table.ts'
 
-interface SheetFile extends List {
+interface SheetFile extends TableFile {
   readonly bytes: Uint8Array
   /** The text and the separator of a CSV file. */
   readonly text?: string
@@ -20,7 +20,7 @@ interface SheetFile extends List {
 }
 
 /** Reads the ballots in one sheet of a file. A fault names the line, or an option. */
-export function sheetRankings(file: SheetFile, options: RankingOptions): Rankings {
+export function sheetRankings(file: SheetFile, options: RankingOptions): FileRankings {
   const { encoding, separator, text = '' } = file
   const { mapping: stated } = options
   const shown = sheetOf(file, options.sheet ?? stated?.sheet)
@@ -39,7 +39,7 @@ export function sheetRankings(file: SheetFile, options: RankingOptions): Ranking
   }
   const formulas = sheet.unclear?.filter((cell) => cell.fault === 'formula') ?? []
   const causes = formulas.slice(0, 1).map(unclearText)
-  const read = refusing(() => {
+  const read = catchRejection(() => {
     const rows = proposeRows(sheet.rows, options, isOtherFile)
     const table = tableOf(sheet.rows, rows, options)
     if (stated?.skippedRows === undefined || isOtherFile) causes.push(...secondHeading(table))
@@ -47,21 +47,21 @@ export function sheetRankings(file: SheetFile, options: RankingOptions): Ranking
     const { warnings = [], ...rest } = mappedRankings(sheet, { ...source, ...rows, ...mapping }, options)
     return { ...rest, warnings: [...causes, ...doubts, ...warnings, ...emptyEnd(text)] }
   })
-  return read.ok ? read.value : fault([...new Set([...causes, read.error.detail])].join('. Otherwise: '))
+  return read.ok ? read.value : rejectFile([...new Set([...causes, read.error.detail])].join('. Otherwise: '))
 }
 
-function sheetOf({ sheets }: List, wanted: string | undefined): Sheet {
-  if (sheets.length === 0) fault('there is no ballot in it')
+function sheetOf({ sheets }: TableFile, wanted: string | undefined): TableSheet {
+  if (sheets.length === 0) rejectFile('there is no ballot in it')
   const [sheet, ...others] = sheets.filter(
     ({ name }) => wanted === undefined || name === undefined || name.trim() === wanted.trim(),
   )
   if (sheet !== undefined && others.length === 0) return sheet
   const names = sheets.map(({ name = '' }) => quote(name))
-  return fault(`it has the sheets ${names.join(', ')}; name one with --sheet`)
+  return rejectFile(`it has the sheets ${names.join(', ')}; name one with --sheet`)
 }
 
 /** Writes numbers such as "１２" or "١٢" with the digits 0 to 9, so that every check sees them as numbers. */
-function withAsciiNumbers(row: Row): Row {
+function withAsciiNumbers(row: TableRow): TableRow {
   const isOtherNumber = (cell: string): boolean => /^(?!\d+$)\p{Nd}+$/u.test(cell)
   if (!row.cells.some(isOtherNumber)) return row
   return { ...row, cells: row.cells.map((cell) => (isOtherNumber(cell) ? asciiDigits(cell) : cell)) }

@@ -9,27 +9,27 @@
 import { count } from '../../text.ts'
 import { kindOf } from '../tables/headings.ts'
 import { endRows } from '../tables/mapping.ts'
-import { commentedRows, extraCells, type Row, type Sheet, unclearText } from '../tables/table.ts'
+import { commentedRows, extraCells, type TableRow, type TableSheet, unclearText } from '../tables/table.ts'
 import { byAnswer } from './by-answer.ts'
 import { byPlace } from './by-place.ts'
 import { isEmptyPlace, placeIn, wordKey } from './cells.ts'
 import { subjectOf } from './headings.ts'
 import {
-  type Column,
+  type BallotColumn,
   columnText,
   copiesIn,
   partsOf,
   rolesIn,
   rowText,
-  type Table,
+  type BallotTable,
   tableOf,
 } from './layout.ts'
 import type { BallotMapping } from './mapping.ts'
-import { fault, quote, type RankingOptions, type Rankings, someOf } from './rankings.ts'
+import { rejectFile, quote, type RankingOptions, type FileRankings, someOf } from './rankings.ts'
 import { OWN_HEADING } from './write.ts'
 
 /** Reads the ballots of a sheet. A fault names the line, or the field of the mapping. */
-export function mappedRankings(sheet: Sheet, mapping: BallotMapping, options: RankingOptions): Rankings {
+export function mappedRankings(sheet: TableSheet, mapping: BallotMapping, options: RankingOptions): FileRankings {
   const table = tableOf(sheet.rows, mapping, options)
   const { rows, headings, headingRow } = table
   const parts = partsOf(table, mapping)
@@ -41,7 +41,7 @@ export function mappedRankings(sheet: Sheet, mapping: BallotMapping, options: Ra
     (cell) =>
       cell.fault === 'formula' && counted.has(cell.column) && cell.row >= top && !skipped.has(cell.row),
   )
-  if (lost !== undefined) fault(unclearText(lost))
+  if (lost !== undefined) rejectFile(unclearText(lost))
   const read = (role === 'place' ? byPlace : byAnswer)(table, parts, mapping, options)
   const isOwn = table.columns[0]?.heading === OWN_HEADING
   const others = table.columns.slice(isOwn ? 1 : 0).filter(({ at }) => !counted.has(at))
@@ -85,7 +85,7 @@ export function mappedRankings(sheet: Sheet, mapping: BallotMapping, options: Ra
 }
 
 /** Warns of empty rows between ballots. They can be blank ballots, which change the quota. */
-function emptyRows(rows: readonly Row[]): readonly string[] {
+function emptyRows(rows: readonly TableRow[]): readonly string[] {
   const gaps = rows.slice(1).flatMap((next, i) => {
     const { number, lineCount = 1 } = rows[i]!
     const from = number + lineCount
@@ -111,7 +111,7 @@ export function emptyEnd(text: string): readonly string[] {
 }
 
 /** Warns of rows with a text only outside the ballot's columns. They can be notes, or lack separators. */
-function blankRows(rows: readonly Row[], used: readonly Column[], isOwn: boolean): readonly string[] {
+function blankRows(rows: readonly TableRow[], used: readonly BallotColumn[], isOwn: boolean): readonly string[] {
   const meantBlank = isOwn ? /^(?:-|\d+)$/ : /^-$/
   const blank = rows
     .filter(({ cells }) => used.every(({ at }) => !cells[at]) && !meantBlank.test(cells.join('')))
@@ -123,7 +123,7 @@ function blankRows(rows: readonly Row[], used: readonly Column[], isOwn: boolean
 }
 
 /** Warns of rows that are wider than the heading, or that have a vote but end before one of `answers`. */
-function shiftedRows({ rows, headingRow }: Table, answers: readonly Column[]): readonly string[] {
+function shiftedRows({ rows, headingRow }: BallotTable, answers: readonly BallotColumn[]): readonly string[] {
   const shifted = rows.filter((row) => {
     const extra = extraCells(row, headingRow)
     const endsEarly = extra < 0 && answers.some(({ at }) => at >= row.width!)
@@ -137,7 +137,7 @@ function shiftedRows({ rows, headingRow }: Table, answers: readonly Column[]): r
 }
 
 /** Warns of rows with several lines. Two stray quotation marks can have joined ballots. */
-function joinedRows(rows: readonly Row[]): readonly string[] {
+function joinedRows(rows: readonly TableRow[]): readonly string[] {
   const joined = rows.filter(({ lineCount = 1 }) => lineCount > 1)
   if (joined.length === 0) return []
   return [
@@ -147,14 +147,14 @@ function joinedRows(rows: readonly Row[]): readonly string[] {
 }
 
 /** Warns of rows that someone may have tried to take out of the count. */
-function possibleComments(rows: readonly Row[]): readonly string[] {
+function possibleComments(rows: readonly TableRow[]): readonly string[] {
   const marked = commentedRows(rows).map(rowText)
   if (marked.length === 0) return []
   return [`counted despite # or //: ${someOf(marked)}. Delete a line that must not count`]
 }
 
 /** Warns if a column of addresses, names or ids has the same voter in several rows. */
-function repeatedVoters(column: Column, rows: readonly Row[]): readonly string[] {
+function repeatedVoters(column: BallotColumn, rows: readonly TableRow[]): readonly string[] {
   const { heading, cells, texts } = column
   const hasNames = (subjectOf(heading) === 'id' || kindOf(heading) === 'name') && texts.length > 1
   if (!hasNames && !texts.some((text) => text.includes('@'))) return []

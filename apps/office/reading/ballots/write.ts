@@ -3,9 +3,9 @@
 import { mistakesOf } from '../../../../client/counting/index.ts'
 import { csvLine } from '../../../../core/base/index.ts'
 import {
-  type Ballot,
+  type NumbersBallot,
   type CountSettings,
-  type Method,
+  type CountingMethod,
   preferencesOf,
 } from '../../../../core/election/counting/index.ts'
 import { KINDS } from './kinds.ts'
@@ -13,8 +13,8 @@ import { KINDS } from './kinds.ts'
 export interface BallotsToWrite {
   readonly title?: string
   readonly answers: readonly string[]
-  readonly ballots: readonly Ballot[]
-  readonly method: Method
+  readonly ballots: readonly NumbersBallot[]
+  readonly method: CountingMethod
   readonly settings: Pick<CountSettings, 'seats' | 'mistakes' | 'withdrawn'>
 }
 
@@ -57,7 +57,7 @@ export function ballotsBlt(content: BallotsToWrite): string | undefined {
 
 /** Returns the answers in each place that counts, best first; undefined for an invalid ballot. */
 function countingPlaces(
-  ballot: Ballot,
+  ballot: NumbersBallot,
   { method, settings: { mistakes, withdrawn = [] } }: BallotsToWrite,
 ): readonly (readonly number[])[] | undefined {
   const ranked = [...ballot.keys()].filter((answer) => ballot[answer]! > 0 && !withdrawn.includes(answer))

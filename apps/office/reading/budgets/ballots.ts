@@ -1,5 +1,5 @@
 /** Reads the ballots of a Pabulib file, and checks them against the limits that the file states. */
-import { type Cell, cellOf, centsOf, malformed, type Section, type Sections, wholeOf } from './sections.ts'
+import { type PabulibCell, cellOf, centsOf, malformed, type PabulibSection, type PabulibSections, wholeOf } from './sections.ts'
 
 export const VOTE_TYPES = ['approval', 'choose-1', 'cumulative', 'scoring', 'ordinal'] as const
 export type VoteType = (typeof VOTE_TYPES)[number]
@@ -14,7 +14,7 @@ export interface BudgetBallot {
 /** The parts of a file that its ballots depend on. */
 export interface BallotForm {
   readonly type: VoteType
-  readonly meta: ReadonlyMap<string, Cell>
+  readonly meta: ReadonlyMap<string, PabulibCell>
   readonly ids: readonly string[]
   readonly costs: readonly number[]
 }
@@ -39,7 +39,7 @@ export function hasPoints(type: VoteType): boolean {
 }
 
 /** Reads all ballots. Throws an `OfficeError` at the first one that is unclear or breaks a limit. */
-export function ballotsOf(sections: Sections, form: BallotForm): readonly BudgetBallot[] {
+export function ballotsOf(sections: PabulibSections, form: BallotForm): readonly BudgetBallot[] {
   const { VOTES } = sections
   if (VOTES.rows.length === 0) return []
   const pointsOf = pointsReader(sections, form)
@@ -60,9 +60,9 @@ export function ballotsOf(sections: Sections, form: BallotForm): readonly Budget
 }
 
 function pointsReader(
-  { PROJECTS, VOTES }: Sections,
+  { PROJECTS, VOTES }: PabulibSections,
   { type, meta, ids }: BallotForm,
-): (projects: readonly number[], points: Cell | undefined) => readonly number[] {
+): (projects: readonly number[], points: PabulibCell | undefined) => readonly number[] {
   if (VOTES.columns.includes('points')) {
     if (!hasPoints(type)) throw malformed(`VOTES has points, but vote_type is ${type}; correct one of them`)
     return (_, points) => itemsOf(points!).map(wholeOf)
@@ -72,11 +72,11 @@ function pointsReader(
   if (type !== 'ordinal' || !PROJECTS.columns.includes('score'))
     throw malformed('the file does not say how many points a ballot gives; add a column points to VOTES')
   const length = meta.get('max_length')
-  const most = length === undefined ? ids.length : wholeOf(length)
-  return (projects) => projects.map((_, place) => most - place)
+  const max = length === undefined ? ids.length : wholeOf(length)
+  return (projects) => projects.map((_, place) => max - place)
 }
 
-function itemsOf(cell: Cell): readonly Cell[] {
+function itemsOf(cell: PabulibCell): readonly PabulibCell[] {
   return cell.text === '' ? [] : cell.text.split(',').map((item) => ({ ...cell, text: item.trim() }))
 }
 
@@ -86,7 +86,7 @@ function faultOf({ projects, points }: BudgetBallot, type: VoteType): string | u
   return type === 'choose-1' && projects.length > 1 ? 'chooses more than one project' : undefined
 }
 
-function checkLimits(ballots: readonly BudgetBallot[], { rows }: Section, form: BallotForm): void {
+function checkLimits(ballots: readonly BudgetBallot[], { rows }: PabulibSection, form: BallotForm): void {
   for (const [name, measure] of Object.entries(MEASURES))
     for (const side of ['min', 'max']) {
       const cell = form.meta.get(`${side}_${name}`)

@@ -14,14 +14,14 @@ import { readBytesAs } from '../../files.ts'
 import type { Reporter } from '../../reporter.ts'
 import { oneLine } from '../../text.ts'
 import { hasPoints } from './ballots.ts'
-import { FUNDINGS, type Funding, GREEDY_WITH_MINIMUM } from './fundings.ts'
+import { FUNDINGS, type FundingRule, GREEDY_WITH_MINIMUM } from './fundings.ts'
 import { BUDGET_BYTES_MAX, SHARES_STEPS_MAX } from './limits.ts'
-import { type Budget, MINIMUM_KEY, readPabulib } from './read.ts'
+import { type PabulibBudget, MINIMUM_KEY, readPabulib } from './read.ts'
 import { CENTS } from './sections.ts'
 
 /** The options of a count. They replace what the file says. */
 export interface BudgetOptions {
-  readonly funding?: Funding
+  readonly funding?: FundingRule
   readonly minimumVotes?: number
   /** The ids of all projects, in the order in which they win ties. Withdrawn ones may be missing. */
   readonly tieOrder?: readonly string[]
@@ -32,8 +32,8 @@ export interface BudgetOptions {
 
 /** A counted budget. All amounts are in cents, also those of the rule and the verdict. */
 export interface BudgetCount {
-  readonly budget: Budget
-  readonly funding: Funding
+  readonly budget: PabulibBudget
+  readonly funding: FundingRule
   readonly rule: BudgetRule & { readonly minimumVotes: number }
   readonly withdrawn: readonly number[]
   readonly verdict: BudgetVerdict
@@ -63,7 +63,7 @@ export async function countBudgetFile(
 }
 
 /** Counts a budget. Throws an `OfficeError` if the rule is unknown or does not fit the ballots. */
-export function countBudget(budget: Budget, options: BudgetOptions = {}): BudgetCount {
+export function countBudget(budget: PabulibBudget, options: BudgetOptions = {}): BudgetCount {
   const funding = options.funding ?? statedFunding(budget, options)
   const withdrawn = projectsOf(budget, options.withdraw ?? [], '--withdraw')
   const rule: BudgetCount['rule'] = {
@@ -117,7 +117,7 @@ function verdictOf({ amount, costs }: BudgetRule, funded: readonly number[]): Bu
   return { kind: 'budget', status, funded, spent, left: amount - spent, ties: [], undecided: [] }
 }
 
-function statedFunding({ meta }: Budget, { minimumVotes }: BudgetOptions): Funding {
+function statedFunding({ meta }: PabulibBudget, { minimumVotes }: BudgetOptions): FundingRule {
   const remedy = `say how to count with --funding: ${FUNDINGS.join(', ')}`
   const division = [...meta.keys()].find((key) => key.startsWith('budget_per_'))
   if (division !== undefined) throw usageError(`psephos cannot apply ${division}; to ignore it, ${remedy}`)
@@ -132,7 +132,7 @@ function statedFunding({ meta }: Budget, { minimumVotes }: BudgetOptions): Fundi
   return funding
 }
 
-function projectsOf({ ids }: Budget, named: readonly string[], option: string): readonly number[] {
+function projectsOf({ ids }: PabulibBudget, named: readonly string[], option: string): readonly number[] {
   const unknown = named.find((id) => !ids.includes(id))
   if (unknown !== undefined)
     throw usageError(`${option}: there is no project_id "${unknown}"; the file has ${ids.join(', ')}`)
@@ -140,7 +140,7 @@ function projectsOf({ ids }: Budget, named: readonly string[], option: string): 
   return named.map((id) => ids.indexOf(id))
 }
 
-function orderOf(budget: Budget, named: readonly string[], withdrawn: readonly number[]): readonly number[] {
+function orderOf(budget: PabulibBudget, named: readonly string[], withdrawn: readonly number[]): readonly number[] {
   const order = [...new Set([...projectsOf(budget, named, '--tie-order'), ...withdrawn])]
   const missing = budget.ids.filter((_, project) => !order.includes(project))
   if (missing.length > 0) throw usageError(shell`--tie-order: name every project, also ${missing.join(', ')}`)

@@ -8,7 +8,7 @@ export const FUNDINGS = [
   'equalshares/add1',
   'equalshares/add1-comparison',
 ] as const
-export type Funding = (typeof FUNDINGS)[number]
+export type FundingRule = (typeof FUNDINGS)[number]
 
 /** Pabulib's name for `greedy` with a minimum of votes. */
 export const GREEDY_WITH_MINIMUM = 'greedy-threshold'

@@ -9,7 +9,7 @@
  *
  * Amounts can have two decimal places.
  */
-import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
 import { isFailure } from '../../error.ts'
 import {
   type BallotForm,
@@ -21,19 +21,19 @@ import {
 } from './ballots.ts'
 import { NUMBER_MAX, PROJECTS_MAX } from './limits.ts'
 import {
-  type Cell,
+  type PabulibCell,
   cellOf,
   centsOf,
   malformed,
-  type Section,
-  type Sections,
+  type PabulibSection,
+  type PabulibSections,
   sectionsOf,
   wholeOf,
 } from './sections.ts'
 
 /** The content of a file. Amounts are in cents. The lists about projects are in the order of the file. */
-export interface Budget extends BallotForm {
-  readonly sections: Sections
+export interface PabulibBudget extends BallotForm {
+  readonly sections: PabulibSections
   readonly amount: number
   readonly minimumVotes: number
   readonly names: readonly string[]
@@ -66,7 +66,7 @@ const USED_KEYS = [
 ]
 
 /** Reads the text of a Pabulib file. */
-export function readPabulib(text: string): Result<Budget, Refusal> {
+export function readPabulib(text: string): Result<PabulibBudget, CodedError> {
   try {
     return ok(budgetOf(sectionsOf(text)))
   } catch (error) {
@@ -75,7 +75,7 @@ export function readPabulib(text: string): Result<Budget, Refusal> {
   }
 }
 
-function budgetOf(sections: Sections): Budget {
+function budgetOf(sections: PabulibSections): PabulibBudget {
   const { PROJECTS } = sections
   const form = formOf(sections)
   const { meta, ids, type } = form
@@ -106,7 +106,7 @@ function budgetOf(sections: Sections): Budget {
   }
 }
 
-function formOf({ META, PROJECTS }: Sections): BallotForm {
+function formOf({ META, PROJECTS }: PabulibSections): BallotForm {
   const meta = new Map(
     META.rows.map((row) => {
       const name = cellOf(META, row, 'key')!.text
@@ -133,7 +133,7 @@ function formOf({ META, PROJECTS }: Sections): BallotForm {
 /** Adds up the ballots, and compares the sums with all that the file states about them. */
 function totalsOf(
   ballots: readonly BudgetBallot[],
-  section: Section,
+  section: PabulibSection,
   { meta, ids }: BallotForm,
 ): readonly number[] {
   checkStated(meta.get('num_votes'), ballots.length, 'VOTES')
@@ -154,7 +154,7 @@ function totalsOf(
 }
 
 function checkStated(
-  stated: Cell | undefined,
+  stated: PabulibCell | undefined,
   found: number,
   section: string,
   remedy = 'get the complete file, or correct the number',
@@ -164,18 +164,18 @@ function checkStated(
   throw malformed(`${fault}; ${remedy}`, stated.line)
 }
 
-function required(meta: BallotForm['meta'], key: string): Cell {
+function required(meta: BallotForm['meta'], key: string): PabulibCell {
   const cell = meta.get(key)
   if (cell === undefined) throw malformed(`META has no line for ${key}; add it`)
   return cell
 }
 
-function columnOf(section: Section, name: string): readonly Cell[] | undefined {
+function columnOf(section: PabulibSection, name: string): readonly PabulibCell[] | undefined {
   return section.columns.includes(name) ? section.rows.map((row) => cellOf(section, row, name)!) : undefined
 }
 
 function leftOutOf(
-  { META, PROJECTS, VOTES }: Sections,
+  { META, PROJECTS, VOTES }: PabulibSections,
   meta: BallotForm['meta'],
   usedKeys: readonly string[],
   usedTotals: readonly string[],

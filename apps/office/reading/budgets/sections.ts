@@ -5,7 +5,7 @@
 import { csvLine } from '../../../../core/base/index.ts'
 import { OfficeError, orFail } from '../../error.ts'
 import { readDelimited } from '../tables/delimited.ts'
-import { commentedRows, type Row } from '../tables/table.ts'
+import { commentedRows, type TableRow } from '../tables/table.ts'
 import { NUMBER_MAX } from './limits.ts'
 
 const SECTIONS = ['META', 'PROJECTS', 'VOTES'] as const
@@ -18,23 +18,23 @@ const REQUIRED = {
   VOTES: ['voter_id', 'vote'],
 } as const
 
-export interface Section {
+export interface PabulibSection {
   readonly columns: readonly string[]
-  readonly rows: readonly Row[]
+  readonly rows: readonly TableRow[]
 }
-export type Sections = Readonly<Record<SectionName, Section>>
+export type PabulibSections = Readonly<Record<SectionName, PabulibSection>>
 
 /** A value of the file, with the name of its column or key. */
-export interface Cell {
+export interface PabulibCell {
   readonly name: string
   readonly text: string
   readonly line: number
 }
 
 /** Splits a text into its sections. Throws an `OfficeError` if a line or a cell belongs to none of them. */
-export function sectionsOf(text: string): Sections {
+export function sectionsOf(text: string): PabulibSections {
   const rows = orFail(readDelimited(text, ';'))
-  const parts: Row[][] = []
+  const parts: TableRow[][] = []
   for (const row of rows) {
     const title = SECTIONS.find((name) => row.cells.length === 1 && row.cells[0]!.toUpperCase() === name)
     if (title === undefined && parts.length > 0) parts.at(-1)!.push(row)
@@ -55,14 +55,14 @@ export function sectionsOf(text: string): Sections {
 }
 
 /** Refuses a line without a semicolon, because it would count as a blank ballot. */
-function checkBallotLines(rows: readonly Row[], text: string): void {
+function checkBallotLines(rows: readonly TableRow[], text: string): void {
   const lines = text.split(/\r\n?|\n/)
   const bare = rows.find(({ number, cells }) => cells.length === 1 && !lines[number - 1]?.includes(';'))
   if (bare !== undefined)
     throw malformed('a ballot needs ";" after voter_id; add it, or remove the line', bare.number)
 }
 
-function sectionOf(name: SectionName, [head, ...rows]: readonly Row[]): Section {
+function sectionOf(name: SectionName, [head, ...rows]: readonly TableRow[]): PabulibSection {
   const columns = head?.cells.map((cell) => cell.toLowerCase()) ?? []
   if (!REQUIRED[name].every((column) => columns.includes(column)))
     throw malformed(
@@ -88,7 +88,7 @@ function sectionOf(name: SectionName, [head, ...rows]: readonly Row[]): Section 
 }
 
 /** Returns a row's cell in a column, or undefined if the section has no such column. */
-export function cellOf({ columns }: Pick<Section, 'columns'>, row: Row, name: string): Cell | undefined {
+export function cellOf({ columns }: Pick<PabulibSection, 'columns'>, row: TableRow, name: string): PabulibCell | undefined {
   const column = columns.indexOf(name)
   return column === -1 ? undefined : { name, text: row.cells[column] ?? '', line: row.number }
 }
@@ -97,7 +97,7 @@ export function cellOf({ columns }: Pick<Section, 'columns'>, row: Row, name: st
 export const CENTS = 100
 
 /** Reads an amount as cents. It refuses three decimal places, because "1.000" can also mean a thousand. */
-export function centsOf({ name, text, line }: Cell): number {
+export function centsOf({ name, text, line }: PabulibCell): number {
   const [, whole, decimals = ''] = /^(\d+)(?:[.,](\d{1,2}))?$/.exec(text) ?? []
   const cents = Number(whole) * CENTS + Number(decimals.padEnd(2, '0'))
   if (cents <= NUMBER_MAX * CENTS) return cents
@@ -105,7 +105,7 @@ export function centsOf({ name, text, line }: Cell): number {
 }
 
 /** Reads a whole number. */
-export function wholeOf({ name, text, line }: Cell): number {
+export function wholeOf({ name, text, line }: PabulibCell): number {
   if (/^\d+(\.0)?$/.test(text) && Number(text) <= NUMBER_MAX) return Number(text)
   throw malformed(`${name} is "${text}"; write a whole number from 0 to ${NUMBER_MAX}`, line)
 }

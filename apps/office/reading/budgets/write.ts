@@ -6,9 +6,9 @@
 import type { BudgetRule } from '../../../../core/election/rules/index.ts'
 import { type BudgetVerdict, compareVotes } from '../../../../core/election/verdict/index.ts'
 import type { BudgetCount } from './count-budget.ts'
-import { type Funding, GREEDY_WITH_MINIMUM } from './fundings.ts'
+import { type FundingRule, GREEDY_WITH_MINIMUM } from './fundings.ts'
 import { MINIMUM_KEY } from './read.ts'
-import { cellOf, type Section, sectionsText } from './sections.ts'
+import { cellOf, type PabulibSection, sectionsText } from './sections.ts'
 
 /** The result of an election's budget question. */
 export interface ElectionBudget {
@@ -79,7 +79,7 @@ export function countedPabulib({ budget, funding, rule, withdrawn, verdict }: Bu
   })
 }
 
-function setRule(meta: Map<string, string>, funding: Funding, { minimumVotes = 1 }: BudgetRule): void {
+function setRule(meta: Map<string, string>, funding: FundingRule, { minimumVotes = 1 }: BudgetRule): void {
   meta.set('rule', funding === 'greedy' && minimumVotes > 1 ? GREEDY_WITH_MINIMUM : funding)
   if (minimumVotes > 1) meta.set(MINIMUM_KEY, String(minimumVotes))
   else meta.delete(MINIMUM_KEY)
@@ -117,7 +117,7 @@ function withSelected(rows: Rows, order: readonly number[], verdict: BudgetVerdi
   return rows.map((row, i) => [...row.slice(0, at), ...column.slice(i, i + 1), ...row.slice(at + 1)])
 }
 
-function rowsOf(section: Section): Rows {
+function rowsOf(section: PabulibSection): Rows {
   const { columns, rows } = section
   return [columns, ...rows.map((row) => columns.map((name) => cellOf(section, row, name)!.text))]
 }

@@ -1,18 +1,18 @@
 /** Refuses a poll whose electorates got different questions, because its votes cannot be added up. */
 import { type CertifiedPoll, withOtherQuestions } from '../../../../client/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import { Impossible } from '../../impossible.ts'
-import type { Message } from '../../message.ts'
+import { ImpossibleError } from '../../impossible.ts'
+import type { TranslatableMessage } from '../../message.ts'
 import { oneLine } from '../../text.ts'
 
 /** Says that the poll has no sum because of these electorates. */
-export function otherQuestionsMessage(names: readonly string[]): Message {
+export function otherQuestionsMessage(names: readonly string[]): TranslatableMessage {
   return (t) => t.otherQuestions({ names: oneLine(names.join(', ')) })
 }
 
 /** Fails with `questions-differ` if the votes of a poll cannot be added up. */
 export function requireAddable({ otherQuestions }: Pick<CertifiedPoll, 'otherQuestions'>): void {
-  if (otherQuestions?.length) throw new Impossible(otherQuestionsMessage(otherQuestions), 'questions-differ')
+  if (otherQuestions?.length) throw new ImpossibleError(otherQuestionsMessage(otherQuestions), 'questions-differ')
 }
 
 /** Like {@link requireAddable}, for the records of a poll's electorates as last corrected. */

@@ -71,10 +71,10 @@ export function lastTotals(
  * - `over-roll`: the totals have more ballots or votes than the roll allows, so they never count. Such totals
  *   exist only on older networks.
  */
-export type Fate = 'agreed' | 'waiting' | 'challenging' | 'overruled' | 'over-roll'
+export type TotalsOutcome = 'agreed' | 'waiting' | 'challenging' | 'overruled' | 'over-roll'
 
 /** Returns the status of a registrar's latest totals. */
-export function fateOf(record: ElectionRecord, { registrar, totals }: Omit<StatedTotals, 'number'>): Fate {
+export function totalsOutcome(record: ElectionRecord, { registrar, totals }: Omit<StatedTotals, 'number'>): TotalsOutcome {
   const agreed = agreedTotals(record)
   if (agreed !== undefined && areSameTotals(agreed, totals)) return 'agreed'
   if (excessOverRoll(record, totals) !== undefined) return 'over-roll'
@@ -84,7 +84,7 @@ export function fateOf(record: ElectionRecord, { registrar, totals }: Omit<State
 }
 
 /** The progress of the registrars towards agreed totals. Registrars are identified by public key. */
-export interface PaperStanding {
+export interface TotalsStatus {
   /** The totals on which enough registrars agree. */
   readonly agreed?: PaperTotals | undefined
   /** Registrars who have stated no totals, or only totals that exceed the roll. */
@@ -93,7 +93,7 @@ export interface PaperStanding {
   readonly needed: number
 }
 
-export function paperStanding(record: ElectionRecord, time: number): PaperStanding {
+export function totalsStatus(record: ElectionRecord, time: number): TotalsStatus {
   const stated = statedTotals(record, time).filter(
     ({ totals }) => excessOverRoll(record, totals) === undefined,
   )
@@ -156,7 +156,7 @@ function boundsOf(question: AnyQuestion): Pick<Question, 'blank' | 'min' | 'max'
  * Checks totals against the rules of each question and against the number of voters who were struck off.
  * Totals without details are checked against the rules only if each ballot counts once.
  */
-export function doubtsAbout(record: ElectionRecord, totals: PaperTotals): readonly Problem[] {
+export function totalsWarnings(record: ElectionRecord, totals: PaperTotals): readonly Problem[] {
   const { draft, roll } = record
   const { ballots, counts } = totals
   const fault = (code: TotalsFault, question?: number): readonly Problem[] => {

@@ -8,7 +8,7 @@ import {
   pollIdIn,
 } from '../../../../core/ledger/index.ts'
 import { orFail } from '../../error.ts'
-import { type Message, warn } from '../../message.ts'
+import { type TranslatableMessage, warn } from '../../message.ts'
 import type { Reporter } from '../../reporter.ts'
 import { oneLine } from '../../text.ts'
 import { otherQuestionsMessage } from './other-questions.ts'
@@ -42,10 +42,10 @@ export function pollsAmong(
     if (id === undefined || owners.get(electorateUuid(id, 0)) !== owner) continue
     polls.set(id, [...(polls.get(id) ?? []), uuid])
   }
-  const places = new Map(elections.map(({ uuid }, place) => [uuid, place]))
+  const indexes = new Map(elections.map(({ uuid }, index) => [uuid, index]))
   return [...polls].flatMap(([poll, uuids]) => {
-    const own = uuids.map((uuid) => places.get(uuid)!)
-    return uuids.length > 1 && !isIdTaken(places.get(poll), own) ? [{ poll, elections: uuids }] : []
+    const own = uuids.map((uuid) => indexes.get(uuid)!)
+    return uuids.length > 1 && !isIdTaken(indexes.get(poll), own) ? [{ poll, elections: uuids }] : []
   })
 }
 
@@ -56,7 +56,7 @@ export function pollsAmong(
 export function descriptionMessages({
   otherDescriptions,
   otherQuestions,
-}: CertifiedPoll): readonly Message[] {
+}: CertifiedPoll): readonly TranslatableMessage[] {
   if (otherQuestions !== undefined) return [otherQuestionsMessage(otherQuestions)]
   if (otherDescriptions === undefined) return []
   return [(t) => t.otherDescriptions({ names: oneLine(otherDescriptions.join(', ')) })]

@@ -10,9 +10,9 @@ import {
   companionOf,
   type ElectionRecord,
   everSeatOf,
-  faultOfAct,
+  actError,
   faultOfChange,
-  faultOfStatus,
+  statusError,
   hasCountBegun,
   hasEnded,
   isBeforeCount,
@@ -37,8 +37,8 @@ import {
   votersOnPaper,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
-import { fateOf, paperStanding, statedTotals } from './paper-standing.ts'
-import { type Signatures, signaturesOf, signaturesUnder } from './signatures.ts'
+import { totalsOutcome, totalsStatus, statedTotals } from './paper-standing.ts'
+import { type SignatureProgress, signaturesOf, signaturesUnder } from './signatures.ts'
 import {
   type AnyStatus,
   countDeadline,
@@ -51,7 +51,7 @@ import {
 } from './standing.ts'
 
 /** A `motion` is the roll, opening, closing or cancellation of a meeting's motion. */
-export type RequestKind =
+export type SignatureRequestKind =
   | 'roll'
   | 'return-key'
   | 'strikes'
@@ -64,8 +64,8 @@ export type RequestKind =
   | 'succeed'
 
 /** An act of registrars in one election. It is made once no signature is `missing`. */
-export interface SignatureRequest extends Signatures {
-  readonly kind: RequestKind
+export interface SignatureRequest extends SignatureProgress {
+  readonly kind: SignatureRequestKind
   /** A waiting request has the id by which people sign it. An equal change has the same one in every election. */
   readonly id: string
   readonly record: ElectionRecord
@@ -138,7 +138,7 @@ function earliest(times: readonly (number | undefined)[]): number | undefined {
 }
 
 /** Whether a request lacks a signature that this registrar can give. */
-export function awaits({ missing, awaited }: Signatures, registrar: Uint8Array | undefined): boolean {
+export function awaits({ missing, awaited }: SignatureProgress, registrar: Uint8Array | undefined): boolean {
   return missing > 0 && registrar !== undefined && awaited.some((key) => equalBytes(key, registrar))
 }
 
@@ -185,8 +185,8 @@ function statements(record: ElectionRecord, now: number): SignatureRequest | und
   if (applies('requests', record)) return undefined
   const stated = statedTotals(record, now)
   if (!hasCountBegun(record) || votersOnPaper(record) + stated.length === 0) return undefined
-  const { agreed, needed } = paperStanding(record, now)
-  const open = stated.filter((one) => ['waiting', 'challenging'].includes(fateOf(record, one)))
+  const { agreed, needed } = totalsStatus(record, now)
+  const open = stated.filter((one) => ['waiting', 'challenging'].includes(totalsOutcome(record, one)))
   if (agreed !== undefined && open.length === 0) return undefined
   // If all registrars have stated totals and too few agree, each of them must count again.
   const signers = open.length === record.draft.registrars.length ? [] : open.map(({ registrar }) => registrar)
@@ -215,7 +215,7 @@ function changes(record: ElectionRecord, now: number): readonly SignatureRequest
 }
 
 /** A part that has all its own signatures still lacks at least one in another election. */
-function lackingIn(waiting: AnyStatus, now: number): Signatures {
+function lackingIn(waiting: AnyStatus, now: number): SignatureProgress {
   return { ...signaturesUnder([waiting], now), missing: Math.max(1, waiting.missing) }
 }
 
@@ -247,11 +247,11 @@ function endingActs(
 function dueActs(record: ElectionRecord, all: readonly ElectionRecord[], now: number): readonly EndingKind[] {
   if (!applies('endings', record)) return []
   const { awaits } = record.ending!
-  const isPossible = (act: WholeAct): boolean => faultOfAct(record, act, now) === undefined
+  const isPossible = (act: WholeAct): boolean => actError(record, act, now) === undefined
   const poll = record.ending?.electorates && pollIdIn(record.draft.uuid)
   const isPollCounted = all.every((one) => !poll || pollIdIn(one.draft.uuid) !== poll || hasEnded(one))
   const isDue = {
-    totals: lacksTotals(record) && awaits !== 'voting' && faultOfStatus(record, 'totals', 0) === undefined,
+    totals: lacksTotals(record) && awaits !== 'voting' && statusError(record, 'totals', 0) === undefined,
     release:
       awaits !== undefined &&
       !['voting', 'others'].includes(awaits) &&

@@ -1,13 +1,13 @@
 /** Finds the elections that the records, archives and report of a series or poll cover. */
 import { asResult, type CertifiedPoll, type Client, readSeries } from '../../../../client/index.ts'
-import type { Series } from '../../../../core/election/rules/index.ts'
+import type { ElectionSeries } from '../../../../core/election/rules/index.ts'
 import { type ElectionRecord, isSeriesId } from '../../../../core/ledger/index.ts'
 import { requireAddable } from './other-questions.ts'
 import { pollOf } from './polls.ts'
 
 export interface WholeSeries {
   readonly id: string
-  readonly kind: Series['kind']
+  readonly kind: ElectionSeries['kind']
   readonly name: string
   /** All members in order. A cancelled member comes before its corrected copy. */
   readonly records: readonly ElectionRecord[]

@@ -3,7 +3,7 @@ import { toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, registrarsOf } from '../../../../core/ledger/index.ts'
 import { type AnyRequested, lapsesAt, outcomeOf, retractorsOf } from './standing.ts'
 
-export interface Signatures {
+export interface SignatureProgress {
   /** The public keys of the registrars that are known to have signed. */
   readonly signed: readonly Uint8Array[]
   /** The public keys of the registrars that can still sign. */
@@ -19,7 +19,7 @@ export function signaturesOf(
   record: Pick<ElectionRecord, 'draft' | 'requests'>,
   signers: readonly number[],
   deadline?: number,
-): Signatures {
+): SignatureProgress {
   const registrars = registrarsOf(record)
   return {
     signed: registrars.filter((_, i) => signers.includes(i)),
@@ -30,7 +30,7 @@ export function signaturesOf(
 }
 
 /** Returns the signatures under the parts of one request, which need not have a signature yet. */
-export function signaturesUnder(parts: readonly AnyRequested[], now: number = Date.now()): Signatures {
+export function signaturesUnder(parts: readonly AnyRequested[], now: number = Date.now()): SignatureProgress {
   const each = parts.map((part) => {
     const { record, request, signers, missing } = outcomeOf(part, now)
     const leaving = request.change.kind === 'succeed' ? toHex(request.change.leaving) : undefined

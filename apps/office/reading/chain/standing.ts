@@ -5,13 +5,13 @@
 import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { equalBytes, sha256Hex, toHex, utf8 } from '../../../../core/base/index.ts'
 import {
-  type Agreed,
+  type MadeAct,
   agreedTotals,
   applies,
   type ChangeRequest,
   closingOf,
   type ElectionRecord,
-  faultOfAct,
+  actError,
   faultOfChange,
   isBeforeCount,
   isPlanChange,
@@ -76,7 +76,7 @@ export function isChange<T extends AnyRequested>(one: T): one is T & RequestedCh
 
 /** Describes why an act is impossible in an election of any protocol version; undefined if it is possible. */
 export function obstacleTo(record: ElectionRecord, act: WholeAct, now: number): string | undefined {
-  return isPlanChange(act) ? faultOfChange(record, act, now) : faultOfAct(record, act, now)
+  return isPlanChange(act) ? faultOfChange(record, act, now) : actError(record, act, now)
 }
 
 interface Pending extends AnyRequested, Pick<WaitingRequest, 'signers' | 'retracted'> {
@@ -101,20 +101,20 @@ export function pendingIn(record: ElectionRecord): readonly Pending[] {
 
 export function pendingOf({ record, request, whole }: AnyRequested): Pending | undefined {
   return pendingIn(record).find((one) =>
-    whole && one.whole ? equalBytes(whole.id, one.whole.id) : isSameAsked(one.request, request),
+    whole && one.whole ? equalBytes(whole.id, one.whole.id) : isSameRequested(one.request, request),
   )
 }
 
-export function isSameAsked(one: AnyRequested['request'], other: AnyRequested['request']): boolean {
+export function isSameRequested(one: AnyRequested['request'], other: AnyRequested['request']): boolean {
   const { change, reason, expiresAt } = one
   return reason === other.reason && expiresAt === other.expiresAt && isSameAct(change, other.change)
 }
 
 /** Returns who has made a change or `unstrike` by this request, or any other act by any request. */
-export function agreementOn({ record, request, whole }: AnyRequested): Agreed | undefined {
+export function agreementOn({ record, request, whole }: AnyRequested): MadeAct | undefined {
   const { change: act } = request
   const { ending } = record
-  if (isPlanChange(act)) return madeChanges(record).find((one) => isSameAsked(one.request, request))
+  if (isPlanChange(act)) return madeChanges(record).find((one) => isSameRequested(one.request, request))
   switch (act.kind) {
     case 'unstrike':
       return whole && record.unstrikes?.find(({ id }) => equalBytes(id, whole.id))

@@ -9,7 +9,7 @@ import { readDescription, splitTelephone, withoutTelephone } from '../../../../c
 import { equalBytes, isoTime, present, toHex } from '../../../../core/base/index.ts'
 import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
-import type { Majority, QuestionRule, Quorum, Share } from '../../../../core/election/rules/index.ts'
+import type { Majority, QuestionRule, TurnoutQuorum, RequiredShare } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   applies,
@@ -30,7 +30,7 @@ import {
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import { writtenDuration } from './provisions.ts'
-import { baseWords, COMPARISON_WORDS, QUORUM_WORDS, writtenVotes } from './shares.ts'
+import { writtenBase, COMPARISON_WORDS, QUORUM_WORDS, writtenVotes } from './shares.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 type Parties = Pick<Genesis, 'registrars' | 'trustees'>
@@ -67,7 +67,7 @@ export function pollCopyOf(
 }
 
 /** Says why the ledger would refuse `draft` as the copy of `record`, so that no exchange is left over. */
-export function correctionFault(
+export function correctionRejection(
   record: ElectionRecord,
   draft: AccompaniedDraft,
   { administrator, version }: { readonly administrator: Uint8Array; readonly version: number },
@@ -250,16 +250,16 @@ function ruleFields(question: AnyQuestion, rule: QuestionRule = { kind: 'none' }
   }
 }
 
-function shareText({ comparison, numerator, denominator }: Share): string {
+function shareText({ comparison, numerator, denominator }: RequiredShare): string {
   const amount = denominator === 100 ? `${numerator}%` : `${numerator}/${denominator}`
   return `${COMPARISON_WORDS[comparison]} ${amount}`
 }
 
-function majorityText(share: Share | Majority): string {
-  return 'base' in share ? `${shareText(share)} ${baseWords(share.base)}` : shareText(share)
+function majorityText(share: RequiredShare | Majority): string {
+  return 'base' in share ? `${shareText(share)} ${writtenBase(share.base)}` : shareText(share)
 }
 
-function quorumText({ counts, needs }: Quorum, scale?: number): string {
+function quorumText({ counts, needs }: TurnoutQuorum, scale?: number): string {
   return typeof needs === 'number'
     ? `at least ${counts === 'weights' ? writtenVotes(needs, scale) : needs} ${QUORUM_WORDS.fixed[counts]}`
     : `${shareText(needs)} ${QUORUM_WORDS.share[counts]}`

@@ -22,7 +22,7 @@ import { isFields } from './rules.ts'
 
 type Path = readonly (string | number)[]
 
-export interface Difference {
+export interface DraftDifference {
   /** Such as `['questions', 0, 'answers', 2]`. */
   readonly path: Path
   /** Undefined if only the copy has the value. */
@@ -34,7 +34,7 @@ export interface Difference {
 export const TIME_PATH: RegExp = /^(?:opensAt|closesAt|provisions\.closing\.(?:earliest|latest))$/
 
 /** Returns the differences from the original as voters last knew it, with its moved closing and its withdrawals. */
-export function differencesOf(original: ElectionRecord, copy: WithCompanion): readonly Difference[] {
+export function differencesOf(original: ElectionRecord, copy: WithCompanion): readonly DraftDifference[] {
   // The copy of an electorate keeps the withdrawals of its poll.
   const areKept = original.ending?.electorates !== undefined || original.ending?.withdrawals !== undefined
   const withdrawn = areKept ? [] : withdrawalsOf(original).map((one) => withdrawnName(one, original.draft))
@@ -53,7 +53,7 @@ export function differencesOf(original: ElectionRecord, copy: WithCompanion): re
 
 /** Writes the old and the new value of a difference. */
 export function differenceValues(
-  { path, before, after }: Difference,
+  { path, before, after }: DraftDifference,
   time: (ms: number) => string,
 ): readonly string[] {
   return [before, after].map((value) => {
@@ -86,7 +86,7 @@ function signedFields(election: WithCompanion): object {
   return { ...draft, description: splitDescription(draft.description).text, ...companion }
 }
 
-function compare(path: Path, before: unknown, after: unknown): readonly Difference[] {
+function compare(path: Path, before: unknown, after: unknown): readonly DraftDifference[] {
   if (before instanceof Uint8Array && after instanceof Uint8Array)
     return equalBytes(before, after) ? [] : [{ path, before, after }]
   if (Array.isArray(before) && Array.isArray(after)) return compareLists(path, before, after)
@@ -106,7 +106,7 @@ function compareLists(
   path: Path,
   before: readonly unknown[],
   after: readonly unknown[],
-): readonly Difference[] {
+): readonly DraftDifference[] {
   const [old, fresh] = [[...before], [...after]]
   while (old.length > 0 && fresh.length > 0 && isDeepStrictEqual(old.at(-1), fresh.at(-1))) {
     old.pop()

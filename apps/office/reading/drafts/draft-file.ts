@@ -5,8 +5,8 @@
  */
 
 import * as z from 'zod'
-import { ok, type Refusal, type Result, refuse, toHex } from '../../../../core/base/index.ts'
-import type { Provisions, Series } from '../../../../core/election/rules/index.ts'
+import { ok, type CodedError, type Result, refuse, toHex } from '../../../../core/base/index.ts'
+import type { Provisions, ElectionSeries } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   type ElectionDraft,
@@ -24,7 +24,7 @@ import type { DraftFiles } from './appearance/load.ts'
 import { splitAppearance } from './appearance/written.ts'
 import { partyCalled, readTrustees } from './draft-trustees.ts'
 import type { ElectionFile, FieldsOf } from './file-types.ts'
-import { collected, type DraftField, type DraftRefusal } from './problems.ts'
+import { collectProblems, type DraftField, type DraftRejection } from './problems.ts'
 import {
   makerNameOf,
   PROVISION_FIELDS,
@@ -34,9 +34,9 @@ import {
   writtenProvisions,
 } from './provisions.ts'
 import { checkText } from './questions.ts'
-import { returnCodesFault } from './return-codes.ts'
+import { returnCodesError } from './return-codes.ts'
 import { type RuledQuestions, ruledIn, type WrittenRules } from './rules.ts'
-import { accompanied, checkTelephone, DESCRIBED, publishedTexts } from './translations.ts'
+import { attachCompanion, checkTelephone, DESCRIBED, publishedTexts } from './translations.ts'
 import { isVacancy } from './vacancy.ts'
 
 const SHORT_CARD = { name: z.string(), publicKey: z.string() }
@@ -77,7 +77,7 @@ const FILE = z.strictObject({
 } satisfies FieldsOf<ElectionFile>)
 
 /** The context that is needed to read a draft file. */
-export interface DraftSurroundings {
+export interface DraftFileContext {
   readonly genesis: Genesis
   /** The network's protocol version. The default is the newest one. */
   readonly version?: number
@@ -91,7 +91,7 @@ export interface DraftSurroundings {
   /** The scale of the list of voters, which is the default of `weightScale`. */
   readonly listedScale?: bigint | undefined
   /** The series to which the election belongs. */
-  readonly series?: Series
+  readonly series?: ElectionSeries
   /** Provisions that are added to those of the file. */
   readonly provisions?: Provisions
   /** The keys of removed registrars whose vacant seats a corrected copy keeps. */
@@ -113,14 +113,14 @@ export function readDraft(
     files: loaded,
     vacantSeats = [],
     listedScale = 1n,
-  }: DraftSurroundings,
-): Result<AccompaniedDraft, DraftRefusal> {
+  }: DraftFileContext,
+): Result<AccompaniedDraft, DraftRejection> {
   const parsed = FILE.safeParse(json)
   if (!parsed.success) return refuse('draft-invalid', issueOf(parsed.error))
   const file = { ...parsed.data, weightScale: parsed.data.weightScale ?? Number(listedScale) }
   const split = splitAppearance(file, loaded)
   if (!split.ok) return split
-  const content = collected((root) =>
+  const content = collectProblems((root) =>
     contentIn({ ...file, questions: split.value.questions }, now, root, version),
   )
   if (!content.ok) return content
@@ -160,13 +160,13 @@ export function readDraft(
     closesAt,
   }
   const all = { ...content.value.provisions, ...added }
-  const unfit = all.returnCodes && returnCodesFault(draft, genesis.trustees)
+  const unfit = all.returnCodes && returnCodesError(draft, genesis.trustees)
   if (unfit) return refuse('draft-invalid', `"returnCodes": ${textOf(unfit)}`)
   const provisions = Object.keys(all).length === 0 ? undefined : all
   const { timeZone, corrects } = file
   const { appearance, statements, files } = split.value
   const attachments = { rules, translations, timeZone, provisions, series, corrects, appearance }
-  return accompanied({ ...draft, ...(files.length > 0 && { files }) }, attachments, version, statements)
+  return attachCompanion({ ...draft, ...(files.length > 0 && { files }) }, attachments, version, statements)
 }
 
 type TextField = 'name' | 'description' | 'telephone' | 'opensAt' | 'closesAt'
@@ -200,16 +200,16 @@ export function contentIn(
 /** Describes the first error and the field in which it occurs. Lists unknown fields by name. */
 function issueOf(error: z.ZodError): string {
   const issue = error.issues[0]
-  const place = issue?.path.join('.') ?? ''
+  const fieldPath = issue?.path.join('.') ?? ''
   if (issue?.code === 'unrecognized_keys') {
     const unknown = `unknown field ${issue.keys.map((key) => `"${key}"`).join(', ')}`
-    return place === ''
+    return fieldPath === ''
       ? `${unknown}; known are ${Object.keys(FILE.shape).join(', ')}`
-      : `"${place}": ${unknown}`
+      : `"${fieldPath}": ${unknown}`
   }
   const message = issue?.message.replace(/^Invalid input: /, '') ?? 'malformed'
-  if (place === '') return `the draft: ${message}`
-  return /received (?:undefined|null)$/.test(message) ? `"${place}" is missing` : `"${place}": ${message}`
+  if (fieldPath === '') return `the draft: ${message}`
+  return /received (?:undefined|null)$/.test(message) ? `"${fieldPath}" is missing` : `"${fieldPath}": ${message}`
 }
 
 /** Returns the registrars' keys. The maker or printer comes first, which is its place in the ledger. */
@@ -239,7 +239,7 @@ function keysOf(
   field: string,
   names: readonly string[] | undefined,
   parties: readonly Party[],
-): Result<readonly Uint8Array[], Refusal<'draft-invalid'>> {
+): Result<readonly Uint8Array[], CodedError<'draft-invalid'>> {
   if (names === undefined) return ok(parties.map((party) => party.publicKey))
   const keys: Uint8Array[] = []
   for (const name of names) {
@@ -261,7 +261,7 @@ export function readTime(
   text: string,
   now: number,
   timeZone?: string,
-): Result<number, Refusal<'draft-invalid'>> {
+): Result<number, CodedError<'draft-invalid'>> {
   const time = readAnyTime(text, now, timeZone)
   return time.ok ? time : refuse('draft-invalid', `"${field}": ${time.error.detail}`)
 }

@@ -8,7 +8,7 @@
  */
 
 import { quorum } from '../../../../consensus/index.ts'
-import { fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../../../core/base/index.ts'
+import { fromHex, ok, type CodedError, type Result, refuse, toHex } from '../../../../core/base/index.ts'
 import { isStrictPublicKey, PUBLIC_KEY_BYTES } from '../../../../core/crypto/index.ts'
 import type { ElectionDraft, Genesis, Party } from '../../../../core/ledger/index.ts'
 import { type TrusteeCard, trusteeOf } from '../../../../node/home/card.ts'
@@ -27,7 +27,7 @@ export interface TrusteeFields {
 }
 
 type DraftTrustees = Pick<ElectionDraft, 'mandatoryTrustees' | 'trustees' | 'trusteeThreshold'>
-type DraftRefusal = Refusal<'draft-invalid'>
+type DraftRefusal = CodedError<'draft-invalid'>
 
 /**
  * Reads the trustees in a draft file and fills in defaults. Checking the ledger's limits is left to

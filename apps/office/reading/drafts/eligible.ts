@@ -4,8 +4,8 @@
  */
 
 import { dependsOnEligible } from '../../../../client/rules/index.ts'
-import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
-import type { Rules } from '../../../../core/election/rules/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import type { ElectionRules } from '../../../../core/election/rules/index.ts'
 import type { ExchangeFields } from './exchange-field.ts'
 import { writtenVotes } from './shares.ts'
 
@@ -14,10 +14,10 @@ import { writtenVotes } from './shares.ts'
  * `exchanges` has an item for each electorate with exchanges. `listed` has the weights on the list of voters.
  */
 export function checkEligible(
-  rules: Rules | undefined,
+  rules: ElectionRules | undefined,
   exchanges: readonly ExchangeFields[],
   listed: readonly bigint[] = [],
-): Result<undefined, Refusal<'draft-invalid'>> {
+): Result<undefined, CodedError<'draft-invalid'>> {
   if (rules === undefined || !dependsOnEligible(rules)) return ok(undefined)
   const { eligible } = rules
   if (eligible === undefined && exchanges.length === 0) return ok(undefined)
@@ -48,9 +48,9 @@ function hasWeights({ weights = [] }: ExchangeFields): boolean {
 
 /** Refuses a fixed quorum in another unit than the list, such as 500 for shares that are written 125/1000. */
 export function checkQuorumUnit(
-  rules: Rules | undefined,
+  rules: ElectionRules | undefined,
   listed: readonly bigint[] | undefined,
-): Result<undefined, Refusal<'draft-invalid'>> {
+): Result<undefined, CodedError<'draft-invalid'>> {
   const { quorum, weightScale, eligible } = rules ?? {}
   if (!listed || !weightScale || quorum?.counts !== 'weights' || typeof quorum.needs !== 'number')
     return ok(undefined)

@@ -4,7 +4,7 @@ import { votesText } from '../../../../client/format/index.ts'
 import { bigEndian, toHex } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { anyQuestionsJson, base58Digits } from '../../../../core/election/index.ts'
-import { type Exchange, exchangeQuestion, exchangeUuid } from '../../../../core/election/internal.ts'
+import { type ExchangeTerms, exchangeQuestion, exchangeUuid } from '../../../../core/election/internal.ts'
 import type { AccompaniedDraft, ElectionDraft } from '../../../../core/ledger/index.ts'
 import { keyGapWarnings } from '../../key-gap.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../limits.ts'
@@ -13,7 +13,7 @@ import type { Problem } from '../../problem.ts'
 import { count, durationText } from '../../text.ts'
 import { ownVotes, scaleOf } from '../voters/scale.ts'
 import type { ExchangeFields } from './exchange-field.ts'
-import type { ExchangePlan, ExchangeSize } from './exchange-plan.ts'
+import type { ExchangePlan, PlannedExchangeSize } from './exchange-plan.ts'
 
 /**
  * Maximum number of characters that an exchange's name copies from the election's name. It keeps the
@@ -61,7 +61,7 @@ export function exchangeDrafts(
     ),
   )
   return all.map(({ opensAt, closesAt, ...facts }, number) => {
-    const exchange: Exchange = { ...facts, election: election.uuid }
+    const exchange: ExchangeTerms = { ...facts, election: election.uuid }
     return {
       ...election,
       uuid: exchangeUuid(election.uuid, number),
@@ -77,8 +77,8 @@ export function exchangeDrafts(
 /** Names an exchange after its election, and adds its weight, its group and "in reserve" if they apply. */
 function exchangeName(
   election: string,
-  { weight, group, groups, isReserve }: Exchange,
-  sizes: readonly ExchangeSize[],
+  { weight, group, groups, isReserve }: ExchangeTerms,
+  sizes: readonly PlannedExchangeSize[],
 ): string {
   const characters = [...election]
   const isLong = characters.length > NAME_CHARACTERS_MAX
@@ -125,7 +125,7 @@ export function sizesPreview({ sizes }: Pick<ExchangePlan, 'sizes'>): readonly s
   return sizes.map((size) => `   ${sizeText(size, sizes.length > 1)}`)
 }
 
-function sizeText({ weight, weightScale, voters, groups }: ExchangeSize, isWeighted: boolean): string {
+function sizeText({ weight, weightScale, voters, groups }: PlannedExchangeSize, isWeighted: boolean): string {
   const voterCount = voters === undefined ? 'all voters' : count(voters, 'voter')
   const ofWeight = isWeighted ? ` of weight ${votesText(weight, weightScale)}` : ''
   const who = `${voterCount}${ofWeight}`
@@ -168,7 +168,7 @@ export function exchangeWarnings(
   return [...(unsized === undefined ? [] : [unsizedText(unsized)]), ...keyGapWarnings(first.opensAt, opensAt)]
 }
 
-function unsizedText({ isLarge }: ExchangeSize): string {
+function unsizedText({ isLarge }: PlannedExchangeSize): string {
   const risk = isLarge
     ? 'the times may be too short to shuffle their ballots'
     : 'all of one weight are shuffled together; this works for up to 16,384 of them'

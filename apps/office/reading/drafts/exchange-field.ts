@@ -4,7 +4,7 @@
  * and the file can give the number of voters for each electorate.
  */
 import * as z from 'zod'
-import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 import type { ExchangeSize, ExchangeTimes, FieldsOf } from './file-types.ts'
 
@@ -49,7 +49,7 @@ export interface DividedFile {
   readonly ofElectorates?: readonly ExchangeFields[]
 }
 
-type FieldRefusal = Refusal<'draft-invalid'>
+type FieldRefusal = CodedError<'draft-invalid'>
 
 /**
  * Removes the field `exchange` from a parsed draft file and from its electorates. Returns the remaining draft

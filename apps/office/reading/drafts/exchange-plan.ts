@@ -5,7 +5,7 @@
  */
 
 import { EXCHANGES_MAX } from '../../../../client/index.ts'
-import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
 import { MAX_TICKETS } from '../../../../core/election/index.ts'
 import { MAX_EXCHANGE_GROUPS } from '../../../../core/election/internal.ts'
 import {
@@ -22,7 +22,7 @@ import { readTime } from './draft-file.ts'
 import type { ExchangeFields, WrittenTimes } from './exchange-field.ts'
 
 /** The period during which exchanges accept ballots. Times are in milliseconds since 1970. */
-export interface ExchangeTimes {
+export interface ExchangePeriod {
   readonly opensAt: number
   readonly closesAt: number
 }
@@ -31,7 +31,7 @@ export interface ExchangeTimes {
  * How many voters have a given weight, and how many groups they are split into. Voters with different weights
  * are never shuffled together.
  */
-export interface ExchangeSize {
+export interface PlannedExchangeSize {
   readonly weight: bigint
   readonly weightScale?: bigint
   /** The number of voters; undefined if the file does not specify it. */
@@ -42,9 +42,9 @@ export interface ExchangeSize {
 }
 
 export interface ExchangePlan {
-  readonly sizes: readonly ExchangeSize[]
-  readonly first: ExchangeTimes
-  readonly reserve?: ExchangeTimes
+  readonly sizes: readonly PlannedExchangeSize[]
+  readonly first: ExchangePeriod
+  readonly reserve?: ExchangePeriod
   /**
    * A suggested later opening time for the election. Set if unresponsive trustees could prevent the election
    * from opening as planned.
@@ -74,14 +74,14 @@ export interface ElectionWithExchange {
  */
 type Obstacle = 'weights' | 'size' | 'times'
 
-export type PlanRefusal = Refusal<'draft-invalid'> & { readonly obstacle?: Obstacle }
+export type ExchangePlanRejection = CodedError<'draft-invalid'> & { readonly obstacle?: Obstacle }
 
-function refusePlan(obstacle: Obstacle, detail: string): Result<never, PlanRefusal> {
+function refusePlan(obstacle: Obstacle, detail: string): Result<never, ExchangePlanRejection> {
   return { ok: false, error: { code: 'draft-invalid', detail, obstacle } }
 }
 
 /** The context that is needed to plan exchanges. */
-export interface ExchangeSurroundings {
+export interface ExchangePlanContext {
   readonly now: number
   readonly timeZone?: string | undefined
   readonly parameters: Parameters
@@ -91,9 +91,9 @@ export interface ExchangeSurroundings {
   /** The weight of each voter, if a list of voters was given. */
   readonly listed?: readonly bigint[] | undefined
   /** The times of an exchange that an earlier, interrupted run of the command has already drafted. */
-  readonly drafted?: ExchangeTimes | undefined
+  readonly drafted?: ExchangePeriod | undefined
   /** The times of a reserve exchange that an earlier, interrupted run of the command has already drafted. */
-  readonly draftedReserve?: ExchangeTimes | undefined
+  readonly draftedReserve?: ExchangePeriod | undefined
 }
 
 /**
@@ -104,31 +104,31 @@ export interface ExchangeSurroundings {
  */
 export function planExchanges(
   elections: readonly ElectionWithExchange[],
-  surroundings: ExchangeSurroundings,
-): Result<readonly ExchangePlan[], PlanRefusal> {
-  const sized: (readonly ExchangeSize[])[] = []
+  context: ExchangePlanContext,
+): Result<readonly ExchangePlan[], ExchangePlanRejection> {
+  const sized: (readonly PlannedExchangeSize[])[] = []
   let safeMs = 0
   for (const { election, exchange } of elections) {
-    const sizes = checkedSizes(exchange, surroundings)
+    const sizes = checkedSizes(exchange, context)
     if (!sizes.ok) return sizes
     sized.push(sizes.value)
-    safeMs = Math.max(safeMs, safeRoomMs(election, sizes.value, surroundings.parameters))
+    safeMs = Math.max(safeMs, safeRoomMs(election, sizes.value, context.parameters))
   }
   const plans: ExchangePlan[] = []
   for (const [i, one] of elections.entries()) {
-    const plan = planTimes(one, sized[i]!, safeMs, surroundings)
+    const plan = planTimes(one, sized[i]!, safeMs, context)
     if (!plan.ok) return plan
-    const timed = withSigningTime(plan.value, one.election, safeMs, surroundings.parameters)
-    plans.push(withSafeOpening(timed, one, safeMs, surroundings))
+    const timed = withSigningTime(plan.value, one.election, safeMs, context.parameters)
+    plans.push(withSafeOpening(timed, one, safeMs, context))
   }
   return ok(plans)
 }
 
 function checkedSizes(
   fields: ExchangeFields,
-  surroundings: ExchangeSurroundings,
-): Result<readonly ExchangeSize[], PlanRefusal> {
-  const sizes = sizesOf(fields, surroundings)
+  context: ExchangePlanContext,
+): Result<readonly PlannedExchangeSize[], ExchangePlanRejection> {
+  const sizes = sizesOf(fields, context)
   if (!sizes.ok) return sizes
   const rounds = roundsOf(fields)
   const weightsMax = MAX_TICKETS / rounds
@@ -154,15 +154,15 @@ function roundsOf({ reserve }: ExchangeFields): number {
 
 function planTimes(
   { election, exchange }: ElectionWithExchange,
-  sizes: readonly ExchangeSize[],
+  sizes: readonly PlannedExchangeSize[],
   safeMs: number,
-  surroundings: ExchangeSurroundings,
-): Result<ExchangePlan, PlanRefusal> {
-  const { drafted, draftedReserve, parameters } = surroundings
+  context: ExchangePlanContext,
+): Result<ExchangePlan, ExchangePlanRejection> {
+  const { drafted, draftedReserve, parameters } = context
   const { reserve: wanted = true } = exchange
   const closesBy = election.opensAt - safeMs
-  const preset = defaultFirst(exchange, election, closesBy, surroundings)
-  const first = drafted === undefined ? timesOf('exchange', exchange, preset, surroundings) : ok(drafted)
+  const preset = defaultFirst(exchange, election, closesBy, context)
+  const first = drafted === undefined ? timesOf('exchange', exchange, preset, context) : ok(drafted)
   if (!first.ok) return first
   const room = roomFault('the exchange', first.value, election, sizes, parameters)
   if (room !== undefined)
@@ -172,7 +172,7 @@ function planTimes(
   const written = wanted === true ? {} : wanted
   const reserve = draftedReserve
     ? ok(draftedReserve)
-    : timesOf('exchange.reserve', written, second, surroundings)
+    : timesOf('exchange.reserve', written, second, context)
   if (!reserve.ok) return reserve
   const fault =
     reserveFault(reserve.value, first.value) ??
@@ -207,8 +207,8 @@ function defaultFirst(
   fields: ExchangeFields,
   election: ElectionDraft,
   closesBy: number,
-  { now, parameters }: ExchangeSurroundings,
-): ExchangeTimes {
+  { now, parameters }: ExchangePlanContext,
+): ExchangePeriod {
   const { opensAt } = election
   const unit = 1000 * (UNITS_S.find((seconds) => 6000 * seconds <= opensAt - now) ?? UNITS_S.at(-1)!)
   const length = Math.min(3_600_000, unit / 2)
@@ -224,7 +224,7 @@ function defaultFirst(
  * Returns the default times of the reserve exchange. It opens a third of the way between the openings of the
  * first exchange and the election, or earlier if it would otherwise close after `closesBy`.
  */
-function defaultReserve(first: ExchangeTimes, { opensAt }: ElectionDraft, closesBy: number): ExchangeTimes {
+function defaultReserve(first: ExchangePeriod, { opensAt }: ElectionDraft, closesBy: number): ExchangePeriod {
   const length = first.closesAt - first.opensAt
   const usual = first.opensAt + Math.floor((opensAt - first.opensAt) / 3)
   const latest = closesBy - length
@@ -252,7 +252,7 @@ function withSafeOpening(
   plan: ExchangePlan,
   { election, exchange }: ElectionWithExchange,
   safeMs: number,
-  { now, parameters }: ExchangeSurroundings,
+  { now, parameters }: ExchangePlanContext,
 ): ExchangePlan {
   const { closesAt } = plan.reserve ?? plan.first
   const keysMs = ceremoniesMs(election, parameters)
@@ -285,9 +285,9 @@ function withSigningTime(
 function timesOf(
   field: string,
   written: WrittenTimes,
-  preset: ExchangeTimes,
-  { now, timeZone }: ExchangeSurroundings,
-): Result<ExchangeTimes, PlanRefusal> {
+  preset: ExchangePeriod,
+  { now, timeZone }: ExchangePlanContext,
+): Result<ExchangePeriod, ExchangePlanRejection> {
   const opensAt = written.opensAt ? readTime(`${field}.opensAt`, written.opensAt, now, timeZone) : undefined
   if (opensAt?.ok === false) return opensAt
   const opens = opensAt?.value ?? preset.opensAt
@@ -306,8 +306,8 @@ const isList = (weights: ExchangeFields['weights']): weights is readonly (number
 
 function sizesOf(
   { voters, weights }: ExchangeFields,
-  { listed, isLarge, weightScale = 1 }: ExchangeSurroundings,
-): Result<readonly ExchangeSize[], PlanRefusal> {
+  { listed, isLarge, weightScale = 1 }: ExchangePlanContext,
+): Result<readonly PlannedExchangeSize[], ExchangePlanRejection> {
   if (listed !== undefined && (voters ?? weights) !== undefined)
     return refuse(
       'draft-invalid',
@@ -349,7 +349,7 @@ function sizesOf(
  */
 export function mixingTimes(
   election: Pick<ElectionDraft, 'mandatoryTrustees' | 'trusteeThreshold'>,
-  sizes: readonly ExchangeSize[],
+  sizes: readonly PlannedExchangeSize[],
   parameters: Parameters,
 ): { readonly leastMs: number; readonly mostMs: number } {
   const turns = election.mandatoryTrustees.length + election.trusteeThreshold
@@ -366,7 +366,7 @@ export function mixingTimes(
  * case, only the threshold number of trustees take part, and all others miss their turns to shuffle. Returns
  * zero if the threshold requires all trustees.
  */
-function safeRoomMs(election: ElectionDraft, sizes: readonly ExchangeSize[], parameters: Parameters): number {
+function safeRoomMs(election: ElectionDraft, sizes: readonly PlannedExchangeSize[], parameters: Parameters): number {
   const missed = election.trustees.length - election.trusteeThreshold
   if (missed <= 0) return 0
   // A trustee's turn to shuffle takes longer with more ballots.
@@ -379,9 +379,9 @@ function safeRoomMs(election: ElectionDraft, sizes: readonly ExchangeSize[], par
 
 function roomFault(
   what: string,
-  { closesAt }: ExchangeTimes,
+  { closesAt }: ExchangePeriod,
   election: ElectionDraft,
-  sizes: readonly ExchangeSize[],
+  sizes: readonly PlannedExchangeSize[],
   parameters: Parameters,
 ): string | undefined {
   const needed = mixingTimes(election, sizes, parameters).leastMs + EXCHANGE_SIGNING_MS

@@ -3,7 +3,7 @@
  * types and their comments. The readers name these types with `satisfies`, so that a field cannot be added
  * without its description. `test/unit/reference/schemas.test.ts` gives the same files to both.
  */
-import type { Method, Mistakes } from '../../../../core/election/counting/index.ts'
+import type { CountingMethod, MistakeRule } from '../../../../core/election/counting/index.ts'
 import type { BudgetRule, ListsRule, Translations } from '../../../../core/election/rules/index.ts'
 
 export type DraftFile = ElectionFile | PollFile | PapersFile | MeetingFile
@@ -190,7 +190,7 @@ interface Exchange extends ExchangeTimes, ExchangeSize {
   readonly reserve?: Flag | ExchangeTimes
 }
 
-export interface Presentation {
+export interface PresentationFields {
   /** Gives each voter another order. Ballots, results and `--answers` keep the draft's order. */
   readonly randomOrder?: Flag
   /** The path of a PDF file of at most 4 MB. Voters get it only as a download. */
@@ -243,7 +243,7 @@ interface Seats {
 }
 
 /** Voters choose some of the answers. With `seats`, `motion` or `budget`, the result has a verdict. */
-export interface ChoiceQuestion extends Answered, Seats, Presentation {
+export interface ChoiceQuestion extends Answered, Seats, PresentationFields {
   /** The least number of answers that a voter chooses. @integer @minimum 0 */
   readonly min: number
   /** The greatest number of answers that a voter chooses. @integer @minimum 0 */
@@ -284,9 +284,9 @@ export interface ChoiceQuestion extends Answered, Seats, Presentation {
  * Voters rank or grade the answers. The ballots become public without names, and all voters must have the
  * same weight.
  */
-export interface RankedQuestion extends Answered, Pick<Seats, 'tieOrder'>, Presentation {
+export interface RankedQuestion extends Answered, Pick<Seats, 'tieOrder'>, PresentationFields {
   /** The counting method. `psephos count --help` explains each. */
-  readonly method: Method
+  readonly method: CountingMethod
   /** The number of seats, which `stv` and `scottish-stv` need. @integer @minimum 1 */
   readonly seats?: number
   /** For majority judgment, the grades, best first. @minItems 2 */
@@ -294,7 +294,7 @@ export interface RankedQuestion extends Answered, Pick<Seats, 'tieOrder'>, Prese
   /** For `score`, the most points that a voter can give an answer. Default: 10. @integer @minimum 1 */
   readonly points?: number
   /** How instant runoff and STV count a ranking with an empty or shared place. */
-  readonly mistakes?: Mistakes
+  readonly mistakes?: MistakeRule
   /** Settles a tie by earlier rounds first. Otherwise it goes by `lot`, `tieOrder`, or to the first answer. */
   readonly ties?: 'earlier-rounds'
   /** Registrars draw a lot for a tie that changes who wins. It needs protocol version 6. */
@@ -304,7 +304,7 @@ export interface RankedQuestion extends Answered, Pick<Seats, 'tieOrder'>, Prese
 }
 
 /** Voters choose a list, and then candidates of that list. */
-export interface ListsQuestion extends Asked, Seats, Presentation {
+export interface ListsQuestion extends Asked, Seats, PresentationFields {
   /** The lists. @minItems 2 */
   readonly lists: readonly CandidateList[]
   /** A question with lists has no blank vote. */

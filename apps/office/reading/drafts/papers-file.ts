@@ -4,13 +4,13 @@
  */
 
 import * as z from 'zod'
-import { bigEndian, ok, type Refusal, type Result, refuse, utf8 } from '../../../../core/base/index.ts'
+import { bigEndian, ok, type CodedError, type Result, refuse, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { base58Digits } from '../../../../core/election/index.ts'
 import { MAX_SERIES, type PaperSeries } from '../../../../core/election/rules/index.ts'
 import { type AccompaniedDraft, companionOf, memberUuid, seriesId } from '../../../../core/ledger/index.ts'
 import { bookletIn } from './appearance/text.ts'
-import { type DraftSurroundings, readDraft } from './draft-file.ts'
+import { type DraftFileContext, readDraft } from './draft-file.ts'
 import type { BallotPaper, FieldsOf } from './file-types.ts'
 import { shortTexts, TRANSLATIONS_FIELD, translationsAmong } from './translations.ts'
 
@@ -57,12 +57,12 @@ export interface PlannedPapers {
 }
 
 /** The network and the administrator, on which the id of a series depends. */
-export interface Origin {
+export interface SeriesOrigin {
   readonly networkId: Uint8Array
   readonly administrator: Uint8Array
 }
 
-type Planned<T> = Result<T, Refusal<'draft-invalid'>>
+type Planned<T> = Result<T, CodedError<'draft-invalid'>>
 
 export function isPapersFile(json: unknown): boolean {
   return typeof json === 'object' && json !== null && 'papers' in json
@@ -74,8 +74,8 @@ export function isPapersFile(json: unknown): boolean {
  */
 export function planPapers(
   json: unknown,
-  origin: Origin,
-  surroundings: DraftSurroundings,
+  origin: SeriesOrigin,
+  context: DraftFileContext,
 ): Planned<PlannedPapers> {
   const parsed = FILE.safeParse(json)
   if (!parsed.success) {
@@ -84,7 +84,7 @@ export function planPapers(
   }
   const { papers, translations, nonce: _, ...common } = parsed.data
   const untranslated = papers.map(({ for: _, ...own }) => ({ ...common, ...own }))
-  const alone = draftsOf(untranslated, () => surroundings)
+  const alone = draftsOf(untranslated, () => context)
   if (!alone.ok) return alone
   const texts = untranslated.map((file, i) => textsOf(file, alone.value[i]!))
   const originals = Object.values(translations ?? {}).flatMap(Object.keys)
@@ -110,13 +110,13 @@ export function planPapers(
     audiences: papers.map((paper) => paper.for?.[0] ?? null),
   }
   const id = seriesId(origin.networkId, origin.administrator, first, series)
-  const drafts = draftsOf(files, (i) => ({ ...surroundings, series, newUuid: () => memberUuid(id, i) }))
+  const drafts = draftsOf(files, (i) => ({ ...context, series, newUuid: () => memberUuid(id, i) }))
   return drafts.ok ? ok({ id, series, drafts: drafts.value, files }) : drafts
 }
 
 function draftsOf(
   files: readonly { readonly name: string }[],
-  surroundingsOf: (paper: number) => DraftSurroundings,
+  surroundingsOf: (paper: number) => DraftFileContext,
 ): Planned<readonly AccompaniedDraft[]> {
   const drafts: AccompaniedDraft[] = []
   for (const [i, file] of files.entries()) {

@@ -4,7 +4,7 @@
  * maker, printer, trustees and thresholds. Questions, rules, texts and times are the same for all of them.
  */
 import * as z from 'zod'
-import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
 import {
   type AccompaniedDraft,
   checkDraft,
@@ -14,7 +14,7 @@ import {
   pollFault,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { type DraftSurroundings, readDraft } from './draft-file.ts'
+import { type DraftFileContext, readDraft } from './draft-file.ts'
 import type { Electorate, FieldsOf } from './file-types.ts'
 
 /** The fields of a draft that an electorate may set for itself. */
@@ -63,8 +63,8 @@ export function isPollFile(json: unknown): boolean {
  */
 export function readPollDraft(
   json: unknown,
-  surroundings: DraftSurroundings,
-): Result<PollDraft, Refusal<'draft-invalid'>> {
+  context: DraftFileContext,
+): Result<PollDraft, CodedError<'draft-invalid'>> {
   const parsed = POLL.safeParse(json)
   if (!parsed.success) {
     const [issue] = parsed.error.issues
@@ -77,7 +77,7 @@ export function readPollDraft(
   if (fault !== undefined) return refuse('draft-invalid', `"electorates": ${fault}`)
   const drafts: AccompaniedDraft[] = []
   for (const { name, ...fields } of own) {
-    const draft = readDraft({ ...common, ...fields }, surroundings)
+    const draft = readDraft({ ...common, ...fields }, context)
     if (!draft.ok) return refuse('draft-invalid', `electorate "${name}": ${draft.error.detail}`)
     drafts.push(draft.value)
   }
@@ -91,7 +91,7 @@ export function readPollDraft(
 export function identifiedDrafts(
   { names, drafts }: PollDraft,
   { networkId, administrator }: { readonly networkId: Uint8Array; readonly administrator: Uint8Array },
-): Result<IdentifiedPoll, Refusal<'draft-invalid'>> {
+): Result<IdentifiedPoll, CodedError<'draft-invalid'>> {
   const identified = pollDrafts(networkId, administrator, names, drafts)
   for (const draft of identified.drafts) {
     const checked = checkDraft(draft)

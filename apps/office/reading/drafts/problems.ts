@@ -2,7 +2,7 @@
  * Collects the problems of a draft while it is read. A command prints the first one, and the desk shows each
  * at its field. A mistake that only a hand-written file can have throws a `fault`, which ends the reading.
  */
-import type { Refusal, Result } from '../../../../core/base/index.ts'
+import type { CodedError, Result } from '../../../../core/base/index.ts'
 import { checkedJson } from '../../../../core/base/json/index.ts'
 import type { Texts } from '../../../locales/compiled/warnings.ts'
 import { textOf } from '../../message.ts'
@@ -14,7 +14,7 @@ type Path = NonNullable<Problem['field']>
 
 /** A problem, with a command's line about it in the terms of the file. */
 type DraftProblem = Problem & { readonly detail: string }
-export type DraftRefusal = Refusal<'draft-invalid'> & { readonly problems?: readonly Problem[] }
+export type DraftRejection = CodedError<'draft-invalid'> & { readonly problems?: readonly Problem[] }
 
 function problemOf<C extends Code>(code: C, [values]: Values<C>): Problem {
   const message = ({ draft }: Texts): string => {
@@ -74,7 +74,7 @@ export class DraftField {
   }
 
   /** Returns the value of a result. A refusal becomes a problem in English. */
-  take<T>(result: Result<T, Refusal>): T | undefined {
+  take<T>(result: Result<T, CodedError>): T | undefined {
     if (result.ok) return result.value
     const { detail } = result.error
     return this.add({ code: 'malformed', message: () => detail }, detail)
@@ -82,7 +82,7 @@ export class DraftField {
 }
 
 /** Runs a reader of a draft, which returns undefined only after it has added a problem. */
-export function collected<T>(read: (draft: DraftField) => T | undefined): Result<T, Required<DraftRefusal>> {
+export function collectProblems<T>(read: (draft: DraftField) => T | undefined): Result<T, Required<DraftRejection>> {
   const draft = new DraftField()
   const value = draft.take(checkedJson('draft-invalid', () => read(draft)))
   const { problems } = draft

@@ -1,8 +1,8 @@
 /** Reads the fields of a draft file that say what registrars may change, and how the election ends. */
 
 import * as z from 'zod'
-import { ok, present, type Refusal, type Result } from '../../../../core/base/index.ts'
-import { fault } from '../../../../core/base/json/index.ts'
+import { ok, present, type CodedError, type Result } from '../../../../core/base/index.ts'
+import { throwJsonError } from '../../../../core/base/json/index.ts'
 import {
   type ClosingRange,
   MAX_REOPEN_MS,
@@ -20,7 +20,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { readTime } from '../tables/times.ts'
 import type { ElectionFile, NamesOf } from './file-types.ts'
-import { collected, type DraftField } from './problems.ts'
+import { collectProblems, type DraftField } from './problems.ts'
 import { whole } from './shares.ts'
 
 const NAMES = [
@@ -54,7 +54,7 @@ export const PROVISION_FIELDS = Object.fromEntries(
 ) as Record<Field, z.ZodOptional<z.ZodUnknown>>
 
 /** The default of `leastVoters`. Fewer ballots are too often all alike, which reveals each vote. */
-export const LEAST_VOTERS = 10
+export const DEFAULT_MIN_VOTERS = 10
 
 /** Returns the provisions that a draft file states. `spares: 0` and `false` state none, except for `paper`. */
 export function writtenProvisions(
@@ -89,9 +89,9 @@ function endingIn(file: WrittenProvisions, draft: DraftField): Provisions {
   const needsRelease = file.release === undefined ? paper : isSet(file, 'release')
   const reconcile = isSet(file, 'reconcile')
   if (reconcile && !(paper && needsRelease))
-    fault('"reconcile"', 'needs "paper: true", and does not work with "release: false"')
+    throwJsonError('"reconcile"', 'needs "paper: true", and does not work with "release: false"')
   if (reconcile && file.releaseWithin !== undefined)
-    fault('"reconcile"', 'sets no deadline; leave out "releaseWithin" or "reconcile"')
+    throwJsonError('"reconcile"', 'sets no deadline; leave out "releaseWithin" or "reconcile"')
   const waitOf = (name: 'releaseWithin' | 'countWithin'): number | undefined => {
     if (file[name] === undefined) return undefined
     const ms = durationIn(file[name]) ?? 0
@@ -124,7 +124,7 @@ export function provisionsFor(
   draft: DraftField,
 ): Provisions {
   if (provisions.reconcile && !applies('reconciliation', version))
-    fault('"reconcile"', `needs protocol version 6, but the network has version ${version}; leave it out`)
+    throwJsonError('"reconcile"', `needs protocol version 6, but the network has version ${version}; leave it out`)
   if (applies('endings', version)) return provisions
   const { paper: _, release, releaseMs, countMs, leastBallots, maker, ...older } = provisions
   const stated = {
@@ -144,7 +144,7 @@ function returnCodesIn(file: WrittenProvisions, spares: number | undefined, draf
   const hasPaper = isSet(file, 'votingOnPaper') || isSet(file, 'paper')
   if (!isSet(file, 'returnCodes')) return {}
   if (file.oneBallot !== undefined && !isSet(file, 'oneBallot'))
-    fault('"returnCodes"', 'allow one ballot only; leave out "oneBallot" or "returnCodes"')
+    throwJsonError('"returnCodes"', 'allow one ballot only; leave out "oneBallot" or "returnCodes"')
   if (spares === 0 && !hasPaper)
     draft.at('votingOnPaper').add({ code: 'no-remedy', message: (t) => t.returnCodes.noRemedy })
   return { oneBallot: true, returnCodes: true }
@@ -154,9 +154,9 @@ function returnCodesIn(file: WrittenProvisions, spares: number | undefined, draf
 export function checkSpares(
   draft: AccompaniedDraft,
   hasExchange: boolean,
-): Result<undefined, Refusal<'draft-invalid'>> {
+): Result<undefined, CodedError<'draft-invalid'>> {
   return hasExchange
-    ? collected((root) => checkWithoutLetters(provisionsOf({ ...draft, draft }), root))
+    ? collectProblems((root) => checkWithoutLetters(provisionsOf({ ...draft, draft }), root))
     : ok(undefined)
 }
 
@@ -196,7 +196,7 @@ export function paperPlaceOf(file: {
 function isSet(file: WrittenProvisions, field: Field): boolean {
   const value = String(file[field] ?? false)
   if (isYes(value)) return true
-  return isNo(value) ? false : fault(`"${field}"`, 'must be true or false')
+  return isNo(value) ? false : throwJsonError(`"${field}"`, 'must be true or false')
 }
 
 function closingRange(file: WrittenProvisions, times: Times, draft: DraftField): ClosingRange | undefined {
@@ -213,7 +213,7 @@ function closingRange(file: WrittenProvisions, times: Times, draft: DraftField):
   if (file.leastVoters !== undefined && earliest === closesAt)
     draft.at('earliestClosing').refuse('earliest-invalid', 'leastVoters needs one before closesAt')
   const least = MIN_EARLY_VOTERS
-  const readLeast = whole(file.leastVoters ?? LEAST_VOTERS, least)
+  const readLeast = whole(file.leastVoters ?? DEFAULT_MIN_VOTERS, least)
   const leastVoters = draft.at('leastVoters').read(readLeast, 'least-voters-invalid', { least }) ?? least
   return earliest === latest ? undefined : { earliest, latest, reopenMs, leastVoters }
 }
@@ -246,5 +246,5 @@ function reopenTime(written: unknown): number {
   const ms = durationIn(written) ?? Infinity
   return ms <= MAX_REOPEN_MS
     ? ms
-    : fault('"reopenWithin"', 'must be a duration of at most a week, such as 90m, 2h or 1d')
+    : throwJsonError('"reopenWithin"', 'must be a duration of at most a week, such as 90m, 2h or 1d')
 }

@@ -9,7 +9,7 @@
  *   there is no blank vote, and no vote for a list alone.
  */
 import * as z from 'zod'
-import { fault } from '../../../../core/base/json/index.ts'
+import { throwJsonError } from '../../../../core/base/json/index.ts'
 import { METHODS } from '../../../../core/election/counting/index.ts'
 import { type AnyQuestion, isLists, isNumbers, parseAnyQuestions } from '../../../../core/election/index.ts'
 import { methodExtra, type NumbersQuestion, statedMethod } from '../../../../core/election/internal.ts'
@@ -22,7 +22,7 @@ import type {
   FieldsOf,
   ListsQuestion,
   NamesOf,
-  Presentation,
+  PresentationFields,
   RankedQuestion,
 } from './file-types.ts'
 import type { DraftField } from './problems.ts'
@@ -38,7 +38,7 @@ const COUNTED = z.strictObject({
   tieOrder: z.array(z.string()).optional(),
   lot: z.boolean().optional(),
   blank: z.boolean().default(true),
-} satisfies FieldsOf<Omit<RankedQuestion, 'mistakes' | keyof Presentation>>)
+} satisfies FieldsOf<Omit<RankedQuestion, 'mistakes' | keyof PresentationFields>>)
 /** The short form of a question in which voters give each answer a number. */
 type CountedQuestion = z.infer<typeof COUNTED>
 
@@ -67,7 +67,7 @@ export function questionsIn(json: readonly unknown[], field: DraftField): readon
   if (json.length === 0) return field.note('questions-none')
   const written = json.map((question, i) => {
     const belenios = beleniosForm(question, field.at(i))
-    return typeof belenios === 'string' ? fault(field.at(i).where, belenios) : belenios
+    return typeof belenios === 'string' ? throwJsonError(field.at(i).where, belenios) : belenios
   })
   const questions = field.isValid ? field.take(parseAnyQuestions(written)) : undefined
   for (const [i, question] of questions?.entries() ?? []) checkWording(question, field.at(i))
@@ -137,9 +137,9 @@ function countedForm(written: CountedQuestion, field: DraftField): object | stri
 
 function issueOf({ issues }: z.ZodError): string {
   const [issue] = issues
-  const place = issue?.path.join('.') ?? ''
+  const fieldPath = issue?.path.join('.') ?? ''
   const message = issue?.message.replace(/^Invalid input: /, '') ?? 'malformed'
-  return place === '' ? message : `"${place}": ${message}`
+  return fieldPath === '' ? message : `"${fieldPath}": ${message}`
 }
 
 /** Reads the order in which the answers of a question win a tie. */

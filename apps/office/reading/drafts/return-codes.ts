@@ -5,11 +5,11 @@
 
 import { equalBytes } from '../../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../../core/election/index.ts'
-import { faultOfLines, MAX_RETURN_LINES } from '../../../../core/election/return-codes/index.ts'
+import { returnLinesError, MAX_RETURN_LINES } from '../../../../core/election/return-codes/index.ts'
 import type { ElectionDraft, Party } from '../../../../core/ledger/index.ts'
 import { MAX_HOSTS } from '../../../../node/web/limits.ts'
 import { asPrinted } from '../../html.ts'
-import type { Message } from '../../message.ts'
+import type { TranslatableMessage } from '../../message.ts'
 import { oneLine } from '../../text.ts'
 import { repeatedIn, visibleKey } from './labels.ts'
 
@@ -19,21 +19,21 @@ const RETURN_KEY_LEAD_MS = 7 * 86_400_000
 type Trustees = Pick<ElectionDraft, 'trustees' | 'trusteeThreshold'>
 
 /** Returns why a draft cannot have return codes, with the remedy. `ofNetwork` are the network's trustees. */
-export function returnCodesFault(
+export function returnCodesError(
   draft: Trustees & Pick<ElectionDraft, 'name' | 'questions'>,
   ofNetwork: readonly Party[],
-): Message | undefined {
+): TranslatableMessage | undefined {
   if (visibleKey(asPrinted(draft.name)) === '') return (t) => t.returnCodes.nameless
-  return faultOfQuestions(draft.questions)?.words ?? trusteesFault(draft, ofNetwork)
+  return questionsError(draft.questions)?.words ?? trusteesError(draft, ofNetwork)
 }
 
 /** Finds the first question, counted from 0, with which the letters cannot have clear check numbers. */
-export function faultOfQuestions(
+export function questionsError(
   questions: readonly AnyQuestion[],
-): { readonly question: number; readonly words: Message } | undefined {
+): { readonly question: number; readonly words: TranslatableMessage } | undefined {
   for (const [question, { answers }] of questions.entries()) {
     const soFar = questions.slice(0, question + 1)
-    if (faultOfLines(soFar) !== undefined)
+    if (returnLinesError(soFar) !== undefined)
       return { question, words: (t) => t.returnCodes.questions({ most: MAX_RETURN_LINES }) }
     const twin = repeatedIn(soFar.map((one) => one.question)) ?? repeatedIn(answers.flat())
     if (twin !== undefined) return { question, words: (t) => t.returnCodes.equal({ text: oneLine(twin) }) }
@@ -42,10 +42,10 @@ export function faultOfQuestions(
 }
 
 /** Returns why too few institutions could make all check numbers, or why voters could not ask the trustees. */
-export function trusteesFault(
+export function trusteesError(
   { trustees, trusteeThreshold }: Trustees,
   ofNetwork: readonly Party[],
-): Message | undefined {
+): TranslatableMessage | undefined {
   if (trusteeThreshold < 2) return (t) => t.returnCodes.threshold
   if (trustees.length > MAX_HOSTS) return (t) => t.returnCodes.many({ most: MAX_HOSTS })
   // The network has one current key for each institution, so this also bars a second key of one institution.

@@ -5,16 +5,16 @@
  */
 
 import type { Result } from '../../../../core/base/index.ts'
-import { fault, object, oneOf } from '../../../../core/base/json/index.ts'
+import { throwJsonError, object, oneOf } from '../../../../core/base/json/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import {
   APPORTIONMENTS,
-  BASE_FAULTS,
-  type Base,
+  BASE_ERRORS,
+  type MajorityBase,
   baseOf,
   currencyOf,
-  faultOfBase,
+  baseError,
   MAX_CURRENCY_LENGTH,
   MAX_SEATS,
   MAX_WEIGHT_SCALE,
@@ -22,11 +22,11 @@ import {
   newerForms,
   parseRules,
   type QuestionRule,
-  type Rules,
+  type ElectionRules,
 } from '../../../../core/election/rules/index.ts'
 import { applies, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
 import type { ChoiceQuestion, ListsQuestion, RankedQuestion } from './file-types.ts'
-import { collected, type DraftField, type DraftRefusal } from './problems.ts'
+import { collectProblems, type DraftField, type DraftRejection } from './problems.ts'
 import { questionsIn, tieOrderOf } from './questions.ts'
 import { majorityOf, money, phraseOf, QUORUM_WORDS, quorumOf, thresholdOf, votes, whole } from './shares.ts'
 
@@ -78,12 +78,12 @@ export interface WrittenRules {
 export interface RuledQuestions {
   readonly questions: readonly AnyQuestion[]
   /** Missing if the file states no rule. */
-  readonly rules?: Rules
+  readonly rules?: ElectionRules
 }
 
 /** Reads the questions of a draft file together with its rules. */
-export function readRuled(file: WrittenRules): Result<RuledQuestions, DraftRefusal> {
-  return collected((draft) => ruledIn(file, draft))
+export function readRuled(file: WrittenRules): Result<RuledQuestions, DraftRejection> {
+  return collectProblems((draft) => ruledIn(file, draft))
 }
 
 /** Reads like {@link readRuled}. The rules of the questions are checked once their wording is right. */
@@ -169,9 +169,9 @@ function ruleOf(fields: Fields, field: DraftField, question: AnyQuestion, scale:
   const { needed, optional } = FIELDS[kind]
   const known: readonly string[] = [...needed, ...optional]
   const other = Object.keys(fields).find((key) => !known.includes(key))
-  if (other !== undefined) fault(where, `"${other}" does not fit this rule, which has ${known.join(', ')}`)
+  if (other !== undefined) throwJsonError(where, `"${other}" does not fit this rule, which has ${known.join(', ')}`)
   const missing = needed.find((key) => fields[key] === undefined)
-  if (missing !== undefined) fault(where, `"${missing}" is missing, such as ${missing}: ${EXAMPLES[missing]}`)
+  if (missing !== undefined) throwJsonError(where, `"${missing}" is missing, such as ${missing}: ${EXAMPLES[missing]}`)
   const names = isLists(question) ? question.answers.map(([list = '']) => list) : question.answers.flat()
   const asked = { kind, question, names, cannotWin: cannotWinOf(fields, field.at('cannotWin'), names) }
   switch (kind) {
@@ -194,7 +194,7 @@ function kindOf(fields: Fields, where: string, question: AnyQuestion): keyof typ
   if (isLists(question) || 'method' in fields) return 'lists'
   const kind = (['motion', 'budget', 'seats'] as const).find((key) => key in fields)
   if (kind !== undefined) return kind
-  return fault(
+  return throwJsonError(
     where,
     `it has "${Object.keys(fields)[0]}", but does not say what it decides; ` +
       `add seats: 1, motion: ${EXAMPLES.motion} or budget: ${EXAMPLES.budget}`,
@@ -203,7 +203,7 @@ function kindOf(fields: Fields, where: string, question: AnyQuestion): keyof typ
 
 function motionOf({ motion, majority }: Fields, field: DraftField, asked: Asked): Fields {
   const { where } = field.at('motion')
-  if (!isFields(motion)) fault(where, `must name two answers, such as ${EXAMPLES.motion}`)
+  if (!isFields(motion)) throwJsonError(where, `must name two answers, such as ${EXAMPLES.motion}`)
   const sides = object(motion, where, ['for', 'against'])
   const [yes, no] = ['for', 'against'].map((side) =>
     field.at('motion', side).read((at) => answerOf(sides[side], at, asked.names), 'motion-sides'),
@@ -220,8 +220,8 @@ function majorityIn(written: unknown, field: DraftField, asked: Asked): Majority
   const read = asked.kind === 'lists' ? thresholdOf : majorityOf
   const majority = field.read((where) => read(written, where), 'share-invalid')
   if (majority === undefined) return undefined
-  const code = faultOfBase(majority.base, asked, asked.question)
-  if (code !== undefined) return field.refuse(code, `${BASE_FAULTS[code]}${REMEDIES[code]}`)
+  const code = baseError(majority.base, asked, asked.question)
+  if (code !== undefined) return field.refuse(code, `${BASE_ERRORS[code]}${REMEDIES[code]}`)
   checkParts(baseOf(majority.base, asked.kind), field, asked)
   return majority
 }
@@ -230,7 +230,7 @@ function majorityIn(written: unknown, field: DraftField, asked: Asked): Majority
  * Refuses a part that the question lacks, if the base would then miss the voters that it means. Without an
  * answer for it, people abstain by a blank ballot. Without a blank vote, an empty paper ballot is invalid.
  */
-function checkParts({ plus }: Base, field: DraftField, { kind, question, names, cannotWin }: Asked): void {
+function checkParts({ plus }: MajorityBase, field: DraftField, { kind, question, names, cannotWin }: Asked): void {
   const hasAbstentions = kind === 'motion' ? names.length > 2 : cannotWin !== undefined
   const hasBlank = 'min' in question && (question.blank || question.min === 0)
   if (!hasAbstentions && plus.includes('abstentions') && !plus.includes('blank'))
@@ -257,7 +257,7 @@ function seatsIn({ seats }: Fields, field: DraftField): number | undefined {
 
 function seatsOf(fields: Fields, field: DraftField, asked: Asked): Fields {
   if (Array.isArray(fields.majority))
-    fault(`${field.where}, majority`, 'only a motion can have a list of them')
+    throwJsonError(`${field.where}, majority`, 'only a motion can have a list of them')
   return {
     seats: seatsIn(fields, field),
     ...('majority' in fields && { majority: majorityIn(fields.majority, field.at('majority'), asked) }),
@@ -270,9 +270,9 @@ function listsOf(fields: Fields, field: DraftField, asked: Asked): Fields {
   const { where } = field
   const { method, candidates = 'list-order', unfilled = 'stay-empty' } = fields
   if (hasCandidates && fields.candidates === undefined)
-    fault(where, "say who takes a list's seats: add candidates: personal-votes, or candidates: list-order")
+    throwJsonError(where, "say who takes a list's seats: add candidates: personal-votes, or candidates: list-order")
   if (!hasCandidates && ('candidates' in fields || 'unfilled' in fields))
-    fault(where, '"candidates" and "unfilled" need a question with "lists" instead of "answers"')
+    throwJsonError(where, '"candidates" and "unfilled" need a question with "lists" instead of "answers"')
   return {
     seats: seatsIn(fields, field),
     method,
@@ -307,11 +307,11 @@ function budgetOf(fields: Fields, field: DraftField, asked: Asked, scale: number
 function costsOf(costs: unknown, where: string, { names, cannotWin = [] }: Asked): readonly unknown[] {
   if (Array.isArray(costs) && costs.length === names.length)
     return costs.map((cost, k) => (cost === '' && cannotWin.includes(k) ? 0 : cost))
-  if (!isFields(costs)) fault(where, `each of the ${names.length} answers needs one: ${EXAMPLES.costs}`)
+  if (!isFields(costs)) throwJsonError(where, `each of the ${names.length} answers needs one: ${EXAMPLES.costs}`)
   for (const name of Object.keys(costs)) answerOf(name, where, names)
   return names.map((name, k) => {
     if (Object.hasOwn(costs, name)) return costs[name]
-    return cannotWin.includes(k) ? 0 : fault(where, `"${name}" has none`)
+    return cannotWin.includes(k) ? 0 : throwJsonError(where, `"${name}" has none`)
   })
 }
 
@@ -328,7 +328,7 @@ function tiesOf(
   const { where } = field
   const { ties = 'open', tieOrder } = fields
   if (tieOrder !== undefined) {
-    if ('ties' in fields) fault(where, 'it has both "ties" and "tieOrder"; keep one of them')
+    if ('ties' in fields) throwJsonError(where, 'it has both "ties" and "tieOrder"; keep one of them')
     const written = [tieOrder].flat()
     const unnamed = names.filter((name, k) => cannotWin.includes(k) && !written.includes(name))
     return { tieOrder: tieOrderOf([...written, ...unnamed], field, names) }
@@ -341,7 +341,7 @@ function tiesOf(
 
 function answerOf(name: unknown, where: string, names: readonly string[]): number {
   if (typeof name === 'string' && names.includes(name)) return names.indexOf(name)
-  return fault(where, `the question has no answer ${JSON.stringify(name)}; write it exactly as there`)
+  return throwJsonError(where, `the question has no answer ${JSON.stringify(name)}; write it exactly as there`)
 }
 
 function eligibleOf(written: unknown, quorum: unknown, field: DraftField, scale: number): Fields {
@@ -349,9 +349,9 @@ function eligibleOf(written: unknown, quorum: unknown, field: DraftField, scale:
   const people = field.read(whole(stated.people, 1), 'number-invalid')
   const weightOf = (where: string): number | undefined => {
     if ('weight' in stated) return votes(stated.weight, people ?? 1, scale)(where)
-    if (scale > 1) fault(where, 'the voters have weights, so state their sum too: {people: 240, weight: 900}')
+    if (scale > 1) throwJsonError(where, 'the voters have weights, so state their sum too: {people: 240, weight: 900}')
     if (phraseOf(quorum).ending !== QUORUM_WORDS.share.weights) return people
-    return fault(where, 'the quorum counts weights, so state their sum too: {people: 240, weight: 900}')
+    return throwJsonError(where, 'the quorum counts weights, so state their sum too: {people: 240, weight: 900}')
   }
   return { people, weight: field.at('weight').read(weightOf, 'weight-invalid') }
 }

@@ -2,25 +2,25 @@
  * Reads the majorities, thresholds and quorums of a draft file, such as "at least 2/3 of valid votes". Each
  * must say all that a verdict depends on, because bylaws mean different things by "a majority".
  *
- * The functions that take `where` throw a `fault`, so call them only inside `checkedJson`.
+ * The functions that take `where` throw a `throwJsonError`, so call them only inside `checkedJson`.
  */
 
 import { votesText } from '../../../../client/format/index.ts'
-import { fault } from '../../../../core/base/json/index.ts'
+import { throwJsonError } from '../../../../core/base/json/index.ts'
 import {
   BASE_PARTS,
   type BasePart,
   MAX_DENOMINATOR,
   type Majority,
-  type Quorum,
-  type Share,
+  type TurnoutQuorum,
+  type RequiredShare,
   type StatedBase,
   statedBase,
 } from '../../../../core/election/rules/index.ts'
 import { canBeThousands, weightIn } from '../voters/weights.ts'
 
 /** The words with which a share begins. */
-export const COMPARISON_WORDS: Readonly<Record<Share['comparison'], string>> = {
+export const COMPARISON_WORDS: Readonly<Record<RequiredShare['comparison'], string>> = {
   'more-than': 'more than',
   'at-least': 'at least',
 }
@@ -41,20 +41,20 @@ export const PART_WORDS: Readonly<Record<BasePart, string>> = {
 }
 
 /** Writes a base as {@link majorityOf} reads it. */
-export function baseWords(base: StatedBase): string {
+export function writtenBase(base: StatedBase): string {
   if (typeof base === 'string') return BASE_WORDS[base]
   const first = base.counts === 'votes-per-seat' ? BASE_WORDS.perSeat : BASE_WORDS.valid
   return [first, ...base.plus.map((part) => PART_WORDS[part])].join(' ')
 }
 
 /** The words with which a quorum ends, after a share or after a fixed number. */
-export const QUORUM_WORDS: Readonly<Record<'share' | 'fixed', Readonly<Record<Quorum['counts'], string>>>> = {
+export const QUORUM_WORDS: Readonly<Record<'share' | 'fixed', Readonly<Record<TurnoutQuorum['counts'], string>>>> = {
   share: { people: 'of eligible voters', weights: 'of total weight' },
   fixed: { people: 'voters', weights: 'weight' },
 }
 
 /** The parts of a written share. Missing words are empty. */
-export interface Phrase {
+export interface SharePhrase {
   readonly comparison: string
   readonly amount: string
   readonly ending: string
@@ -65,7 +65,7 @@ export interface Phrase {
 const ENDINGS = [BASE_WORDS, QUORUM_WORDS.share, QUORUM_WORDS.fixed].flatMap((words) => Object.values(words))
 
 /** Splits a written share into its parts, without checking the amount. */
-export function phraseOf(written: unknown): Phrase {
+export function phraseOf(written: unknown): SharePhrase {
   const text = typeof written === 'string' ? written.trim().replace(/\s+/g, ' ').toLowerCase() : ''
   const part = BASE_PARTS.find((one) => text.endsWith(` ${PART_WORDS[one]}`))
   if (part !== undefined) {
@@ -97,7 +97,7 @@ export function whole(written: unknown, min: number, max = Infinity): (where: st
   const number = wholeIn(written) ?? -1
   const range = max === Infinity ? `from ${min} on` : `from ${min} to ${max}`
   return (where) =>
-    number >= min && number <= max ? number : fault(where, `must be a whole number ${range}, in digits only`)
+    number >= min && number <= max ? number : throwJsonError(where, `must be a whole number ${range}, in digits only`)
 }
 
 /** Returns a reader of a number of votes. It gives their weight, which must be at least `min`. */
@@ -105,10 +105,10 @@ export function votes(written: unknown, min: number, scale: number): (where: str
   if (scale === 1) return whole(written, min)
   if (typeof written === 'string' && canBeThousands(written))
     return (where) =>
-      fault(where, `${written} has two meanings; write thousands in digits only, or decimals as ${written}0`)
+      throwJsonError(where, `${written} has two meanings; write thousands in digits only, or decimals as ${written}0`)
   const weight = weightIn(written, scale) ?? -1
   const range = `from ${votesText(min, scale)} on, in steps of ${votesText(1, scale)}`
-  return (where) => (weight >= min ? weight : fault(where, `must be a number ${range}`))
+  return (where) => (weight >= min ? weight : throwJsonError(where, `must be a number ${range}`))
 }
 
 /** Writes a weight as a draft file has it, so that {@link votes} reads it again. */
@@ -127,7 +127,7 @@ export function money(written: unknown, min: number, max = Infinity): (where: st
   return (where) =>
     amount >= min && amount <= max
       ? amount
-      : fault(where, `must be an amount ${range}, written like 1500 or 99.50`)
+      : throwJsonError(where, `must be an amount ${range}, written like 1500 or 99.50`)
 }
 
 /** Replaces the digits and signs of Japanese and Arabic keyboards. NFKC would also turn 10² into 102. */
@@ -152,13 +152,13 @@ export function majorityOf(written: unknown, where: string): Majority {
   return { ...shareOf(phrase, where), base }
 }
 
-function baseIn({ ending, plus }: Phrase, where: string): StatedBase {
+function baseIn({ ending, plus }: SharePhrase, where: string): StatedBase {
   if (ending === BASE_WORDS.valid) return statedBase('ballots', plus)
   if (ending === BASE_WORDS.perSeat) return statedBase('votes-per-seat', plus)
   // These two bases have all parts already.
   if (ending === BASE_WORDS.ballots) return 'ballots'
   if (ending === BASE_WORDS.eligible) return 'eligible'
-  return fault(
+  return throwJsonError(
     where,
     'must end with "of valid votes", "of all ballots" or "of eligible voters", ' +
       'as in "more than 1/2 of valid votes". After "of valid votes" you can add "per seat", ' +
@@ -167,9 +167,9 @@ function baseIn({ ending, plus }: Phrase, where: string): StatedBase {
 }
 
 /** Reads a quorum, such as "at least 1/4 of eligible voters" or "at least 30 voters". */
-export function quorumOf(written: unknown, where: string, scale = 1): Quorum {
+export function quorumOf(written: unknown, where: string, scale = 1): TurnoutQuorum {
   const phrase = phraseOf(written)
-  if (phrase.plus.length > 0) fault(where, 'counts all ballots already; leave out the words from "plus" on')
+  if (phrase.plus.length > 0) throwJsonError(where, 'counts all ballots already; leave out the words from "plus" on')
   const isScaled = phrase.ending === QUORUM_WORDS.fixed.weights && scale > 1
   const number = isScaled ? votes(phrase.amount, 1, scale)(where) : wholeIn(phrase.amount)
   for (const counts of ['people', 'weights'] as const) {
@@ -177,25 +177,25 @@ export function quorumOf(written: unknown, where: string, scale = 1): Quorum {
     if (phrase.ending === QUORUM_WORDS.fixed[counts] && number !== undefined && number > 0)
       return { counts, needs: comparisonOf(phrase, where) === 'more-than' ? number + 1 : number }
   }
-  return fault(
+  return throwJsonError(
     where,
     'write it like "at least 1/4 of eligible voters", "more than 50% of total weight", ' +
       '"at least 30 voters" or "at least 500 weight"',
   )
 }
 
-function comparisonOf({ comparison }: Phrase, where: string): Share['comparison'] {
-  if (comparison === '') fault(where, 'must begin with "more than" or "at least"')
+function comparisonOf({ comparison }: SharePhrase, where: string): RequiredShare['comparison'] {
+  if (comparison === '') throwJsonError(where, 'must begin with "more than" or "at least"')
   return comparison === COMPARISON_WORDS['more-than'] ? 'more-than' : 'at-least'
 }
 
-function shareOf(phrase: Phrase, where: string): Share {
+function shareOf(phrase: SharePhrase, where: string): RequiredShare {
   const comparison = comparisonOf(phrase, where)
   const [numerator, denominator] = fractionOf(plainDigits(phrase.amount), where)
-  const most = comparison === 'more-than' ? denominator - 1 : denominator
-  if (denominator > MAX_DENOMINATOR) fault(where, `the denominator can be at most ${MAX_DENOMINATOR}`)
-  if (numerator === 0) fault(where, 'the share must be above 0')
-  if (numerator > most) fault(where, `${phrase.comparison} ${phrase.amount} can never be reached`)
+  const max = comparison === 'more-than' ? denominator - 1 : denominator
+  if (denominator > MAX_DENOMINATOR) throwJsonError(where, `the denominator can be at most ${MAX_DENOMINATOR}`)
+  if (numerator === 0) throwJsonError(where, 'the share must be above 0')
+  if (numerator > max) throwJsonError(where, `${phrase.comparison} ${phrase.amount} can never be reached`)
   return { comparison, numerator, denominator }
 }
 
@@ -203,11 +203,11 @@ function fractionOf(text: string, where: string): readonly [number, number] {
   const fraction = /^(\d+) ?\/ ?(\d+)$/.exec(text)
   if (fraction !== null) return [Number(fraction[1]), Number(fraction[2])]
   const [, whole, decimals = ''] = /^(\d+)(?:[.,](\d+))? ?%$/.exec(text) ?? []
-  if (whole === undefined) fault(where, `"${text}" is no fraction such as 2/3, and no percentage such as 60%`)
+  if (whole === undefined) throwJsonError(where, `"${text}" is no fraction such as 2/3, and no percentage such as 60%`)
   const [numerator, denominator] = [Number(whole + decimals), 100 * 10 ** decimals.length]
   if (/^(?:33\.3|66\.[67])/.test(`${whole}.${decimals}`)) {
     const third = whole === '33' ? '1/3' : '2/3'
-    fault(where, `${text} is not ${third}; write ${third}, or ${numerator}/${denominator} if you mean that`)
+    throwJsonError(where, `${text} is not ${third}; write ${third}, or ${numerator}/${denominator} if you mean that`)
   }
   return [numerator, denominator]
 }

@@ -14,7 +14,7 @@ import {
   type Translations,
   withTelephone,
 } from '../../../../client/index.ts'
-import { ok, present, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { ok, present, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../../core/election/index.ts'
 import {
   type Appearance,
@@ -100,18 +100,18 @@ interface Texts {
 }
 
 /** The parts of a draft file for which a Belenios election has no field. */
-export type Attachments = { readonly [Part in keyof Companion]?: Companion[Part] | undefined }
+export type DraftAttachments = { readonly [Part in keyof Companion]?: Companion[Part] | undefined }
 
-type Accompanied = Result<AccompaniedDraft, Refusal<'draft-invalid'>>
+type Accompanied = Result<AccompaniedDraft, CodedError<'draft-invalid'>>
 
 /**
  * Returns the draft as a network with this protocol version takes it, checked against the ledger's limits.
  * Before version 4, it refuses rules and provisions, and leaves out the time zone. The translations of
  * `statements` stay out of the companion, because the booklet has them.
  */
-export function accompanied(
+export function attachCompanion(
   draft: ElectionDraft,
-  attachments: Attachments,
+  attachments: DraftAttachments,
   version: number,
   statements: readonly string[] = [],
 ): Accompanied {
@@ -151,7 +151,7 @@ function needsUpgrade(what: string, version: number): string {
   )
 }
 
-function withCompanion(draft: ElectionDraft, attachments: Attachments): Accompanied {
+function withCompanion(draft: ElectionDraft, attachments: DraftAttachments): Accompanied {
   const companion = present(attachments)
   if (Object.keys(companion).length === 0) return checked(draft)
   const text = encodeCompanion(companion, draft.questions)
@@ -175,7 +175,7 @@ function certifiedDescription(
   description: string,
   texts: ReadonlySet<string>,
   translations: Translations | undefined,
-): Result<string, Refusal<'draft-invalid'>> {
+): Result<string, CodedError<'draft-invalid'>> {
   if (translations === undefined) return ok(description)
   for (const [language, translated] of Object.entries(translations)) {
     if (!isLanguage(language))

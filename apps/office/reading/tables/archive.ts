@@ -1,10 +1,10 @@
 /** Unpacks the parts of a workbook, the files inside its zip. */
 import { unzipSync } from 'fflate'
 import { UNPACKED_BYTES_MAX } from '../../limits.ts'
-import { TooManyCells } from './table.ts'
+import { TooManyCellsError } from './table.ts'
 
 /** The error for a workbook that cannot be read. Its message says why, and what to do. */
-export class Unreadable extends Error {}
+export class UnreadableWorkbookError extends Error {}
 
 /** Normalises a part's name. Capitals do not count, and some programs write backslashes. */
 export function partName(name: string): string {
@@ -12,7 +12,7 @@ export function partName(name: string): string {
 }
 
 /** A zip whose parts are unpacked on demand. Throws if it is damaged, or if they are too large together. */
-export class Archive {
+export class WorkbookZip {
   readonly names: Set<string> = new Set()
   readonly #bytes: Uint8Array
   #packed = 0
@@ -37,7 +37,7 @@ export class Archive {
         if (this.#packed > this.#bytes.length) throw new Error('parts overlap')
         this.#unpacked += Math.max(size, originalSize)
         if (this.#unpacked <= UNPACKED_BYTES_MAX) return true
-        throw new TooManyCells(
+        throw new TooManyCellsError(
           `the workbook unpacks to more than ${UNPACKED_BYTES_MAX >> 20} MiB; ` +
             'delete what is not part of the list, or save the list as "CSV UTF-8"',
         )

@@ -1,7 +1,7 @@
 /** Finds texts and amounts that YAML cuts short, because they have a sign such as # and no quotation marks. */
 import { type Document, isNode, isPair, isScalar, type Node, type Scalar, visit, type YAMLSeq } from 'yaml'
 
-export interface Cut {
+export interface CutText {
   /** The place of the text in the file. */
   readonly offset: number
   readonly reason: string
@@ -16,8 +16,8 @@ const TEXTS =
 const QUOTE = 'put the whole text in quotation marks'
 
 /** Returns the places at which a comment, a comma, a tag or an anchor may have taken a part of a text. */
-export function cutsIn(document: Document, yaml: string): readonly Cut[] {
-  const cuts: Cut[] = []
+export function cutsIn(document: Document, yaml: string): readonly CutText[] {
+  const cuts: CutText[] = []
   const fieldsOf = (path: readonly unknown[]): readonly string[] =>
     path.filter(isPair).map(({ key }) => String(key))
   const isText = (path: readonly unknown[]): boolean => {
@@ -43,7 +43,7 @@ export function cutsIn(document: Document, yaml: string): readonly Cut[] {
   return cuts
 }
 
-function cutsOfText(node: Scalar, yaml: string): readonly Cut[] {
+function cutsOfText(node: Scalar, yaml: string): readonly CutText[] {
   if (!isPlain(node)) return []
   const { anchor, tag, source } = node
   const mark = anchor === undefined ? tag : `&${anchor}`
@@ -80,7 +80,7 @@ function commasIn({ items }: YAMLSeq): readonly Comma[] {
 }
 
 /** Finds a separator of thousands in costs or votes, as in [1,500, 300]. */
-function cutsOfAmounts(commas: readonly Comma[], field: string | undefined): readonly Cut[] {
+function cutsOfAmounts(commas: readonly Comma[], field: string | undefined): readonly CutText[] {
   if ((field !== 'costs' && field !== 'result') || commas.every(({ isTight }) => isTight)) return []
   return commas
     .filter(({ a, b, isTight }) => isTight && /^[1-9]\d{0,2},\d{3}$/.test(`${a},${b}`))
@@ -90,7 +90,7 @@ function cutsOfAmounts(commas: readonly Comma[], field: string | undefined): rea
     })
 }
 
-function cutsOfList(commas: readonly Comma[]): readonly Cut[] {
+function cutsOfList(commas: readonly Comma[]): readonly CutText[] {
   const isCompact = commas.every(({ isTight }) => isTight)
   // Lists such as [1,2,3] and [100,200,300] are clear, but [1,200,2,500] is not.
   const isOfNumbers = commas.every(
@@ -110,6 +110,6 @@ function isPlain(node: unknown): node is Scalar & { readonly type: 'PLAIN' } {
   return isScalar(node) && node.type === 'PLAIN'
 }
 
-function cutAt({ range }: Node, reason: string, isPlausible = false): Cut {
+function cutAt({ range }: Node, reason: string, isPlausible = false): CutText {
   return { offset: range?.[0] ?? 0, reason, isPlausible }
 }

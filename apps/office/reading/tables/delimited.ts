@@ -4,11 +4,11 @@
  * separator. Otherwise the reader picks a separator that yields a heading row or, failing that, one that
  * yields several columns.
  */
-import { ok, plainCell, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { ok, plainCell, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
 import { CELL_LENGTH_MAX, COLUMNS_MAX, ROWS_MAX } from '../../limits.ts'
 import { isHeading } from './headings.ts'
 import { QuotedLines } from './quoted-lines.ts'
-import type { Row } from './table.ts'
+import type { TableRow } from './table.ts'
 
 export const SEPARATORS = ['\t', ';', ',', '|'] as const
 export type Separator = (typeof SEPARATORS)[number]
@@ -20,7 +20,7 @@ const SAMPLE_LINES = 60
 export function readDelimited(
   text: string,
   separator?: Separator,
-): Result<readonly Row[], Refusal<'csv-malformed'>> {
+): Result<readonly TableRow[], CodedError<'csv-malformed'>> {
   const [marked, given] = /^sep=([\t;,|])\r?\n/i.exec(text) ?? []
   if (marked !== undefined) {
     const rows = split(text.slice(marked.length), given as Separator)
@@ -61,12 +61,12 @@ function separatorOf(text: string): Separator | undefined {
     return wide.length > 0 && !(separator === ',' && wide.every(isNameWithComma))
   })
   // A semicolon in one cell must not win against commas that give every line the same three or more cells.
-  const isRegular = (rows: readonly Row[]): boolean =>
+  const isRegular = (rows: readonly TableRow[]): boolean =>
     rows.every(({ width = 1 }) => width > 2 && width === rows[0]!.width)
   return (columns.find(({ rows }) => isRegular(rows)) ?? columns[0])?.separator
 }
 
-function isWideHeading({ cells }: Row): boolean {
+function isWideHeading({ cells }: TableRow): boolean {
   return cells.length > 1 && isHeading(cells)
 }
 
@@ -74,7 +74,7 @@ function isWideHeading({ cells }: Row): boolean {
  * Whether a line with one comma is a name such as "Weiß, Jörg", which German spreadsheets write without
  * quotation marks.
  */
-function isNameWithComma({ cells: [last = '', first = '', ...more] }: Row): boolean {
+function isNameWithComma({ cells: [last = '', first = '', ...more] }: TableRow): boolean {
   return more.length === 0 && /^[^\d@]+$/.test(last) && /^[^\d@]+$/.test(first)
 }
 
@@ -86,8 +86,8 @@ function split(
   text: string,
   separator: Separator | undefined,
   linesMax = Number.POSITIVE_INFINITY,
-): Result<readonly Row[], Refusal<'csv-malformed'>> {
-  const rows: Row[] = []
+): Result<readonly TableRow[], CodedError<'csv-malformed'>> {
+  const rows: TableRow[] = []
   let cells: string[] = []
   let line = 1
   let startedOn = 1

@@ -3,10 +3,10 @@
  * entries and log-ins of running elections name voters by these texts, so they must never change.
  */
 import { isoTime, plainNumber } from './numbers.ts'
-import { rowsAs, type Sheet } from './table.ts'
+import { rowsAs, type TableSheet } from './table.ts'
 
 /** Returns a sheet with the earlier texts. Each cell that shows another text becomes unclear. */
-export function earlierSheet(sheet: Sheet): Sheet {
+export function earlierSheet(sheet: TableSheet): TableSheet {
   const changed = sheet.rows.flatMap(({ number: row, cells, earlier = [] }) =>
     earlier.flatMap((text, column) =>
       text === cells[column] ? [] : [{ row, column, fault: 'format' as const }],

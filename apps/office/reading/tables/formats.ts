@@ -7,16 +7,16 @@
  */
 import { format, getFormatInfo, isValidFormat, tokenize } from 'numfmt'
 import { isoTime, numberCell, plainNumber } from './numbers.ts'
-import type { Cell } from './table.ts'
+import type { TableCell } from './table.ts'
 
 /** Shows the values of the cells that have one format. */
-export interface Format {
+export interface CellFormat {
   readonly isDate?: boolean
   /** Whether the format shows a number or a date. */
   readonly isNumeric?: boolean
   /** `isIso` says that the file has a date, not Excel's number for it. */
-  number(value: number, isIso?: boolean): Cell
-  text(value: string): Cell
+  number(value: number, isIso?: boolean): TableCell
+  text(value: string): TableCell
 }
 
 /** Maximum length of a number format, as in Excel. */
@@ -43,7 +43,7 @@ const BUILT_IN: Readonly<Record<string, readonly number[]>> = {
   '##0.0E+0': [48],
 }
 
-const GENERAL: Format = {
+const GENERAL: CellFormat = {
   number: (value) => numberCell(value, plainNumber(value)),
   text: (text) => ({ text }),
 }
@@ -66,7 +66,7 @@ const IGNORED = /^(?:\[(?:DBNum|NatNum)|\[\$[^-]*-(?!(?:0?[\da-f]|1[0-3])[\da-f]
 const THAI = /^t[0#]/
 
 /** Returns a style's format. `own` is its code, unless it is built in. */
-export function formatFor(id: number, own: string | undefined, is1904: boolean): Format {
+export function formatFor(id: number, own: string | undefined, is1904: boolean): CellFormat {
   const code = own ?? Object.keys(BUILT_IN).find((one) => BUILT_IN[one]!.includes(id)) ?? ''
   if (PLAIN.test(code)) return GENERAL
   if (!isValidFormat(code) || WORD.test(code.replace(DECORATION, ''))) {
@@ -74,7 +74,7 @@ export function formatFor(id: number, own: string | undefined, is1904: boolean):
     return simpler === code ? { ...GENERAL, number: unsupported(code) } : formatFor(id, simpler, is1904)
   }
   const changesTexts = format(code, 'a').trim() !== 'a'
-  const text = (stored: string): Cell => {
+  const text = (stored: string): TableCell => {
     const shown = format(code, stored).trim()
     return shown === '' && stored !== '' ? { text: stored, fault: 'format' } : { text: shown, stored }
   }
@@ -97,7 +97,7 @@ function simplified(code: string): string {
 }
 
 /** Returns unclear cells with the plain number. It keeps its leading zeros, which belong to a postcode. */
-function unsupported(code: string): Format['number'] {
+function unsupported(code: string): CellFormat['number'] {
   const [zeros = ''] = /^0+(?=;|$)/.exec(code.replace(DECORATION, '').trim()) ?? []
   return (value) => ({
     text: plainNumber(value).replace(/^\d+$/, (digits) => digits.padStart(zeros.length, '0')),
@@ -110,7 +110,7 @@ const DAYS_END = 2_958_466
 /** Excel's number for 29 February 1900, a day that did not exist. */
 const FALSE_LEAP_DAY = 60
 
-function numbersIn(code: string, is1904: boolean): Format['number'] {
+function numbersIn(code: string, is1904: boolean): CellFormat['number'] {
   const tokens = tokenize(code)
   const { type, isDate } = getFormatInfo(code)
   if (tokens.some((token) => token.type === 'DURATION'))

@@ -3,10 +3,10 @@ import type { z } from 'zod'
 import { OfficeError } from '../../error.ts'
 import { readText, writeNewFile } from '../../files.ts'
 import { MAPPING_BYTES_MAX } from '../../limits.ts'
-import type { Mapping } from './mapping.ts'
+import type { TableMapping } from './mapping.ts'
 
 /** Writes a mapping into a new file, one field a line. */
-export async function saveMapping<M extends Mapping<string>>(path: string, mapping: M): Promise<void> {
+export async function saveMapping<M extends TableMapping<string>>(path: string, mapping: M): Promise<void> {
   const fields = Object.entries(mapping).map(([key, value]) => `  "${key}": ${JSON.stringify(value)}`)
   await writeNewFile(path, `{\n${fields.join(',\n')}\n}\n`, 0o600)
 }

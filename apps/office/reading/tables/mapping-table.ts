@@ -1,7 +1,7 @@
 /** Shows a mapping in a terminal. Each column of the file gets a line, so that a wide file fits. */
 import { table } from '../../text.ts'
-import type { Roles } from './mapping.ts'
-import { columnLetter, type Row } from './table.ts'
+import type { RoleColumns } from './mapping.ts'
+import { columnLetter, type TableRow } from './table.ts'
 
 /** Maximum number of characters that are shown of a cell. */
 const SHOWN_LENGTH_MAX = 22
@@ -9,8 +9,8 @@ const SHOWN_LENGTH_MAX = 22
 /** Returns the lines of a table with each column's letter, heading and roles, and its first and last cells. */
 export function mappingTable(
   headings: readonly string[],
-  roles: Roles<string>,
-  rows: readonly Row[],
+  roles: RoleColumns<string>,
+  rows: readonly TableRow[],
 ): readonly string[] {
   const shown = rows.length <= 3 ? rows : [rows[0]!, rows[1]!, rows.at(-1)!]
   const lines = headings.map((heading, column) => [

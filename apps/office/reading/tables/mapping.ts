@@ -3,12 +3,12 @@
  * file stores. Lists of voters and sheets of ballots have the same mapping, each with its own roles.
  */
 import { z } from 'zod'
-import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../../limits.ts'
 import { SEPARATORS } from './delimited.ts'
 import { headingKey } from './headings.ts'
 import type { ReadOptions } from './read.ts'
-import { columnLetter, type Row } from './table.ts'
+import { columnLetter, type TableRow } from './table.ts'
 
 /** A column's heading, or its number from 1. */
 export type ColumnName = string | number
@@ -17,7 +17,7 @@ export const COLUMN_NAME: z.ZodType<ColumnName> = z.union([
   z.int().min(1).max(COLUMNS_MAX),
 ])
 
-export interface Mapping<Role extends string> extends ReadOptions {
+export interface TableMapping<Role extends string> extends ReadOptions {
   /** Whether the rows count that a workbook hides. */
   readonly hiddenRows?: 'keep' | 'skip'
   /** The number of the row with the headings, or 0 if there is none. The rows above it are titles. */
@@ -33,7 +33,7 @@ export interface Mapping<Role extends string> extends ReadOptions {
 }
 
 /** The columns of each role in one table, counted from 0. */
-export type Roles<Role extends string> = Readonly<Partial<Record<Role, readonly number[]>>>
+export type RoleColumns<Role extends string> = Readonly<Partial<Record<Role, readonly number[]>>>
 
 /** Returns the schema of a mapping with these roles. */
 export function mappingSchema(roles: readonly string[]): z.ZodObject {
@@ -51,16 +51,16 @@ export function mappingSchema(roles: readonly string[]): z.ZodObject {
 }
 
 /** Returns the heading of every column; it is empty for a column that has none. */
-export function headingsOf(heading: Row | undefined, rows: readonly Row[]): readonly string[] {
+export function headingsOf(heading: TableRow | undefined, rows: readonly TableRow[]): readonly string[] {
   const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), heading?.cells.length ?? 0)
   return Array.from({ length: width }, (_, i) => heading?.cells[i] ?? '')
 }
 
 /** Names each column by its heading if that is unique, so that the mapping also fits another order. */
 export function namedColumns<Role extends string>(
-  roles: Roles<Role>,
+  roles: RoleColumns<Role>,
   headings: readonly string[],
-): Mapping<Role>['columns'] {
+): TableMapping<Role>['columns'] {
   const nameOf = (column: number): ColumnName => {
     const heading = headings[column] ?? ''
     return heading !== '' && headings.indexOf(heading) === headings.lastIndexOf(heading)
@@ -73,7 +73,7 @@ export function namedColumns<Role extends string>(
   ) as Partial<Record<Role, ColumnName[]>>
 }
 
-type Found = Result<readonly number[], Refusal<'column-missing'>>
+type Found = Result<readonly number[], CodedError<'column-missing'>>
 
 /** Finds the columns that a mapping names. A heading must match exactly one column, apart from its case. */
 export function mappedColumns(
@@ -146,6 +146,6 @@ function missing(name: ColumnName, headings: readonly string[]): Found {
 const END_ROWS = 3
 
 /** Returns the first and the last rows, in which titles and sums usually stand. */
-export function endRows(rows: readonly Row[]): readonly Row[] {
+export function endRows(rows: readonly TableRow[]): readonly TableRow[] {
   return rows.length <= 2 * END_ROWS ? rows : [...rows.slice(0, END_ROWS), ...rows.slice(-END_ROWS)]
 }

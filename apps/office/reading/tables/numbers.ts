@@ -1,6 +1,6 @@
 /** Converts the numeric cells of a workbook to text, and reads whole numbers as people write them. */
 import { normalised } from '../../../../core/base/index.ts'
-import type { Cell } from './table.ts'
+import type { TableCell } from './table.ts'
 
 const DAY_MS = 86_400_000
 /**
@@ -20,7 +20,7 @@ export function plainNumber(value: number): string {
 }
 
 /** Returns the cell that shows `value` as `text`. If its format hides the number, the cell has it anyway. */
-export function numberCell(value: number, text: string): Cell {
+export function numberCell(value: number, text: string): TableCell {
   const stored = plainNumber(value)
   if (/^#*$/.test(text)) return { text: stored, fault: 'format' }
   const isWhole = Math.abs(value) < 10 ** PRECISION && (text === stored || hasDigitsOf(stored, text))
@@ -81,13 +81,13 @@ export function wholeReadings(text: string): readonly bigint[] {
 }
 
 /** Whether a number has one dot or comma, which can begin three decimals as well as a group, as in 1.250. */
-export function hasDoubtfulSign(text: string): boolean {
+export function hasAmbiguousSign(text: string): boolean {
   return /^\d{1,3}[.,]\d{3}$/.test(plainSigns(text))
 }
 
 /** Reads a whole number, perhaps with groups and zero decimals. Undefined if the text can mean anything else. */
 export function wholeNumberIn(text: string): bigint | undefined {
-  return hasDoubtfulSign(text) ? undefined : wholeReadings(text)[0]
+  return hasAmbiguousSign(text) ? undefined : wholeReadings(text)[0]
 }
 
 /** Replaces the digits of all scripts by 0 to 9. */

@@ -1,14 +1,14 @@
 /** Reads the sheets of an OpenDocument spreadsheet from its `content.xml`. */
 import { earlierOdsNumber } from './earlier.ts'
 import { numberCell, plainNumber } from './numbers.ts'
-import { type Cell, type Sheet, SheetBuilder } from './table.ts'
+import { type TableCell, type TableSheet, SheetBuilder } from './table.ts'
 import { readXml } from './xml.ts'
 
 type Attributes = Readonly<Record<string, string>>
 
 /** Reads all non-empty sheets. Throws if the document is malformed. */
-export function readOds(content: Uint8Array): readonly Sheet[] {
-  const sheets: Sheet[] = []
+export function readOds(content: Uint8Array): readonly TableSheet[] {
+  const sheets: TableSheet[] = []
   const sheet = new SheetBuilder()
   let name = ''
   let style = ''
@@ -16,7 +16,7 @@ export function readOds(content: Uint8Array): readonly Sheet[] {
   let isSheetHidden = false
   let row = 0
   let rowAttributes: Attributes = {}
-  let cells: { readonly content: Cell; readonly times: number }[] = []
+  let cells: { readonly content: TableCell; readonly times: number }[] = []
   let cell: Attributes | undefined
   let paragraphs: string[] = []
   /** The parser's nesting depth inside notes and drawings. Their text is not part of the cell. */
@@ -41,8 +41,8 @@ export function readOds(content: Uint8Array): readonly Sheet[] {
       else if (tag === 's') add(' '.repeat(Math.min(Number(attributes['text:c'] ?? 1), 100)))
       else if (tag === 'tab' || tag === 'line-break') add(' ')
     },
-    text: (piece) => {
-      if (aside === 0 && cell !== undefined) add(piece)
+    text: (chunk) => {
+      if (aside === 0 && cell !== undefined) add(chunk)
     },
     close: (tag) => {
       if (tag === 'annotation' || tag === 'frame') aside--
@@ -62,8 +62,8 @@ export function readOds(content: Uint8Array): readonly Sheet[] {
   })
   return sheets
 
-  function add(piece: string): void {
-    if (paragraphs.length > 0) paragraphs[paragraphs.length - 1] += piece
+  function add(chunk: string): void {
+    if (paragraphs.length > 0) paragraphs[paragraphs.length - 1] += chunk
   }
 
   function endRow(): void {
@@ -87,7 +87,7 @@ export function readOds(content: Uint8Array): readonly Sheet[] {
 }
 
 /** Returns what a cell shows. The file has this text beside the value, so no format needs to be applied. */
-function cellOf(cell: Attributes, paragraphs: readonly string[]): Cell {
+function cellOf(cell: Attributes, paragraphs: readonly string[]): TableCell {
   const { 'office:value-type': type = '', 'office:value': value, 'office:date-value': date } = cell
   const shown = paragraphs.join('\n')
   const text = shown.trim()
@@ -111,7 +111,7 @@ function cellOf(cell: Attributes, paragraphs: readonly string[]): Cell {
 }
 
 /** Writes a date in the form of ISO 8601, with its time of day only if the cell shows one. */
-function dateCell(stored: string, shown: string): Cell {
+function dateCell(stored: string, shown: string): TableCell {
   const earlier = stored.replace(/T00:00:00$/, '').replace('T', ' ')
   const [, day, time = '00:00:00'] = /^(\d{4}-\d\d-\d\d)(?:T(.+))?$/.exec(stored) ?? []
   const numbers = shown.match(/\d+/g)?.length

@@ -3,10 +3,10 @@
  * pasted cells. Text can be in any common encoding. The reader reports how it interpreted the file, and
  * refuses ambiguous files.
  */
-import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
-import { foreignKind, readTextBytes } from '../../encodings/decode-text.ts'
+import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { binaryKind, readTextBytes } from '../../encodings/decode-text.ts'
 import { readDelimited, type Separator } from './delimited.ts'
-import type { Sheet } from './table.ts'
+import type { TableSheet } from './table.ts'
 import { isZip, readWorkbook } from './workbook.ts'
 
 export interface ReadOptions {
@@ -18,14 +18,14 @@ export interface ReadOptions {
   readonly sheet?: string
 }
 
-export interface List {
+export interface TableFile {
   /** The sheets that have text. A text file gives one sheet without a name. */
-  readonly sheets: readonly Sheet[]
+  readonly sheets: readonly TableSheet[]
   /** The encoding, if the file is a text file and is not in UTF-8. */
   readonly encoding?: string
 }
 
-export type ListRefusal = Refusal<'file-unreadable' | 'file-too-large' | 'csv-malformed'>
+export type TableFileRejection = CodedError<'file-unreadable' | 'file-too-large' | 'csv-malformed'>
 
 /**
  * Reads the cells of a file. If the format is not supported, the error says in which format to save the file.
@@ -33,14 +33,14 @@ export type ListRefusal = Refusal<'file-unreadable' | 'file-too-large' | 'csv-ma
 export function readList(
   bytes: Uint8Array,
   { encoding, separator }: ReadOptions = {},
-): Result<List, ListRefusal> {
+): Result<TableFile, TableFileRejection> {
   if (isZip(bytes)) {
     const sheets = readWorkbook(bytes)
     return sheets.ok ? ok({ sheets: sheets.value }) : sheets
   }
-  const foreign = foreignKind(bytes)
-  if (foreign !== undefined)
-    return refuse('file-unreadable', `this is ${foreign}; open it, and save the list as .xlsx or "CSV UTF-8"`)
+  const binary = binaryKind(bytes)
+  if (binary !== undefined)
+    return refuse('file-unreadable', `this is ${binary}; open it, and save the list as .xlsx or "CSV UTF-8"`)
   const text = readTextBytes(bytes, encoding)
   if (!text.ok) return text
   const rows = readDelimited(text.value.text, separator)

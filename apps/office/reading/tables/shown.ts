@@ -1,5 +1,5 @@
 /** Reads the saved output of `election show --json`, or a draft file in its place. */
-import { assert, ok, type Refusal, type Result, refuse, unicodeJson } from '../../../../core/base/index.ts'
+import { assert, ok, type CodedError, type Result, refuse, unicodeJson } from '../../../../core/base/index.ts'
 import { MAX_SERIES } from '../../../../core/election/rules/index.ts'
 import { MAX_TRANSACTION_BYTES } from '../../../../core/ledger/index.ts'
 import { readTextBytes } from '../../encodings/decode-text.ts'
@@ -22,7 +22,7 @@ export function loadShown(path: string): Promise<object> {
   return readBytesAs(path, SHOWN_BYTES_MAX, readShown)
 }
 
-function readShown(bytes: Uint8Array): Result<object, Refusal> {
+function readShown(bytes: Uint8Array): Result<object, CodedError> {
   const text = readTextBytes(bytes)
   if (!text.ok) return text
   const json = unicodeJson(bytes)

@@ -1,11 +1,11 @@
 /** Reads hand-written files in YAML 1.2 or JSON. Accepts the curly quotation marks of word processors. */
 import { isNode, isScalar, type Scalar, visit } from 'yaml'
-import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
 import { parseYaml } from '../../../../node/home/yaml-file.ts'
 import { readTextBytes } from '../../encodings/decode-text.ts'
 import { cutsIn } from './cut-texts.ts'
 
-type FieldsRefusal = Refusal<'file-malformed' | 'file-unreadable'>
+type FieldsRefusal = CodedError<'file-malformed' | 'file-unreadable'>
 
 /**
  * The fields whose values are numbers or booleans. All other values are read as strings, even an answer such

@@ -12,7 +12,7 @@ const FAULTS = {
 } as const
 
 /** A cell of a workbook. */
-export interface Cell {
+export interface TableCell {
   /** The text that the spreadsheet program shows. */
   readonly text: string
   /** The value without its format, such as 2.5 for a cell that shows "3 votes". By default, `text`. */
@@ -47,7 +47,7 @@ export function unclearText(cell: UnclearCell): string {
   return `cell ${cellName(cell)} ${FAULTS[cell.fault]}`
 }
 
-export interface Row {
+export interface TableRow {
   /** The row or line number in the file, starting at 1, as a spreadsheet program or editor shows it. */
   readonly number: number
   /** How many lines the row has in a text file, if it has several. */
@@ -64,28 +64,28 @@ export interface Row {
   readonly isHidden?: boolean
 }
 
-export interface Sheet {
+export interface TableSheet {
   /** The name of the sheet; undefined for files without sheets. */
   readonly name?: string
   /** The non-empty rows. */
-  readonly rows: readonly Row[]
+  readonly rows: readonly TableRow[]
   /** The cells with a fault, also in rows that seem empty. The caller knows which of them matter. */
   readonly unclear?: readonly UnclearCell[]
 }
 
 /** Returns the rows with another reading of their cells. */
-export function rowsAs(reading: 'stored' | 'earlier', rows: readonly Row[]): readonly Row[] {
+export function rowsAs(reading: 'stored' | 'earlier', rows: readonly TableRow[]): readonly TableRow[] {
   return rows.map((row) => (row[reading] === undefined ? row : { ...row, cells: row[reading] }))
 }
 
 /** Returns the rows that begin with # or //. If all do, it is part of their ids, and none is returned. */
-export function commentedRows(rows: readonly Row[]): readonly Row[] {
+export function commentedRows(rows: readonly TableRow[]): readonly TableRow[] {
   const marked = rows.filter(({ cells }) => /^(?:#|\/\/)/.test(cells[0] ?? ''))
   return marked.length === rows.length ? [] : marked
 }
 
 /** Returns how many more cells than the heading a CSV row has; 0 in other files, or without a heading. */
-export function extraCells({ width }: Row, heading: Row | undefined): number {
+export function extraCells({ width }: TableRow, heading: TableRow | undefined): number {
   return width === undefined || heading?.width === undefined ? 0 : width - heading.width
 }
 
@@ -95,7 +95,7 @@ export function isDitto(cell: string): boolean {
 }
 
 /** The error that is thrown if a sheet has too many rows, columns or cells, or too much text. */
-export class TooManyCells extends Error {}
+export class TooManyCellsError extends Error {}
 
 /**
  * The memory budget for all sheets together. A cell costs one unit, and a row costs `ROW_CELLS` units. Text
@@ -108,30 +108,30 @@ const FAULT_CELLS = 4
 const CELL_CHARACTERS = 16
 
 /**
- * Collects the cells of a workbook, sheet by sheet. Skips empty rows, and throws `TooManyCells` if a limit is
+ * Collects the cells of a workbook, sheet by sheet. Skips empty rows, and throws `TooManyCellsError` if a limit is
  * exceeded.
  */
 export class SheetBuilder {
-  #rows: Row[] = []
-  #cells: (Cell | undefined)[] = []
+  #rows: TableRow[] = []
+  #cells: (TableCell | undefined)[] = []
   #faults: Omit<UnclearCell, 'row'>[] = []
   #unclear: UnclearCell[] = []
   #count = 0
   #room = ROOM
 
   /** Sets a cell of the current row. `column` counts from 0. */
-  set(column: number, cell: Cell): void {
-    if (++this.#count > CELLS_MAX) throw new TooManyCells(`a sheet has more than ${CELLS_MAX} cells`)
+  set(column: number, cell: TableCell): void {
+    if (++this.#count > CELLS_MAX) throw new TooManyCellsError(`a sheet has more than ${CELLS_MAX} cells`)
     const { text, stored = '', earlier = '', fault } = cell
     const length = Math.max(text.length, stored.length, earlier.length)
-    if (length > CELL_LENGTH_MAX) throw new TooManyCells(`a cell has more than ${CELL_LENGTH_MAX} characters`)
+    if (length > CELL_LENGTH_MAX) throw new TooManyCellsError(`a cell has more than ${CELL_LENGTH_MAX} characters`)
     this.#take(length / CELL_CHARACTERS)
     if (fault !== undefined && column < COLUMNS_MAX) {
       this.#take(FAULT_CELLS)
       this.#faults.push({ column, fault })
     }
     if (text === '') return
-    if (column >= COLUMNS_MAX) throw new TooManyCells(`a sheet has more than ${COLUMNS_MAX} columns`)
+    if (column >= COLUMNS_MAX) throw new TooManyCellsError(`a sheet has more than ${COLUMNS_MAX} columns`)
     this.#take(Math.max(1, column + 1 - this.#cells.length))
     while (this.#cells.length < column) this.#cells.push(undefined)
     this.#cells[column] = cell
@@ -141,7 +141,7 @@ export class SheetBuilder {
   endRow(number: number, isHidden: boolean): void {
     for (const fault of this.#faults.splice(0)) this.#unclear.push({ row: number, ...fault })
     if (this.#cells.length > 0) {
-      if (this.#rows.length >= ROWS_MAX) throw new TooManyCells(`a sheet has more than ${ROWS_MAX} rows`)
+      if (this.#rows.length >= ROWS_MAX) throw new TooManyCellsError(`a sheet has more than ${ROWS_MAX} rows`)
       this.#take(ROW_CELLS)
       const cells = this.#cells.map((cell) => cell?.text ?? '')
       const [stored, earlier] = [this.#reading('stored'), this.#reading('earlier')]
@@ -157,7 +157,7 @@ export class SheetBuilder {
   }
 
   /** Ends the current sheet, and returns it. */
-  end(name: string): Sheet {
+  end(name: string): TableSheet {
     const unclear = this.#unclear.splice(0)
     this.#cells = []
     this.#faults = []
@@ -173,6 +173,6 @@ export class SheetBuilder {
   #take(cells: number): void {
     this.#room -= cells
     if (this.#room < 0)
-      throw new TooManyCells('the sheets have too many cells or too much text; save the list as "CSV UTF-8"')
+      throw new TooManyCellsError('the sheets have too many cells or too much text; save the list as "CSV UTF-8"')
   }
 }

@@ -14,7 +14,7 @@ const JOINING: ReadonlySet<string> = new Set(
 )
 
 /** Splits a text into words, numbers and signs, and drops punctuation and joining words. */
-export function wordsOf(text: string): readonly string[] {
+export function tokenizeTime(text: string): readonly string[] {
   const words = text.toLowerCase().match(/\p{L}[\p{L}\p{M}'׳]*|\d+|[^\s.,;،、()[\]/@|·_–—-]/gu) ?? []
   return words.filter((word) => !JOINING.has(word))
 }
@@ -58,7 +58,7 @@ function namesOf(part: 'month' | 'weekday'): ReadonlyMap<string, ReadonlySet<num
         for (let i = 0; i < (part === 'month' ? 12 : 7); i++) {
           const ms = part === 'month' ? Date.UTC(2027, i, 15) : Date.UTC(2027, 0, 3 + i)
           const name = format.formatToParts(ms).find(({ type }) => type === part)?.value ?? ''
-          for (const word of wordsOf(name))
+          for (const word of tokenizeTime(name))
             if (/^\p{L}/u.test(word)) names.set(word, (names.get(word) ?? new Set<number>()).add(i))
         }
       }
@@ -100,7 +100,7 @@ const MORE_NAMES: Readonly<Record<string, readonly string[]>> = {
 
 /** Whether words such as "CEST" or "Berlin time" name the time that a zone has at the moment `ms`. */
 export function isNameOfZone(words: readonly string[], timeZone: string, ms: number): boolean {
-  const isSame = (name = ''): boolean => wordsOf(name).join() === words.join()
+  const isSame = (name = ''): boolean => tokenizeTime(name).join() === words.join()
   if ([...LOCAL, timeZone.split('/').at(-1), ...(MORE_NAMES[timeZone] ?? [])].some(isSame)) return true
   // A name such as "PST" states an offset, which the zone may have left since the data of Node.js was made.
   const withOffset = zoneForIntl(ms, timeZone)

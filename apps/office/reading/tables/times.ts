@@ -3,7 +3,7 @@
  * "2027年5月2日 8時". Each step takes its part out of the text, and a text with a word left over is refused. A
  * text that can be read in two ways is refused, too, and the error shows both readings.
  */
-import { normalised, ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { normalised, ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
 import { TIME_LENGTH_MAX } from '../../limits.ts'
 import { isTimeZone, localDateText, momentsOf } from '../../local-time.ts'
 import { asciiDigits } from './numbers.ts'
@@ -16,7 +16,7 @@ import {
   PARTS_AFTER,
   PARTS_BEFORE,
   weekdaysCalled,
-  wordsOf,
+  tokenizeTime,
 } from './time-words.ts'
 
 /** A number of milliseconds, or what is wrong with the text. */
@@ -36,7 +36,7 @@ export function readTime(
   text: string,
   now: number,
   timeZone?: string,
-): Result<number, Refusal<'time-unclear'>> {
+): Result<number, CodedError<'time-unclear'>> {
   if (text.length > TIME_LENGTH_MAX)
     return refuse('time-unclear', `a text of more than ${TIME_LENGTH_MAX} characters ${NO_TIME}`)
   const [, amount, unit] = /^\+([0-9]{1,6})([smhd])$/.exec(text.trim()) ?? []
@@ -70,11 +70,11 @@ function timeIn(text: string, timeZone: string | undefined): Reading {
   const numbers = take(DATE)
   const clock = takeClock(take)
   const offset = takeOffset(take, ISO.test(text))
-  const date = numbers.length > 0 ? dateInNumbers(numbers) : takeDateInWords(take, wordsOf(unread))
+  const date = numbers.length > 0 ? dateInNumbers(numbers) : takeDateInWords(take, tokenizeTime(unread))
   if (typeof date === 'string') return date
   if (typeof clock === 'string') return clock
   if (typeof offset === 'string') return offset
-  const rest = wordsOf(unread).filter((word) => !weekdaysCalled(word).includes(new Date(date).getUTCDay()))
+  const rest = tokenizeTime(unread).filter((word) => !weekdaysCalled(word).includes(new Date(date).getUTCDay()))
   if (rest.length > 0 && rest.every((word) => weekdaysCalled(word).length > 0))
     return `names another day of the week with "${rest.join(' ')}": it is a ${localDateText(date, 'UTC')}`
   if (offset === 0 && /\bGMT\b(?! ?[+-])/i.test(text) && hasLeftGmt(timeZone, date + clock))

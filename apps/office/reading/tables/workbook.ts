@@ -8,14 +8,14 @@
  * A list of voters is refused if a name, id, weight or e-mail address looks different in each program. If an
  * election already uses the list, such a cell causes only a warning, so that the election can go on.
  */
-import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
-import { Archive, Unreadable } from './archive.ts'
+import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { WorkbookZip, UnreadableWorkbookError } from './archive.ts'
 import { readOds } from './ods.ts'
-import { type Sheet, TooManyCells, unclearText } from './table.ts'
+import { type TableSheet, TooManyCellsError, unclearText } from './table.ts'
 import { readXlsx } from './xlsx.ts'
-import { bookIn } from './xlsx-parts.ts'
+import { xlsxPartsIn } from './xlsx-parts.ts'
 
-export type WorkbookRefusal = Refusal<'file-unreadable' | 'file-too-large'>
+export type WorkbookRejection = CodedError<'file-unreadable' | 'file-too-large'>
 
 /** Whether the bytes begin with the signature of a zip file. */
 export function isZip(bytes: Uint8Array): boolean {
@@ -23,32 +23,32 @@ export function isZip(bytes: Uint8Array): boolean {
 }
 
 /** Reads all visible sheets that are not empty. */
-export function readWorkbook(bytes: Uint8Array): Result<readonly Sheet[], WorkbookRefusal> {
+export function readWorkbook(bytes: Uint8Array): Result<readonly TableSheet[], WorkbookRejection> {
   try {
-    const sheets = sheetsIn(new Archive(bytes))
+    const sheets = sheetsIn(new WorkbookZip(bytes))
     const filled = sheets.filter(({ rows }) => rows.length > 0)
     const [formula] = filled.length > 0 ? [] : sheets.flatMap(({ unclear = [] }) => unclear)
     return formula === undefined ? ok(filled) : refuse('file-unreadable', unclearText(formula))
   } catch (error) {
-    if (error instanceof TooManyCells) return refuse('file-too-large', error.message)
-    if (error instanceof Unreadable) return refuse('file-unreadable', error.message)
+    if (error instanceof TooManyCellsError) return refuse('file-too-large', error.message)
+    if (error instanceof UnreadableWorkbookError) return refuse('file-unreadable', error.message)
     return refuse('file-unreadable', 'the workbook is damaged: open it, and save it again')
   }
 }
 
-function sheetsIn(archive: Archive): readonly Sheet[] {
-  const book = bookIn(archive)
+function sheetsIn(archive: WorkbookZip): readonly TableSheet[] {
+  const book = xlsxPartsIn(archive)
   if (book !== undefined) return readXlsx(book)
   const [type = '', manifest = ''] = archive
     .unpack(['mimetype', 'meta-inf/manifest.xml'])
     .map((part) => new TextDecoder().decode(part))
   if (type === '' || type.includes('spreadsheet')) {
     if (manifest.includes(':encryption-data'))
-      throw new Unreadable('this is a workbook with a password; open it, and save it without one')
+      throw new UnreadableWorkbookError('this is a workbook with a password; open it, and save it without one')
     const [content] = archive.unpack(['content.xml'])
     if (content !== undefined) return readOds(content)
   }
   const isOfApple = [...archive.names].some((name) => name.startsWith('index/'))
   const kind = isOfApple ? 'a file of Apple Numbers' : 'no spreadsheet'
-  throw new Unreadable(`this is ${kind}; save the list as .xlsx or "CSV UTF-8"`)
+  throw new UnreadableWorkbookError(`this is ${kind}; save the list as .xlsx or "CSV UTF-8"`)
 }

@@ -1,9 +1,9 @@
 /** Finds the parts of an .xlsx file by their relationships (ECMA-376, part 2), or else by their usual names. */
 import { posix } from 'node:path'
-import { type Archive, partName, Unreadable } from './archive.ts'
+import { type WorkbookZip, partName, UnreadableWorkbookError } from './archive.ts'
 import { isTrue, readXml } from './xml.ts'
 
-export interface Book {
+export interface XlsxParts {
   /** The visible sheets. */
   readonly sheets: readonly { readonly name: string; readonly part: Uint8Array }[]
   readonly strings: Uint8Array | undefined
@@ -17,10 +17,10 @@ export interface Book {
 }
 
 /** Returns the parts of the workbook in a zip; undefined if it has none. */
-export function bookIn(archive: Archive): Book | undefined {
+export function xlsxPartsIn(archive: WorkbookZip): XlsxParts | undefined {
   const path = targetOf(relationsOf(archive, ''), 'officeDocument') ?? 'xl/workbook.xml'
   if (path.endsWith('.bin'))
-    throw new Unreadable('this is a binary workbook (.xlsb); open it, and save it as .xlsx')
+    throw new UnreadableWorkbookError('this is a binary workbook (.xlsb); open it, and save it as .xlsx')
   const [main] = archive.unpack([path])
   if (main === undefined) return undefined
   const relations = relationsOf(archive, path)
@@ -49,7 +49,7 @@ export function bookIn(archive: Archive): Book | undefined {
   const sheets = [...names.values()].map((name, i) => {
     const part = parts[i]
     if (part !== undefined) return { name, part }
-    throw new Unreadable(`the workbook is damaged: its sheet "${name}" is missing; export it again`)
+    throw new UnreadableWorkbookError(`the workbook is damaged: its sheet "${name}" is missing; export it again`)
   })
   const [is1904, was1904] = [from1904.includes(true), from1904.at(-1) === true]
   return { sheets, strings, styles, is1904, was1904, isUncalculated }
@@ -58,7 +58,7 @@ export function bookIn(archive: Archive): Book | undefined {
 type Relations = ReadonlyMap<string, { readonly type: string; readonly target: string }>
 
 /** Returns the relationships of a part by their ids. The empty name stands for the whole file. */
-function relationsOf(archive: Archive, name: string): Relations {
+function relationsOf(archive: WorkbookZip, name: string): Relations {
   const folder = posix.dirname(name)
   const [part] = archive.unpack([posix.join(folder, '_rels', `${posix.basename(name)}.rels`)])
   const relations = new Map<string, { type: string; target: string }>()

@@ -1,15 +1,15 @@
 /** Reads the cells of an .xlsx file. */
 import { FORMATS_MAX } from '../../limits.ts'
-import { Unreadable } from './archive.ts'
+import { UnreadableWorkbookError } from './archive.ts'
 import { earlierDate, earlierFormat } from './earlier.ts'
-import { FORMAT_LENGTH_MAX, type Format, formatFor } from './formats.ts'
+import { FORMAT_LENGTH_MAX, type CellFormat, formatFor } from './formats.ts'
 import { daysOf } from './numbers.ts'
-import { type Cell, cellName, type Sheet, SheetBuilder } from './table.ts'
-import type { Book } from './xlsx-parts.ts'
+import { type TableCell, cellName, type TableSheet, SheetBuilder } from './table.ts'
+import type { XlsxParts } from './xlsx-parts.ts'
 import { isTrue, readXml } from './xml.ts'
 
 /** Reads all visible sheets. Throws if a part is malformed. */
-export function readXlsx(book: Book): readonly Sheet[] {
+export function readXlsx(book: XlsxParts): readonly TableSheet[] {
   const tables = { ...book, texts: readStrings(book.strings), styleOf: readStyles(book) }
   const builder = new SheetBuilder()
   return book.sheets.map(({ name, part }) => {
@@ -19,12 +19,12 @@ export function readXlsx(book: Book): readonly Sheet[] {
 }
 
 /** A workbook, with the tables to which its cells refer by index. */
-interface Tables extends Book {
+interface Tables extends XlsxParts {
   readonly texts: readonly Runs[]
   readonly styleOf: (index: number) => Style
 }
 
-interface Style extends Format {
+interface Style extends CellFormat {
   readonly earlier: (value: number) => string
 }
 
@@ -44,8 +44,8 @@ class RunReader {
     this.#runs.push('')
   }
 
-  text(piece: string): void {
-    if (this.#isText) this.#runs[this.#runs.length - 1] += piece
+  text(chunk: string): void {
+    if (this.#isText) this.#runs[this.#runs.length - 1] += chunk
   }
 
   close(name: string): void {
@@ -75,13 +75,13 @@ function readStrings(part: Uint8Array | undefined): readonly Runs[] {
   if (part !== undefined)
     readXml(part, {
       open: (name) => runs.open(name),
-      text: (piece) => runs.text(piece),
+      text: (chunk) => runs.text(chunk),
       close: (name) => (name === 'si' ? strings.push(runs.take()) : runs.close(name)),
     })
   return strings
 }
 
-function readStyles({ styles: part, is1904, was1904 }: Book): Tables['styleOf'] {
+function readStyles({ styles: part, is1904, was1904 }: XlsxParts): Tables['styleOf'] {
   const codes = new Map<number, string>()
   const ids: number[] = []
   let list: string | undefined
@@ -104,7 +104,7 @@ function readStyles({ styles: part, is1904, was1904 }: Book): Tables['styleOf'] 
     if (!styles.has(code ?? id))
       styles.set(code ?? id, { ...formatFor(id, code, is1904), earlier: earlierFormat(id, code, was1904) })
     if (styles.size <= FORMATS_MAX) return styles.get(code ?? id)!
-    throw new Unreadable(`it has more than ${FORMATS_MAX} number formats; save the list as "CSV UTF-8"`)
+    throw new UnreadableWorkbookError(`it has more than ${FORMATS_MAX} number formats; save the list as "CSV UTF-8"`)
   }
 }
 
@@ -151,9 +151,9 @@ function readSheet(sheet: SheetBuilder, part: Uint8Array, tables: Tables): void 
         isHidden = isTrue(attributes.hidden)
       } else runs.open(name)
     },
-    text: (piece) => {
-      if (isValue) written.value += piece
-      else runs.text(piece)
+    text: (chunk) => {
+      if (isValue) written.value += chunk
+      else runs.text(chunk)
     },
     close: (name) => {
       if (name === 'v') isValue = false
@@ -173,7 +173,7 @@ function readSheet(sheet: SheetBuilder, part: Uint8Array, tables: Tables): void 
     const inline = runs.take()
     const cell = cellOf(written, inline, tables)
     if (cell === undefined)
-      throw new Unreadable(
+      throw new UnreadableWorkbookError(
         `the workbook is damaged: the text of cell ${cellName({ row, column })} is missing; export it again`,
       )
     if (lacksResult(written, cell, tables)) sheet.set(column, { ...cell, fault: 'formula' })
@@ -191,14 +191,14 @@ function isAmbiguous({ isMisplaced, type, style, value }: Written, inline: Runs,
 }
 
 /** Whether a formula was never calculated. Programs then store nothing, or 0. An empty text is a result. */
-function lacksResult({ hasFormula, type, value }: Written, { text }: Cell, book: Book): boolean {
+function lacksResult({ hasFormula, type, value }: Written, { text }: TableCell, book: XlsxParts): boolean {
   if (!hasFormula) return false
   if (value === '0' && type === 'n') return book.isUncalculated
   return text === '' && type !== 'inlineStr' && (value === undefined || (value === '' && type !== 'str'))
 }
 
 /** Returns what a cell shows; undefined if it refers to a shared text that is missing. */
-function cellOf(written: Written, inline: Runs, { texts, styleOf, is1904 }: Tables): Cell | undefined {
+function cellOf(written: Written, inline: Runs, { texts, styleOf, is1904 }: Tables): TableCell | undefined {
   const { type } = written
   const value = written.value?.trim() ?? ''
   if (value === '' && inline === '') return { text: '' }
@@ -221,7 +221,7 @@ function cellOf(written: Written, inline: Runs, { texts, styleOf, is1904 }: Tabl
  * Shows a date or time in the form of ISO 8601 as Excel does. LibreOffice takes a time without a day for a
  * text, and cuts off the fraction of a second that Excel rounds.
  */
-function isoCell(iso: string, style: Style, is1904: boolean): Cell {
+function isoCell(iso: string, style: Style, is1904: boolean): TableCell {
   const cell = style.number(daysOf(iso, is1904), true)
   const cut = style.number(daysOf(iso.replace(/\.\d+/, ''), is1904), true)
   const hasDay = /^\d{4}-/.test(iso)
@@ -229,12 +229,12 @@ function isoCell(iso: string, style: Style, is1904: boolean): Cell {
 }
 
 /** `copy` is a `v` element beside an inline text. Excel ignores it, but release 0.5 read both. */
-function textCell(runs: Runs, style: Style, copy = ''): Cell {
+function textCell(runs: Runs, style: Style, copy = ''): TableCell {
   if (typeof runs === 'string') return withEarlier(style.text(runs), copy + runs)
   return withEarlier(style.text(runs.map(unescaped).join('').trim()), copy + runs.join('').trim())
 }
 
-function withEarlier(cell: Cell, earlier: string): Cell {
+function withEarlier(cell: TableCell, earlier: string): TableCell {
   return earlier === cell.text ? cell : { ...cell, earlier }
 }
 

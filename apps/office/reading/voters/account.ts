@@ -6,7 +6,7 @@ import { votesText } from '../../../../client/format/index.ts'
 import { textOf } from '../../message.ts'
 import { count } from '../../text.ts'
 import { mappingTable } from '../tables/mapping-table.ts'
-import type { Layout } from './layout.ts'
+import type { VoterListLayout } from './layout.ts'
 import { ownVotes } from './scale.ts'
 import { selectionMessage } from './selection.ts'
 import type { VoterList } from './voter-list.ts'
@@ -15,7 +15,7 @@ import type { VoterList } from './voter-list.ts'
 const LEFT_OUT_MAX = 5
 
 /** Describes a mapping: the sheet and the heading, and a table of all columns. */
-export function layoutLines({ sheet, heading, headings, roles, rows, mapping }: Layout): readonly string[] {
+export function layoutLines({ sheet, heading, headings, roles, rows, mapping }: VoterListLayout): readonly string[] {
   const source = [
     ...(sheet.name === undefined ? [] : [`sheet "${sheet.name}"`]),
     ...(mapping.encoding === undefined ? [] : [`encoding ${mapping.encoding}`]),
@@ -25,7 +25,7 @@ export function layoutLines({ sheet, heading, headings, roles, rows, mapping }: 
 }
 
 /** Describes the voters in phrases without a full stop, such as `1204 voters, 1204 votes`. */
-export function accountOf(list: VoterList): readonly string[] {
+export function listSummary(list: VoterList): readonly string[] {
   const { voters, leftOut, weightScale } = list
   const { selection, headings } = list.layout
   const total = voters.reduce((sum, { weight }) => sum + weight, 0n)

@@ -5,7 +5,7 @@
 import { z } from 'zod'
 import { readTextBytes } from '../../encodings/decode-text.ts'
 import { ROWS_MAX } from '../../limits.ts'
-import type { Row, Sheet } from '../tables/table.ts'
+import type { TableRow, TableSheet } from '../tables/table.ts'
 
 const ENTRIES = z
   .array(
@@ -19,7 +19,7 @@ const ENTRIES = z
   .max(ROWS_MAX)
 
 /** Returns the JSON form as a sheet with a heading; undefined for any other file. */
-export function beleniosJson(bytes: Uint8Array): Sheet | undefined {
+export function beleniosJson(bytes: Uint8Array): TableSheet | undefined {
   if (!bytes.subarray(0, 16).includes('['.charCodeAt(0))) return undefined
   const text = readTextBytes(bytes)
   const entries = ENTRIES.safeParse(text.ok ? jsonIn(text.value.text) : undefined).data
@@ -41,14 +41,14 @@ function jsonIn(text: string): unknown {
 }
 
 /** Whether all rows of a text file have Belenios' form, and some have more than an address. */
-export function isBeleniosText({ name, rows }: Sheet): boolean {
-  const fits = ({ cells: [address = '', login = '', weight = '', ...more] }: Row): boolean =>
+export function isBeleniosText({ name, rows }: TableSheet): boolean {
+  const fits = ({ cells: [address = '', login = '', weight = '', ...more] }: TableRow): boolean =>
     /^[^\s@]+@[^\s@]+$/.test(address) && !/\s/.test(login) && /^\d*$/.test(weight) && more.length === 0
   return name === undefined && rows.every(fits) && rows.some(({ cells }) => cells.length > 1)
 }
 
 /** Fills in the logins and weights that such a file leaves out. */
-export function withDefaults({ rows }: Sheet): Sheet {
+export function withDefaults({ rows }: TableSheet): TableSheet {
   const width = rows.some(({ cells }) => cells.length === 3) ? 3 : 2
   return { rows: rows.map(({ number, cells }) => ({ number, cells: completed(cells).slice(0, width) })) }
 }

@@ -1,12 +1,12 @@
 /** Turns the roles of a mapping into the columns from which a voter is read. */
 import { present } from '../../../../core/base/index.ts'
 import { HOUSE_NUMBER_MARK, kindOf } from '../tables/headings.ts'
-import type { Roles } from '../tables/mapping.ts'
+import type { RoleColumns } from '../tables/mapping.ts'
 import type { VoterRole } from './mapping.ts'
 import { cleanName } from './names.ts'
 
 /** Columns of a sheet, counted from 0. */
-export interface Columns {
+export interface VoterColumns {
   /** The parts of the name, given names first. */
   readonly name: readonly number[]
   readonly weight?: number
@@ -19,10 +19,10 @@ export interface Columns {
 }
 
 export function columnsOf(
-  roles: Roles<VoterRole>,
+  roles: RoleColumns<VoterRole>,
   headings: readonly string[],
   houseNumber?: number,
-): Columns {
+): VoterColumns {
   const { name = [], id: [id] = [], email: [email] = [], weight: [weight] = [], ...printed } = roles
   const needed = new Set(
     Object.values(printed)
@@ -45,7 +45,7 @@ export function columnsOf(
 }
 
 /** Joins the parts of the name in a row. The family name comes first in Chinese, Japanese and Korean names. */
-export function nameIn(cells: readonly string[], { name }: Columns): string {
+export function nameIn(cells: readonly string[], { name }: VoterColumns): string {
   const parts = name.map((i) => cells[i] ?? '')
   const isEastAsian = /[\p{Script=Han}\p{Script=Hangul}\p{Script=Hiragana}\p{Script=Katakana}]/u.test(
     parts[0] ?? '',

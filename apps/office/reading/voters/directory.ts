@@ -5,15 +5,15 @@
 import { nameKey } from './names.ts'
 
 /** A person on a list. */
-export interface Person {
+export interface ListedPerson {
   readonly name: string
   readonly id?: string
   readonly email?: string
   /** The person as release 0.5 read them from a workbook, if that differs (`reading/tables/earlier.ts`). */
-  readonly earlier?: Person
+  readonly earlier?: ListedPerson
 }
 
-export class Directory<T extends Person> {
+export class PersonDirectory<T extends ListedPerson> {
   readonly #people = new Map<string, T | 'several'>()
   readonly #earlier = new Map<string, T | 'several'>()
 
@@ -28,7 +28,7 @@ export class Directory<T extends Person> {
    * Finds a person, or returns `several` if more than one person matches. A voter number or e-mail address
    * takes priority over the name.
    */
-  find({ name, id = '', email = '' }: Person): T | 'several' | undefined {
+  find({ name, id = '', email = '' }: ListedPerson): T | 'several' | undefined {
     const found = [id, email, name].filter((text) => text !== '').map((text) => this.#ownerOf(nameKey(text)))
     return (
       found.find((one) => one !== undefined && one !== 'several') ?? found.find((one) => one !== undefined)
@@ -44,26 +44,26 @@ export class Directory<T extends Person> {
   }
 }
 
-function enter<T>(index: Map<string, T | 'several'>, { name, id = '', email = '' }: Person, person: T): void {
+function enter<T>(index: Map<string, T | 'several'>, { name, id = '', email = '' }: ListedPerson, person: T): void {
   for (const key of new Set([name, id, email].map(nameKey)))
     if (key !== '') index.set(key, index.has(key) ? 'several' : person)
 }
 
 /** Returns the forms in which files can name a person: as the list shows them, and as release 0.5 read it. */
-export function readingsOf(person: Person): readonly Person[] {
+export function readingsOf(person: ListedPerson): readonly ListedPerson[] {
   return person.earlier === undefined ? [person] : [person, person.earlier]
 }
 
 /** Indexes people by a key of each of their readings. If two people share a key, the shown reading wins. */
-export function byReadings<T extends Person>(
+export function byReadings<T extends ListedPerson>(
   people: readonly T[],
-  keyOf: (one: Person) => string,
+  keyOf: (one: ListedPerson) => string,
 ): Map<string, T> {
   const earlier = people.flatMap((one) => (one.earlier ? [[keyOf(one.earlier), one] as const] : []))
   return new Map([...earlier, ...people.map((one) => [keyOf(one), one] as const)])
 }
 
 /** Returns a key for comparing people by name, number and e-mail address, each normalised with `nameKey`. */
-export function personKey({ name, id = '', email = '' }: Person): string {
+export function personKey({ name, id = '', email = '' }: ListedPerson): string {
   return [name, id, email].map(nameKey).join('\n')
 }

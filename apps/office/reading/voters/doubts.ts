@@ -1,23 +1,23 @@
 /** Finds the lines of a list of voters that can be read, but that the clerk should check. */
 
-import { type Message, someOf } from '../../message.ts'
+import { type TranslatableMessage, someOf } from '../../message.ts'
 import { type ColumnKind, headingKey, kindOf } from '../tables/headings.ts'
 import { asciiDigits } from '../tables/numbers.ts'
-import { cellName, commentedRows, extraCells, type Row } from '../tables/table.ts'
-import { addressDoubts, type Gap, gapIn } from './addresses/address-doubts.ts'
+import { cellName, commentedRows, extraCells, type TableRow } from '../tables/table.ts'
+import { addressWarnings, type AddressGap, gapIn } from './addresses/address-doubts.ts'
 import { isAddressHeading } from './addresses/address-roles.ts'
 import { addressIn, addressKey } from './addresses/mail-addresses.ts'
 import { nameKey } from './names.ts'
-import type { Voter, VoterList } from './voter-list.ts'
+import type { ListedVoter, VoterList } from './voter-list.ts'
 
 const LINE_DOUBTS = ['sameNumber', 'sameEmail', 'brokenEmail', 'commented', 'tooWide'] as const
 type LineDoubt = (typeof LINE_DOUBTS)[number]
 
 /** A reason to check a voter's line. */
-export type Doubt = LineDoubt | Gap | 'sameName' | 'noEmail'
+export type VoterWarning = LineDoubt | AddressGap | 'sameName' | 'noEmail'
 
 /** Returns the doubts about each voter, in the order of the list. */
-export function doubtsByVoter(list: VoterList): readonly (readonly Doubt[])[] {
+export function warningsByVoter(list: VoterList): readonly (readonly VoterWarning[])[] {
   const { voters, lines, layout, otherColumns, address } = list
   const sameName = repeated(
     list,
@@ -25,7 +25,7 @@ export function doubtsByVoter(list: VoterList): readonly (readonly Doubt[])[] {
     nameKey,
   )
   const found = Object.entries({ sameName, ...doubtfulPlaces(list) }).map(
-    ([kind, places]) => [kind as Doubt, new Set(places.flatMap((place) => place.lines))] as const,
+    ([kind, places]) => [kind as VoterWarning, new Set(places.flatMap((place) => place.lines))] as const,
   )
   return voters.map((voter, i) => {
     const doubts = found.filter(([, doubtful]) => doubtful.has(lines[i]!)).map(([kind]) => kind)
@@ -38,27 +38,27 @@ export function doubtsByVoter(list: VoterList): readonly (readonly Doubt[])[] {
 /** Returns a voter's cells in the list's other columns. */
 export function cellsByHeading(
   otherColumns: readonly string[],
-  { others = [] }: Voter,
+  { others = [] }: ListedVoter,
 ): Record<string, string> {
   return Object.fromEntries(otherColumns.map((one, i) => [one, others[i] ?? '']))
 }
 
 /** Returns warnings about repeated numbers, repeated or broken e-mail addresses, and odd lines. */
-export function doubtsOf(list: VoterList): readonly Message[] {
+export function listWarnings(list: VoterList): readonly TranslatableMessage[] {
   const found = doubtfulPlaces(list)
   const doubts = LINE_DOUBTS.filter((kind) => found[kind].length > 0).map(
-    (kind): Message =>
+    (kind): TranslatableMessage =>
       (t) => {
         const place = ({ text, lines }: Place): string =>
           t.list.place({ text, isOne: lines.length === 1, lines: someOf(t, lines, String) })
         return t.list[kind]({ places: someOf(t, found[kind], place) })
       },
   )
-  return [...cellDoubtsOf(list), ...doubts]
+  return [...cellWarnings(list), ...doubts]
 }
 
 /** Returns a warning that names the unclear cells of a workbook, if it has any. */
-export function cellDoubtsOf({ unclear }: VoterList): readonly Message[] {
+export function cellWarnings({ unclear }: VoterList): readonly TranslatableMessage[] {
   return unclear === undefined ? [] : [(t) => t.list.unclearCells({ cells: someOf(t, unclear, cellName) })]
 }
 
@@ -69,7 +69,7 @@ function doubtfulPlaces(list: VoterList): Readonly<Record<LineDoubt, readonly Pl
   )
   const voterLines = new Set(list.lines)
   const rows = list.layout.sheet.rows.filter(({ number }) => voterLines.has(number))
-  const placeOf = ({ number, cells }: Row): Place => ({ text: cells.find(Boolean)!, lines: [number] })
+  const placeOf = ({ number, cells }: TableRow): Place => ({ text: cells.find(Boolean)!, lines: [number] })
   return {
     sameNumber: columnsOf(list, 'id').flatMap((cells) => repeated(list, cells, numberKey)),
     sameEmail: emails.flatMap((cells) => repeated(list, cells, (cell) => addressKey(addressIn(cell) ?? ''))),
@@ -80,15 +80,15 @@ function doubtfulPlaces(list: VoterList): Readonly<Record<LineDoubt, readonly Pl
 }
 
 /** Returns the warnings that letters to these voters would cause; none if the list is not meant for post. */
-export function postalDoubtsOf(
+export function postalWarnings(
   { voters, otherColumns, address }: VoterList,
   isMappingSeen = false,
-): readonly Message[] {
+): readonly TranslatableMessage[] {
   if (Object.keys(address).length === 0) return []
   function* addressees() {
     for (const voter of voters) yield { name: voter.name, columns: cellsByHeading(otherColumns, voter) }
   }
-  return addressDoubts(addressees(), address, [], isMappingSeen)
+  return addressWarnings(addressees(), address, [], isMappingSeen)
 }
 
 interface Place {

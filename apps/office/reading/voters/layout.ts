@@ -2,20 +2,20 @@
  * Applies a mapping to the cells of a list of voters. For each field it takes the user's option, else the
  * given mapping, else a proposal (`proposal/`). Only a proposal can raise doubts.
  */
-import { ok, present, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
-import { unclear } from '../../encodings/unclear.ts'
-import { headingsOf, mappedColumns, namedColumns, type Roles, typedColumns } from '../tables/mapping.ts'
-import type { List } from '../tables/read.ts'
-import type { Row, Sheet } from '../tables/table.ts'
+import { ok, present, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { ambiguousListError } from '../../encodings/unclear.ts'
+import { headingsOf, mappedColumns, namedColumns, type RoleColumns, typedColumns } from '../tables/mapping.ts'
+import type { TableFile } from '../tables/read.ts'
+import type { TableRow, TableSheet } from '../tables/table.ts'
 import {
   ADDRESS_ROLES,
-  type Address,
+  type AddressColumns,
   type AddressRole,
   houseNumberColumn,
   proposeAddress,
 } from './addresses/address-roles.ts'
 import { isBeleniosText, withDefaults } from './belenios-list.ts'
-import { type Columns, columnsOf } from './columns.ts'
+import { type VoterColumns, columnsOf } from './columns.ts'
 import {
   COLUMN_OPTIONS,
   type ColumnOption,
@@ -24,44 +24,44 @@ import {
   type VoterMapping,
   type VoterRole,
 } from './mapping.ts'
-import { columnDoubts } from './proposal/column-doubts.ts'
-import { proposeColumns, type Table } from './proposal/columns.ts'
-import type { MappingDoubt } from './proposal/doubt.ts'
+import { columnWarnings } from './proposal/column-doubts.ts'
+import { proposeColumns, type ProfiledTable } from './proposal/columns.ts'
+import type { MappingWarning } from './proposal/doubt.ts'
 import { type HeadingProposal, headingByWords, proposeHeading } from './proposal/heading.ts'
 import { proposeRows, type RowProposal } from './proposal/rows.ts'
 import { profileOf } from './proposal/shapes.ts'
-import { type Selection, selectionDoubts, selectionOf, unselectedLines } from './selection.ts'
+import { type AppliedSelection, selectionWarnings, selectionOf, unselectedLines } from './selection.ts'
 
-export interface Layout {
-  readonly sheet: Sheet
+export interface VoterListLayout {
+  readonly sheet: TableSheet
   /** Undefined if the list has no heading. */
-  readonly heading?: Row
+  readonly heading?: TableRow
   /** The heading of every column, or an empty text. */
   readonly headings: readonly string[]
-  readonly roles: Roles<VoterRole>
-  readonly columns: Columns
+  readonly roles: RoleColumns<VoterRole>
+  readonly columns: VoterColumns
   /** The columns of the name by the headings' words alone, if the proposal has others. */
   readonly nameByWords?: readonly number[]
   /** The rows that are voters. */
-  readonly rows: readonly Row[]
+  readonly rows: readonly TableRow[]
   /** Undefined if all rows are meant. */
-  readonly selection?: Selection
+  readonly selection?: AppliedSelection
   /** The titles, and the selected rows below the heading that are left out. */
-  readonly leftOut: readonly Row[]
+  readonly leftOut: readonly TableRow[]
   /** The complete mapping. It gives the same layout again, without any proposal. */
   readonly mapping: VoterMapping
-  readonly doubts: readonly MappingDoubt[]
+  readonly doubts: readonly MappingWarning[]
 }
 
 /** The cells of a file, and the SHA-256 of its bytes. */
-export interface Cells extends List {
+export interface FileCells extends TableFile {
   readonly fileHash: string
 }
 
-type Found<T> = Result<T, Refusal<'voters-invalid'>>
+type Found<T> = Result<T, CodedError<'voters-invalid'>>
 
 /** Finds the layout. An error names the option that settles it. For `isByWords`, see `proposal/doubt.ts`. */
-export function layoutOf(cells: Cells, options: MappingOptions, isByWords: boolean): Found<Layout> {
+export function layoutOf(cells: FileCells, options: MappingOptions, isByWords: boolean): Found<VoterListLayout> {
   const { mapping } = options
   const { separator, decimalSign, hiddenRows, sheet: sheetName } = { ...mapping, ...options }
   const isSameFile =
@@ -75,7 +75,7 @@ export function layoutOf(cells: Cells, options: MappingOptions, isByWords: boole
   if (!visible.ok) return visible
   const unknown = absentRow(sheet, options)
   if (unknown !== undefined)
-    return unclear('voters-invalid', 'skipRows', `the list has no line ${unknown} with text`)
+    return ambiguousListError('voters-invalid', 'skipRows', `the list has no line ${unknown} with text`)
   const skips = new Set(options.skipRows)
   const top = headingOf(
     sheet.rows.filter(({ number }) => !skips.has(number)),
@@ -93,7 +93,7 @@ export function layoutOf(cells: Cells, options: MappingOptions, isByWords: boole
   const rows = body.filter(({ number }) => !skips.has(number))
   const storedRows = isSameFile ? mapping?.skippedRows : undefined
   const profiles = headings.map((_, i) => profileOf(storedRows ? [] : rows, i))
-  const table: Table = { headings, hasHeading: heading !== undefined, rows, profiles, stated: stated.value }
+  const table: ProfiledTable = { headings, hasHeading: heading !== undefined, rows, profiles, stated: stated.value }
   const { roles, columns, doubts, nameByWords } = rolesOf(
     table,
     houseNumberColumn(headings, body),
@@ -104,7 +104,7 @@ export function layoutOf(cells: Cells, options: MappingOptions, isByWords: boole
     ? { skipped: new Set(storedRows), doubts: [] }
     : proposeRows(table, body, heading, columns, isByWords)
   const keeps = new Set(options.keepRows)
-  const isVoter = ({ number }: Row): boolean =>
+  const isVoter = ({ number }: TableRow): boolean =>
     number > headingRow && !skips.has(number) && (keeps.has(number) || !notes.skipped.has(number))
   const skippedRows = body.filter((row) => !isVoter(row)).map(({ number }) => number)
   const selected = selectionOf(options, headings, body.filter(isVoter))
@@ -137,30 +137,30 @@ export function layoutOf(cells: Cells, options: MappingOptions, isByWords: boole
       ...top.value.doubts,
       ...doubts,
       ...notes.doubts.filter(({ lines = [] }) => !lines.some(isSettled)),
-      ...selectionDoubts(selection, headings),
+      ...selectionWarnings(selection, headings),
       ...(isSameFile ? [] : [...otherFileDoubts(options, skippedRows), ...newColumnDoubts(table, options)]),
     ],
   })
 }
 
-function sheetOf(sheets: readonly Sheet[], name: string | undefined): Found<Sheet> {
+function sheetOf(sheets: readonly TableSheet[], name: string | undefined): Found<TableSheet> {
   if (sheets.length === 0) return refuse('voters-invalid', 'there is no voter in it')
   const known = `it has ${sheets.map((sheet) => `"${sheet.name ?? ''}"`).join(', ')}`
   if (name !== undefined) {
     const named = sheets.find((sheet) => sheet.name?.trim() === name.trim())
     if (named !== undefined) return ok(named)
-    return unclear('voters-invalid', 'sheet', `there is no visible sheet "${name}" with text; ${known}`)
+    return ambiguousListError('voters-invalid', 'sheet', `there is no visible sheet "${name}" with text; ${known}`)
   }
   const [only, other] = sheets.length === 1 ? sheets : sheets.filter(({ rows }) => headingByWords(rows, []))
   if (only !== undefined && other === undefined) return ok(only)
-  return unclear('voters-invalid', 'sheet', `several sheets can be the list; ${known}: name it with --sheet`)
+  return ambiguousListError('voters-invalid', 'sheet', `several sheets can be the list; ${known}: name it with --sheet`)
 }
 
-function visibleRows({ rows }: Sheet, hiddenRows: MappingOptions['hiddenRows']): Found<readonly Row[]> {
+function visibleRows({ rows }: TableSheet, hiddenRows: MappingOptions['hiddenRows']): Found<readonly TableRow[]> {
   const hidden = rows.filter(({ isHidden }) => isHidden)
   if (hidden.length === 0 || hiddenRows === 'keep') return ok(rows)
   if (hiddenRows === 'skip') return ok(rows.filter(({ isHidden }) => !isHidden))
-  return unclear(
+  return ambiguousListError(
     'voters-invalid',
     'hiddenRows',
     `${hidden.length} rows are hidden, perhaps by a filter (the first is row ${hidden[0]!.number}); ` +
@@ -169,17 +169,17 @@ function visibleRows({ rows }: Sheet, hiddenRows: MappingOptions['hiddenRows']):
 }
 
 /** Finds a stated row after the end of the list, which is a typing error or means another file. */
-function absentRow({ rows }: Sheet, { skipRows = [], keepRows = [] }: MappingOptions): number | undefined {
+function absentRow({ rows }: TableSheet, { skipRows = [], keepRows = [] }: MappingOptions): number | undefined {
   return [...skipRows, ...keepRows].find((number) => number > rows.at(-1)!.number)
 }
 
 function headingOf(
-  rows: readonly Row[],
+  rows: readonly TableRow[],
   options: MappingOptions,
   isSameFile: boolean,
   isByWords: boolean,
 ): Found<HeadingProposal> {
-  if (rows.length === 0) return unclear('voters-invalid', 'skipRows', 'all lines are left out')
+  if (rows.length === 0) return ambiguousListError('voters-invalid', 'skipRows', 'all lines are left out')
   const number = options.headingRow ?? (isSameFile ? options.mapping?.headingRow : undefined)
   if (number === undefined) {
     const typed = columnOptionsIn(options).flatMap(([, text]) =>
@@ -194,7 +194,7 @@ function headingOf(
   }
   const heading = rows.find((row) => row.number === number)
   if (heading !== undefined || number === 0) return ok({ heading, doubts: [] })
-  return unclear('voters-invalid', 'headingRow', `line ${number} is empty or left out; correct --heading-row`)
+  return ambiguousListError('voters-invalid', 'headingRow', `line ${number} is empty or left out; correct --heading-row`)
 }
 
 function columnOptionsIn(options: MappingOptions): readonly (readonly [ColumnOption, string])[] {
@@ -205,7 +205,7 @@ function columnOptionsIn(options: MappingOptions): readonly (readonly [ColumnOpt
 /** The roles that take one column at most. */
 const SINGLE_ROLES = ['id', 'email', 'weight'] as const
 
-function statedRoles(headings: readonly string[], options: MappingOptions): Found<Roles<VoterRole>> {
+function statedRoles(headings: readonly string[], options: MappingOptions): Found<RoleColumns<VoterRole>> {
   const typed = new Map<VoterRole, string>(
     columnOptionsIn(options).map(([option, text]) => [COLUMN_OPTIONS[option], text]),
   )
@@ -223,7 +223,7 @@ function statedRoles(headings: readonly string[], options: MappingOptions): Foun
   }
   const crowded = SINGLE_ROLES.find((role) => (roles[role]?.length ?? 0) > 1)
   if (crowded === undefined) return ok(roles)
-  return unclear(
+  return ambiguousListError(
     'voters-invalid',
     `${crowded}Column`,
     `only one column can be the ${crowded}; choose it with --${crowded}-column`,
@@ -231,11 +231,11 @@ function statedRoles(headings: readonly string[], options: MappingOptions): Foun
 }
 
 function rolesOf(
-  table: Table,
+  table: ProfiledTable,
   houseNumber: number | undefined,
   isBelenios: boolean,
   isByWords: boolean,
-): Pick<Layout, 'roles' | 'columns' | 'doubts' | 'nameByWords'> {
+): Pick<VoterListLayout, 'roles' | 'columns' | 'doubts' | 'nameByWords'> {
   const { headings, stated } = table
   if (VOTER_ROLES.every((role) => stated[role] !== undefined))
     return { roles: stated, columns: columnsOf(stated, headings, houseNumber), doubts: [] }
@@ -249,7 +249,7 @@ function rolesOf(
   return {
     roles,
     columns: columnsOf(roles, headings, houseNumber),
-    doubts: columnDoubts(table, roles, rivals),
+    doubts: columnWarnings(table, roles, rivals),
     ...(nameByWords.length > 0 && nameByWords.join() !== roles.name.join() && { nameByWords }),
   }
 }
@@ -257,7 +257,7 @@ function rolesOf(
 /** The roles that are still proposed if the user has stated the lines of the address. */
 const PLACE_ROLES: readonly VoterRole[] = ['postcode', 'city', 'region', 'country']
 
-function proposedAddress(others: Columns['others'], stated: Roles<VoterRole>): Roles<VoterRole> {
+function proposedAddress(others: VoterColumns['others'], stated: RoleColumns<VoterRole>): RoleColumns<VoterRole> {
   const taken = new Set(ADDRESS_ROLES.flatMap((role) => stated[role] ?? []))
   const proposed = proposeAddress([...others.keys()].filter((heading) => !taken.has(others.get(heading)!)))
   const isOpen = (role: VoterRole): boolean =>
@@ -271,12 +271,12 @@ function proposedAddress(others: Columns['others'], stated: Roles<VoterRole>): R
 }
 
 /** Returns the headings, among `columns.others`, of the columns with a role. */
-export function otherHeadingsOf({ roles, columns }: Layout, role: AddressRole | 'papers'): readonly string[] {
+export function otherHeadingsOf({ roles, columns }: VoterListLayout, role: AddressRole | 'papers'): readonly string[] {
   const headings = new Map([...columns.others].map(([heading, column]) => [column, heading]))
   return (roles[role] ?? []).map((column) => headings.get(column)!)
 }
 
-export function addressOf(layout: Layout): Address {
+export function addressOf(layout: VoterListLayout): AddressColumns {
   const used = ADDRESS_ROLES.filter((role) => layout.roles[role]?.length)
   return Object.fromEntries(used.map((role) => [role, otherHeadingsOf(layout, role)]))
 }
@@ -285,7 +285,7 @@ export function addressOf(layout: Layout): Address {
 function otherFileDoubts(
   { mapping, skipRows }: MappingOptions,
   skipped: readonly number[],
-): readonly MappingDoubt[] {
+): readonly MappingWarning[] {
   const count = mapping?.skippedRows?.length ?? 0
   if (skipRows !== undefined || skipped.length >= count) return []
   const advice = 'name the lines of this file with --skip-rows, or add --skip-rows none'
@@ -301,11 +301,11 @@ function otherFileDoubts(
 }
 
 /** A mapping without weights says nothing about a column of numbers that its own file lacked. */
-function newColumnDoubts(table: Table, { mapping, weightColumn }: MappingOptions): readonly MappingDoubt[] {
+function newColumnDoubts(table: ProfiledTable, { mapping, weightColumn }: MappingOptions): readonly MappingWarning[] {
   const { weight = [], ...stated } = table.stated
   if (weight.length > 0 || weightColumn !== undefined) return []
   const profiles = table.profiles.map((one, i) =>
     mapping?.headings?.includes(table.headings[i]!) ? profileOf([], i) : one,
   )
-  return columnDoubts({ ...table, profiles, stated }, stated, {})
+  return columnWarnings({ ...table, profiles, stated }, stated, {})
 }

@@ -2,10 +2,10 @@
 import { join } from 'node:path'
 import { z } from 'zod'
 import { exists } from '../../../../node/home/home.ts'
-import { COLUMN_NAME, type ColumnName, type Mapping, mappingSchema } from '../tables/mapping.ts'
+import { COLUMN_NAME, type ColumnName, type TableMapping, mappingSchema } from '../tables/mapping.ts'
 import { loadMapping } from '../tables/mapping-file.ts'
 import type { ReadOptions } from '../tables/read.ts'
-import { ADDRESS_ROLES, type Address, type AddressRole } from './addresses/address-roles.ts'
+import { ADDRESS_ROLES, type AddressColumns, type AddressRole } from './addresses/address-roles.ts'
 import type { DecimalSign } from './weights.ts'
 
 /** `name` has the parts of the name, given names first. `papers` decides who gets which ballot paper. */
@@ -19,14 +19,14 @@ export interface RowSelection {
   readonly values: readonly string[]
 }
 
-export interface VoterMapping extends Mapping<VoterRole> {
+export interface VoterMapping extends TableMapping<VoterRole> {
   /** The rows that are meant. Default: all. */
   readonly only?: RowSelection
   /** Whether the user has said that no column selects rows, apart from that of `only`. */
   readonly allRows?: boolean
   readonly decimalSign?: DecimalSign
   /** The postal address, by the headings of the credentials file. Only the file beside a register has this. */
-  readonly addressHeadings?: Address
+  readonly addressHeadings?: AddressColumns
 }
 
 export const VOTER_MAPPING = mappingSchema(VOTER_ROLES).extend({
@@ -81,7 +81,7 @@ export interface MappingOptions extends ReadOptions, Readonly<Partial<Record<Col
 export const MAPPING_FILE = 'mapping.json'
 
 /** Returns the columns of the postal address in a directory of credentials; undefined without a mapping. */
-export async function loadAddress(directory: string): Promise<Address | undefined> {
+export async function loadAddress(directory: string): Promise<AddressColumns | undefined> {
   const path = join(directory, MAPPING_FILE)
   return (await exists(path)) ? (await loadMapping(path, VOTER_MAPPING)).addressHeadings : undefined
 }

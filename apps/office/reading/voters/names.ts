@@ -60,7 +60,7 @@ export function numberKey(text: string): string {
 }
 
 /** Returns what is wrong with a voter's name or id, or undefined if nothing is. */
-export function faultOfName(name: string): string | undefined {
+export function voterNameError(name: string): string | undefined {
   if (name === '') return 'no name or id'
   if ([...name].length > VOTER_NAME_LENGTH_MAX)
     return `the name has more than ${VOTER_NAME_LENGTH_MAX} characters`

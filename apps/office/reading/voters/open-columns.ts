@@ -5,10 +5,10 @@
 import { shell } from '../../../../core/base/index.ts'
 import { FEW_VALUES_MAX, OFFERED_VALUES_MAX } from '../../limits.ts'
 import { optionValue } from '../tables/mapping.ts'
-import type { Row } from '../tables/table.ts'
-import type { Layout } from './layout.ts'
+import type { TableRow } from '../tables/table.ts'
+import type { VoterListLayout } from './layout.ts'
 import { freeColumns } from './proposal/columns.ts'
-import { columnsText, type MappingDoubt } from './proposal/doubt.ts'
+import { columnsText, type MappingWarning } from './proposal/doubt.ts'
 import { areMarks, isTick } from './proposal/marks.ts'
 import { groupsIn } from './selection.ts'
 import { type ValueGroup, valueKey, valuesMessage } from './values.ts'
@@ -27,8 +27,8 @@ function isPlainTick({ value }: ValueGroup): boolean {
 
 /** Returns the selecting column, and the other columns that could select. Marks come first. */
 export function valueColumns(
-  layout: Layout,
-  rows: readonly Row[] = layout.selection?.among ?? layout.rows,
+  layout: VoterListLayout,
+  rows: readonly TableRow[] = layout.selection?.among ?? layout.rows,
 ): readonly ValueColumn[] {
   // A desk's file has only paper voters, and its other columns are for psephos.
   if (['about', 'credential'].every((heading) => layout.headings.includes(heading))) return []
@@ -52,7 +52,7 @@ export function valueColumns(
  * columns, except that one by a station or a status does not settle a column of marks. `used` has the
  * headings of columns with a known purpose.
  */
-export function openColumns(layout: Layout, used: readonly string[] = []): readonly ValueColumn[] {
+export function openColumns(layout: VoterListLayout, used: readonly string[] = []): readonly ValueColumn[] {
   const { selection, mapping, rows } = layout
   if (mapping.allRows || (selection && areMarks(groupsIn(selection.among, selection.column)))) return []
   return valueColumns(layout, rows)
@@ -61,10 +61,10 @@ export function openColumns(layout: Layout, used: readonly string[] = []): reado
 }
 
 /** Returns the doubt about an open column. Its advice has an option for each likely value. */
-export function openColumnDoubt(
+export function openColumnWarning(
   { column, groups }: ValueColumn,
-  { headings, selection }: Layout,
-): MappingDoubt {
+  { headings, selection }: VoterListLayout,
+): MappingWarning {
   const columns = columnsText([column], headings)
   const options = groups
     .slice(0, FEW_VALUES_MAX)

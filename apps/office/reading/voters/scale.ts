@@ -12,11 +12,11 @@ import {
   pollIdIn,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
-import { Impossible } from '../../impossible.ts'
-import type { Voter, VoterList } from './voter-list.ts'
+import { ImpossibleError } from '../../impossible.ts'
+import type { ListedVoter, VoterList } from './voter-list.ts'
 import { commonMultiple } from './weights.ts'
 
-type Weighted = Pick<Voter, 'weight' | 'weightScale'>
+type Weighted = Pick<ListedVoter, 'weight' | 'weightScale'>
 
 /** Returns the scale that an election's draft states, if any. */
 export function statedScale(election: WithCompanion): bigint | undefined {
@@ -88,9 +88,9 @@ export function finerScale(lines: readonly Weighted[], required: bigint | undefi
 export function requireScale(ofRoll: bigint, required: bigint = ofRoll): void {
   if (ofRoll === required) return
   if (required % ofRoll !== 0n) throw needsDraft(commonMultiple(ofRoll, required))
-  throw new Impossible((t) => t.scale.newRoll({ scale: `${required}` }), 'scale-differs')
+  throw new ImpossibleError((t) => t.scale.newRoll({ scale: `${required}` }), 'scale-differs')
 }
 
-function needsDraft(scale: bigint): Impossible {
-  return new Impossible((t) => t.scale.newDraft({ scale: `${scale}` }), 'scale-differs')
+function needsDraft(scale: bigint): ImpossibleError {
+  return new ImpossibleError((t) => t.scale.newDraft({ scale: `${scale}` }), 'scale-differs')
 }

@@ -2,31 +2,31 @@
  * Selects the rows of a list by the values in one column. Offices often keep one list and mark it, as in
  * "Voted on paper: yes" or "Status: Deceased".
  */
-import { ok, type Refusal, type Result } from '../../../../core/base/index.ts'
-import { unclear } from '../../encodings/unclear.ts'
-import type { Message } from '../../message.ts'
+import { ok, type CodedError, type Result } from '../../../../core/base/index.ts'
+import { ambiguousListError } from '../../encodings/unclear.ts'
+import type { TranslatableMessage } from '../../message.ts'
 import { mappedColumns, namedColumns, typedColumn } from '../tables/mapping.ts'
-import type { Row } from '../tables/table.ts'
+import type { TableRow } from '../tables/table.ts'
 import type { MappingOptions, RowSelection } from './mapping.ts'
-import { columnsText, type MappingDoubt } from './proposal/doubt.ts'
+import { columnsText, type MappingWarning } from './proposal/doubt.ts'
 import { isTick } from './proposal/marks.ts'
 import { groupValues, type ValueGroup, valueKey, valuesMessage } from './values.ts'
 
 /** A selection as it applies to one table. */
-export interface Selection {
+export interface AppliedSelection {
   readonly only: RowSelection
   /** The selecting column, counted from 0. */
   readonly column: number
   /** The rows that would be voters without the selection. */
-  readonly among: readonly Row[]
+  readonly among: readonly TableRow[]
 }
 
 /** Finds the selection of the options, or else of their mapping; undefined if all rows are meant. */
 export function selectionOf(
   { only: typed, allRows, mapping }: MappingOptions,
   headings: readonly string[],
-  among: readonly Row[],
-): Result<Selection | undefined, Refusal<'voters-invalid'>> {
+  among: readonly TableRow[],
+): Result<AppliedSelection | undefined, CodedError<'voters-invalid'>> {
   const only = typed ?? (allRows ? undefined : mapping?.only)
   if (only === undefined) return ok(undefined)
   const named = typeof typed?.column === 'string' ? typedColumn(typed.column, headings) : undefined
@@ -35,24 +35,24 @@ export function selectionOf(
       ? mappedColumns([only.column], headings, typed ? headings : mapping?.headings)
       : ok([named])
   if (!found.ok)
-    return unclear('voters-invalid', 'only', `${found.error.detail}. Choose the rows with --only`)
+    return ambiguousListError('voters-invalid', 'only', `${found.error.detail}. Choose the rows with --only`)
   const column = namedColumns({ only: found.value }, headings).only![0]!
   return ok({ only: { column, values: only.values }, column: found.value[0]!, among })
 }
 
 /** Returns the numbers of those `rows` that have none of the selected values. */
-export function unselectedLines(selection: Selection | undefined, rows: readonly Row[]): ReadonlySet<number> {
+export function unselectedLines(selection: AppliedSelection | undefined, rows: readonly TableRow[]): ReadonlySet<number> {
   const left = selection ? valuesOf({ ...selection, among: rows }).left : []
-  return new Set(left.flatMap(({ places }) => places.map((place) => rows[place]!.number)))
+  return new Set(left.flatMap(({ places }) => places.map((index) => rows[index]!.number)))
 }
 
 /** Groups rows by one column. Stops after more than `max` groups. */
-export function groupsIn(rows: readonly Row[], column: number, max?: number): readonly ValueGroup[] {
+export function groupsIn(rows: readonly TableRow[], column: number, max?: number): readonly ValueGroup[] {
   const cells = rows.map((row) => row.cells[column] ?? '')
   return [...groupValues(cells, max).values()]
 }
 
-function valuesOf({ only, column, among }: Selection): Record<'taken' | 'left', readonly ValueGroup[]> {
+function valuesOf({ only, column, among }: AppliedSelection): Record<'taken' | 'left', readonly ValueGroup[]> {
   const groups = new Map(groupsIn(among, column).map((group) => [valueKey(group.value), group]))
   const wanted = new Map(only.values.map((value) => [valueKey(value), value]))
   return {
@@ -62,7 +62,7 @@ function valuesOf({ only, column, among }: Selection): Record<'taken' | 'left', 
 }
 
 /** Says which values are taken and which are left out, each with its number of rows. */
-export function selectionMessage(selection: Selection, headings: readonly string[]): Message {
+export function selectionMessage(selection: AppliedSelection, headings: readonly string[]): TranslatableMessage {
   const { taken, left } = valuesOf(selection)
   const columns = columnsText([selection.column], headings)
   return (t) =>
@@ -70,10 +70,10 @@ export function selectionMessage(selection: Selection, headings: readonly string
 }
 
 /** Returns a doubt if a selected value is in no row, or if only some kinds of tick are selected. */
-export function selectionDoubts(
-  selection: Selection | undefined,
+export function selectionWarnings(
+  selection: AppliedSelection | undefined,
   headings: readonly string[],
-): readonly MappingDoubt[] {
+): readonly MappingWarning[] {
   if (selection === undefined) return []
   const { taken, left } = valuesOf(selection)
   const absent = taken.filter(({ places }) => places.length === 0)

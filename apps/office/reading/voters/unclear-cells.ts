@@ -1,7 +1,7 @@
 /** Judges the cells of a list of voters that a spreadsheet program may show differently. */
 import { asciiDigits, wholeNumberIn, wholeReadings, withoutExponent } from '../tables/numbers.ts'
-import { cellName, type Row, type UnclearCell } from '../tables/table.ts'
-import type { Layout } from './layout.ts'
+import { cellName, type TableRow, type UnclearCell } from '../tables/table.ts'
+import type { VoterListLayout } from './layout.ts'
 
 /** An unclear cell. It is vital if it decides who votes, with how many votes, or where the code is sent. */
 export interface JudgedCell extends UnclearCell {
@@ -15,7 +15,7 @@ export function unclearCellsOf({
   columns,
   rows: voters,
   selection,
-}: Layout): readonly JudgedCell[] {
+}: VoterListLayout): readonly JudgedCell[] {
   const weights = disguisedWeights(voters, columns.weight)
   if (sheet.unclear === undefined) return weights
   const leftOut = new Set(sheet.rows.map(({ number }) => number))
@@ -43,7 +43,7 @@ export function unclearCellsOf({
 }
 
 /** Returns the cells whose format shows another number of votes than the stored one, such as 1 for 1000. */
-function disguisedWeights(voters: readonly Row[], column: number | undefined): readonly JudgedCell[] {
+function disguisedWeights(voters: readonly TableRow[], column: number | undefined): readonly JudgedCell[] {
   if (column === undefined) return []
   return voters.flatMap(({ number: row, cells, stored = cells }) => {
     const [shown = '', value = ''] = [cells[column], stored[column]]
@@ -70,7 +70,7 @@ function showsNumber(text: string, number: bigint): boolean {
 }
 
 /** Returns a row's cells, with all digits in the `unclear` ones. Two voters' numbers can round alike. */
-export function withoutRounding(unclear: readonly UnclearCell[]): (row: Row) => readonly string[] {
+export function withoutRounding(unclear: readonly UnclearCell[]): (row: TableRow) => readonly string[] {
   const rounded = new Set(unclear.filter(({ fault }) => fault === 'rounded').map(cellName))
   return ({ number: row, cells, stored = cells }) =>
     rounded.size === 0

@@ -1,5 +1,5 @@
 /** Groups rows by their value in one column. Ballot papers and mappings both select voters in this way. */
-import { type Message, someOf } from '../../message.ts'
+import { type TranslatableMessage, someOf } from '../../message.ts'
 import { oneLine } from '../../text.ts'
 import { nameKey } from './names.ts'
 
@@ -32,7 +32,7 @@ export function groupValues(
 }
 
 /** Lists values with their numbers of rows, as in `"yes" (3), "no" (2)`. */
-export function valuesMessage(groups: readonly ValueGroup[]): Message {
+export function valuesMessage(groups: readonly ValueGroup[]): TranslatableMessage {
   return (t) =>
     someOf(
       t,

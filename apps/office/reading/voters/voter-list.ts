@@ -4,28 +4,28 @@
  */
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import { ok, present, type Refusal, type Result, refuse, shell } from '../../../../core/base/index.ts'
+import { ok, present, type CodedError, type Result, refuse, shell } from '../../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
-import { unclear } from '../../encodings/unclear.ts'
+import { ambiguousListError } from '../../encodings/unclear.ts'
 import { problemLine } from '../../problem.ts'
 import { earlierSheet } from '../tables/earlier.ts'
 import { optionValue } from '../tables/mapping.ts'
-import { hasDoubtfulSign, wholeNumberIn, withoutExponent } from '../tables/numbers.ts'
-import { type ListRefusal, readList } from '../tables/read.ts'
+import { hasAmbiguousSign, wholeNumberIn, withoutExponent } from '../tables/numbers.ts'
+import { type TableFileRejection, readList } from '../tables/read.ts'
 import { cellName, columnLetter, extraCells, type UnclearCell, unclearText } from '../tables/table.ts'
-import type { Address } from './addresses/address-roles.ts'
+import type { AddressColumns } from './addresses/address-roles.ts'
 import { beleniosJson } from './belenios-list.ts'
-import { type Columns, nameIn } from './columns.ts'
-import { addressOf, type Cells, type Layout, layoutOf, otherHeadingsOf } from './layout.ts'
+import { type VoterColumns, nameIn } from './columns.ts'
+import { addressOf, type FileCells, type VoterListLayout, layoutOf, otherHeadingsOf } from './layout.ts'
 import type { MappingOptions } from './mapping.ts'
-import { cleanName, faultOfName, nameKey } from './names.ts'
+import { cleanName, voterNameError, nameKey } from './names.ts'
 import { isUnique } from './proposal/columns.ts'
 import { rowText } from './proposal/doubt.ts'
 import { unclearCellsOf, withoutRounding } from './unclear-cells.ts'
-import { readWeights, type Weights } from './weights.ts'
+import { readWeights, type WeightColumn } from './weights.ts'
 import { withPlainNumbers } from './whole-numbers.ts'
 
-export interface Voter {
+export interface ListedVoter {
   readonly name: string
   readonly weight: bigint
   /** The weight as the list shows it. Set only if the weights were scaled. */
@@ -38,7 +38,7 @@ export interface Voter {
   /** The cells of all other columns, in the order of {@link VoterList.otherColumns}. */
   readonly others?: readonly string[]
   /** The voter as release 0.5 read them from a workbook, if that differs (`reading/tables/earlier.ts`). */
-  readonly earlier?: Omit<Voter, 'weight'>
+  readonly earlier?: Omit<ListedVoter, 'weight'>
 }
 
 export interface VoterOptions extends MappingOptions {
@@ -58,7 +58,7 @@ export interface LeftOut {
 }
 
 export interface VoterList {
-  readonly voters: readonly Voter[]
+  readonly voters: readonly ListedVoter[]
   /** The line number of each voter, counting from 1. */
   readonly lines: readonly number[]
   /** Whether the list has a column with each voter's number of votes. */
@@ -66,12 +66,12 @@ export interface VoterList {
   /** The headings of all columns other than name, votes, id and e-mail address. */
   readonly otherColumns: readonly string[]
   /** The headings, among `otherColumns`, of the postal address. */
-  readonly address: Address
+  readonly address: AddressColumns
   /** The headings, among `otherColumns`, that the mapping names for the ballot papers. */
   readonly paperColumns: readonly string[]
   /** The number by which the typed weights were multiplied to make them whole. */
   readonly weightScale: bigint
-  readonly layout: Layout
+  readonly layout: VoterListLayout
   /** The file's encoding. Set only for a text file that is not UTF-8. */
   readonly encoding?: string
   readonly leftOut: readonly LeftOut[]
@@ -80,14 +80,14 @@ export interface VoterList {
 }
 
 /** A fault's kind and line numbers. The clerk's desk uses them to describe the fault in other languages. */
-export interface LineFault {
+export interface LineError {
   readonly kind: 'name-missing' | 'votes-unclear' | 'cell-unclear' | 'cell-unread' | 'twice'
   readonly lines: readonly number[]
   /** The voter's name in the list. For `cell-unread`, the cell's name, such as B3. */
   readonly name: string
 }
 
-export type VoterRefusal = (Refusal<'voters-invalid'> & { readonly fault?: LineFault }) | ListRefusal
+export type VoterListRejection = (CodedError<'voters-invalid'> & { readonly fault?: LineError }) | TableFileRejection
 
 /**
  * Reads the voters from a file in any format that `readList` supports. An error names the line and says how
@@ -96,10 +96,10 @@ export type VoterRefusal = (Refusal<'voters-invalid'> & { readonly fault?: LineF
 export function readVoterList(
   bytes: Uint8Array,
   options: VoterOptions = {},
-): Result<VoterList, VoterRefusal> {
+): Result<VoterList, VoterListRejection> {
   const cells = cellsIn(bytes, options)
   if (!cells.ok) return cells
-  const read = (source: Cells, isByWords: boolean): Result<VoterList, VoterRefusal> => {
+  const read = (source: FileCells, isByWords: boolean): Result<VoterList, VoterListRejection> => {
     const layout = layoutOf(source, options, isByWords)
     return layout.ok ? votersOf(layout.value, options) : layout
   }
@@ -116,12 +116,12 @@ export function readVoterList(
 }
 
 /** Returns the mapping and its doubts without reading the voters, so that the user can correct it first. */
-export function mapVoters(bytes: Uint8Array, options: MappingOptions = {}): Result<Layout, VoterRefusal> {
+export function mapVoters(bytes: Uint8Array, options: MappingOptions = {}): Result<VoterListLayout, VoterListRejection> {
   const cells = cellsIn(bytes, options)
   return cells.ok ? layoutOf(cells.value, options, false) : cells
 }
 
-function cellsIn(bytes: Uint8Array, { mapping, ...options }: MappingOptions): Result<Cells, ListRefusal> {
+function cellsIn(bytes: Uint8Array, { mapping, ...options }: MappingOptions): Result<FileCells, TableFileRejection> {
   const fileHash = createHash('sha256').update(bytes).digest('hex')
   const json = beleniosJson(bytes)
   if (json !== undefined) return ok({ sheets: [json], fileHash })
@@ -131,7 +131,7 @@ function cellsIn(bytes: Uint8Array, { mapping, ...options }: MappingOptions): Re
   return list.ok ? ok({ ...list.value, sheets: list.value.sheets.map(withPlainNumbers), fileHash }) : list
 }
 
-function votersOf(layout: Layout, options: VoterOptions): Result<VoterList, VoterRefusal> {
+function votersOf(layout: VoterListLayout, options: VoterOptions): Result<VoterList, VoterListRejection> {
   const { columns, rows, mapping } = layout
   const unclearCells = unclearCellsOf(layout)
   const vital = unclearCells.filter(({ isVital }) => isVital)
@@ -144,17 +144,17 @@ function votersOf(layout: Layout, options: VoterOptions): Result<VoterList, Vote
   const blocking = layout.doubts.find(
     ({ isBlocking, code }) => isBlocking && !(options.isInUse && code === 'sum-possible'),
   )
-  if (blocking !== undefined) return unclear('voters-invalid', blocking.option, problemLine(blocking))
+  if (blocking !== undefined) return ambiguousListError('voters-invalid', blocking.option, problemLine(blocking))
   if (rows.length === 0) return refuse('voters-invalid', 'there is no voter in it')
   if (columns.name.length === 0)
-    return unclear('voters-invalid', 'nameColumn', 'no column has the names; choose it with --name-column')
+    return ambiguousListError('voters-invalid', 'nameColumn', 'no column has the names; choose it with --name-column')
   const stray = strayNumber(layout, options)
   if (stray !== undefined) return stray
   const weights = weightsOf(layout)
   if (!weights.ok) return weights
   const { scale } = weights.value
   const cellsOf = withoutRounding(vital)
-  const voters: Voter[] = []
+  const voters: ListedVoter[] = []
   for (const [i, row] of rows.entries()) {
     const votes = {
       weight: weights.value.weights[i]!,
@@ -195,7 +195,7 @@ function votersOf(layout: Layout, options: VoterOptions): Result<VoterList, Vote
   })
 }
 
-function refuseLines(fault: LineFault, detail: string): { readonly ok: false; readonly error: VoterRefusal } {
+function refuseLines(fault: LineError, detail: string): { readonly ok: false; readonly error: VoterListRejection } {
   return { ok: false, error: { code: 'voters-invalid', detail, fault } }
 }
 
@@ -204,7 +204,7 @@ function skipAdvice(lines: readonly number[]): string {
   return `. If ${which}, add ${shell`--skip-rows ${lines.join()}`}`
 }
 
-function weightsOf({ rows, columns, mapping }: Layout): Result<Weights, VoterRefusal> {
+function weightsOf({ rows, columns, mapping }: VoterListLayout): Result<WeightColumn, VoterListRejection> {
   const { weight } = columns
   if (weight === undefined) return ok({ weights: rows.map(() => 1n), scale: 1n })
   const texts = rows.map(({ cells, stored = cells }) => stored[weight] ?? '')
@@ -217,7 +217,7 @@ function weightsOf({ rows, columns, mapping }: Layout): Result<Weights, VoterRef
   const [lines, name] = [faulty.map(({ number }) => number), nameIn(faulty[0]!.cells, columns)]
   const detail = `line ${lines[0]}: "${name}": ${read.ok ? '0 votes' : read.error.detail}`
   if (!read.ok && read.error.code === 'ambiguous')
-    return unclear('voters-invalid', 'decimalSign', `${detail}; add --decimal-sign . or --decimal-sign ,`)
+    return ambiguousListError('voters-invalid', 'decimalSign', `${detail}; add --decimal-sign . or --decimal-sign ,`)
   return refuseLines(
     { kind: 'votes-unclear', lines, name },
     `${detail}${skipAdvice(lines)}. If each voter has one vote, add --weight-column none`,
@@ -226,7 +226,7 @@ function weightsOf({ rows, columns, mapping }: Layout): Result<Weights, VoterRef
 
 /** Finds a number after the last heading. It can be a weight, or the decimals that a comma has cut off one. */
 function strayNumber(
-  { rows, heading, roles, columns }: Layout,
+  { rows, heading, roles, columns }: VoterListLayout,
   options: VoterOptions,
 ): ReturnType<typeof refuseLines> | undefined {
   if (heading === undefined) return undefined
@@ -234,7 +234,7 @@ function strayNumber(
   const last = Math.max(heading.cells.length - 1, ...Object.values(roles).flat())
   // A list in use may have been accepted with a number such as 1.250 there.
   const isNumber = (cell: string): boolean =>
-    Boolean(wholeNumberIn(cell)) || (!options.isInUse && hasDoubtfulSign(cell))
+    Boolean(wholeNumberIn(cell)) || (!options.isInUse && hasAmbiguousSign(cell))
   for (const row of rows) {
     if (isStated && (columns.weight === undefined || extraCells(row, heading) <= 0)) continue
     const column = (row.stored ?? row.cells).findIndex((cell, i) => i > last && isNumber(cell))
@@ -252,13 +252,13 @@ function strayNumber(
 
 function voterOf(
   cells: readonly string[],
-  columns: Columns,
-  votes: Pick<Voter, 'weight' | 'typedWeight'>,
-): Result<Voter, Refusal<LineFault['kind']>> {
+  columns: VoterColumns,
+  votes: Pick<ListedVoter, 'weight' | 'typedWeight'>,
+): Result<ListedVoter, CodedError<LineError['kind']>> {
   const { id, email, others } = columns
   const name = nameIn(cells, columns)
   if (name === '') return refuse('name-missing', 'the name is missing')
-  const fault = faultOfName(name) ?? faultOfCell(name)
+  const fault = voterNameError(name) ?? faultOfCell(name)
   if (fault !== undefined) return refuse('cell-unclear', fault)
   if (name.indexOf('@') !== name.lastIndexOf('@'))
     return refuse('cell-unclear', `"${name}" has several e-mail addresses; write one voter on each line`)
@@ -295,7 +295,7 @@ function faultOfCell(text: string): string | undefined {
  * Checks the number of voters and their total votes against the ledger's limits, so that no letters are made
  * from a list that is too large.
  */
-function faultOfAll(voters: readonly Voter[], scale: bigint): string | undefined {
+function faultOfAll(voters: readonly ListedVoter[], scale: bigint): string | undefined {
   const total = voters.reduce((sum, { weight }) => sum + weight, 0n)
   if (voters.length > MAX_VOTERS)
     return `there are ${voters.length} voters; an election has at most ${MAX_VOTERS}`
@@ -313,7 +313,7 @@ function faultOfAll(voters: readonly Voter[], scale: bigint): string | undefined
  * Finds a person who is on the list twice, perhaps in two spellings. Voter numbers and e-mail addresses
  * distinguish different people with the same name.
  */
-function twice(voters: readonly Voter[], layout: Layout): ReturnType<typeof refuseLines> | undefined {
+function twice(voters: readonly ListedVoter[], layout: VoterListLayout): ReturnType<typeof refuseLines> | undefined {
   const seen = new Map<string, number>()
   for (const [i, voter] of voters.entries()) {
     const key = nameKey(voter.name)
@@ -324,7 +324,7 @@ function twice(voters: readonly Voter[], layout: Layout): ReturnType<typeof refu
       const other = voters[earlier]!.name
       const spelling =
         other === voter.name ? `"${other}" is` : `"${other}" and "${voter.name}" are the same name`
-      const lines = [earlier, i].map((place) => layout.rows[place]!.number)
+      const lines = [earlier, i].map((index) => layout.rows[index]!.number)
       return refuseLines(
         { kind: 'twice', lines, name: voter.name },
         `${spelling} on lines ${lines.join(' and ')}; ` +
@@ -340,7 +340,7 @@ function twice(voters: readonly Voter[], layout: Layout): ReturnType<typeof refu
   return undefined
 }
 
-function namesakeAdvice(layout: Layout): string {
+function namesakeAdvice(layout: VoterListLayout): string {
   const isFull = (column: number): boolean => layout.rows.every(({ cells }) => cells[column])
   const column = layout.headings.findIndex(
     (_, i) => isFull(i) && isUnique(layout, [...layout.columns.name, i]),

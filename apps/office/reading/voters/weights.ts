@@ -7,7 +7,7 @@ import { plainSigns, wholeNumberIn, wholeReadings, withoutExponent } from '../ta
 
 export type DecimalSign = '.' | ','
 
-export interface Weights {
+export interface WeightColumn {
   readonly weights: readonly bigint[]
   /** The number by which the typed values were multiplied. */
   readonly scale: bigint
@@ -26,7 +26,7 @@ type Fraction = readonly [numerator: bigint, denominator: bigint]
 const NUMBER_MAX = 10n ** 15n
 
 /** Reads numbers that are not negative. A unit is ignored if every cell has it. */
-export function readWeights(cells: readonly string[], sign?: DecimalSign): Result<Weights, WeightFault> {
+export function readWeights(cells: readonly string[], sign?: DecimalSign): Result<WeightColumn, WeightFault> {
   const hasOneUnit = new Set(cells.map((cell) => UNIT.exec(cell)?.[0].trim())).size === 1
   const texts = cells.map(
     (cell) => withoutExponent(plainSigns(hasOneUnit ? withoutUnit(cell) : cell)) ?? cell,

@@ -1,6 +1,6 @@
 /** Removes the formats that only decorate a whole number, so that the voter 1042 is not called 1,042.00. */
 import { asciiDigits } from '../tables/numbers.ts'
-import type { Sheet } from '../tables/table.ts'
+import type { TableSheet } from '../tables/table.ts'
 
 /** Matches digits that are plain, in groups of three, or in the Indian groups of 1,04,200. */
 const WHOLE = /^(?:\d+|\d+(?:,\d\d)*(?:[\s.,'’٬]\d{3})+)$/
@@ -9,7 +9,7 @@ const WHOLE = /^(?:\d+|\d+(?:,\d\d)*(?:[\s.,'’٬]\d{3})+)$/
  * Returns a sheet whose whole numbers have the digits 0 to 9, no thousands separators and no zero decimals.
  * Leading zeros stay. So do typed texts, and all other cells that release 0.5 read as shown.
  */
-export function withPlainNumbers(sheet: Sheet): Sheet {
+export function withPlainNumbers(sheet: TableSheet): TableSheet {
   const rows = sheet.rows.map((row) => {
     const { cells, stored, earlier } = row
     if (stored === undefined || earlier === undefined) return row

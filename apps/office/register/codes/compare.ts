@@ -8,13 +8,13 @@
  */
 import { toHex } from '../../../../core/base/index.ts'
 import type { FlatRoll, RollEntry } from '../../../../core/election/index.ts'
-import type { Exchange } from '../../../../core/election/internal.ts'
+import type { ExchangeTerms } from '../../../../core/election/internal.ts'
 import { OfficeError } from '../../error.ts'
-import { PAPER_FAULTS_MAX } from '../../limits.ts'
-import { byReadings, Directory, type Person, personKey, readingsOf } from '../../reading/voters/directory.ts'
+import { PAPER_ERRORS_MAX } from '../../limits.ts'
+import { byReadings, PersonDirectory, type ListedPerson, personKey, readingsOf } from '../../reading/voters/directory.ts'
 import { nameKey } from '../../reading/voters/names.ts'
-import type { Voter } from '../../reading/voters/voter-list.ts'
-import type { Registered } from './register.ts'
+import type { ListedVoter } from '../../reading/voters/voter-list.ts'
+import type { RegisterEntry } from './register.ts'
 
 /** The differences between a register and a list of voters, as lists of names. */
 export interface PeopleDifferences {
@@ -50,12 +50,12 @@ function some(what: string, names: readonly string[]): string {
 
 /** Quotes the first few names of a list, for an error message. */
 export function quotedNames(names: readonly string[]): string {
-  const shown = names.slice(0, PAPER_FAULTS_MAX).map((name) => `"${name}"`)
+  const shown = names.slice(0, PAPER_ERRORS_MAX).map((name) => `"${name}"`)
   return [...shown, ...(names.length > shown.length ? ['...'] : [])].join(', ')
 }
 
 /** A voter of the registrar's own list, with the public credential in hexadecimal. */
-export interface ComparedVoter extends Voter {
+export interface ComparedVoter extends ListedVoter {
   readonly credential: string
 }
 
@@ -83,9 +83,9 @@ export interface ComparedPeople {
  */
 export function comparePeople(
   entries: readonly RollEntry[],
-  register: readonly Registered[],
-  list: readonly Voter[],
-  exchange?: Exchange,
+  register: readonly RegisterEntry[],
+  list: readonly ListedVoter[],
+  exchange?: ExchangeTerms,
   mayOmit = false,
 ): ComparedPeople {
   if (register.some(({ isSecret }) => isSecret))
@@ -101,7 +101,7 @@ export function comparePeople(
   const find = finderOf(list)
   const listed = new Set(list.flatMap(cellsOf))
   const marks = new Set(list.flatMap(marksOf))
-  const found = new Map<Voter, string>()
+  const found = new Map<ListedVoter, string>()
   const strangers: string[] = []
   const reweighted: string[] = []
   const borrowers: string[] = []
@@ -150,7 +150,7 @@ export function cellsOf({
   email = '',
   others = [],
   earlier,
-}: Person & Pick<Voter, 'others'>): readonly string[] {
+}: ListedPerson & Pick<ListedVoter, 'others'>): readonly string[] {
   const keys = [name, id, email, ...others].map(nameKey).filter((key) => key !== '')
   return earlier === undefined ? keys : [...keys, ...cellsOf(earlier)]
 }
@@ -159,13 +159,13 @@ export function cellsOf({
  * Returns the voter number and the e-mail address from a line of the register, each only if it is missing
  * from the voter's row of the list.
  */
-function aliasesOf({ id = '', email = '' }: Person, voter: Voter): readonly string[] {
+function aliasesOf({ id = '', email = '' }: ListedPerson, voter: ListedVoter): readonly string[] {
   const own = cellsOf(voter)
   return [id, email].filter((text) => nameKey(text) !== '' && !own.includes(nameKey(text)))
 }
 
 /** Returns a person's name, voter number and e-mail address, normalised with `nameKey`. */
-function marksOf({ name, id = '', email = '' }: Person): readonly string[] {
+function marksOf({ name, id = '', email = '' }: ListedPerson): readonly string[] {
   return cellsOf({ name, id, email })
 }
 
@@ -175,8 +175,8 @@ function marksOf({ name, id = '', email = '' }: Person): readonly string[] {
  * in an unrelated column, such as the house number.
  */
 function hasMarkOfAnother(
-  { id = '', email = '' }: Person,
-  voter: Voter,
+  { id = '', email = '' }: ListedPerson,
+  voter: ListedVoter,
   marks: ReadonlySet<string>,
 ): boolean {
   return [id, email].map(nameKey).some((key) => marks.has(key) && !marksOf(voter).includes(key))
@@ -199,17 +199,17 @@ function requireWhole(credentials: readonly string[], roll: ReadonlyMap<string, 
  * and the voter have a voter number, the numbers must match too. Otherwise, if both have an e-mail address,
  * the addresses must match.
  */
-export function finderOf<T extends Person>(
+export function finderOf<T extends ListedPerson>(
   list: readonly T[],
-  known?: Directory<T>,
-): (person: Person) => T | undefined {
+  known?: PersonDirectory<T>,
+): (person: ListedPerson) => T | undefined {
   const exact = byReadings(list, personKey)
   let directory = known
   return (person) => {
     const same = exact.get(personKey(person))
     if (same !== undefined) return same
     // Built only if needed, because it takes seconds for a long list.
-    directory ??= new Directory(list)
+    directory ??= new PersonDirectory(list)
     const found = directory.find(person)
     return typeof found === 'object' && readingsOf(found).some((one) => isSamePerson(person, one))
       ? found
@@ -217,7 +217,7 @@ export function finderOf<T extends Person>(
   }
 }
 
-function isSamePerson(person: Person, voter: Person): boolean {
+function isSamePerson(person: ListedPerson, voter: ListedPerson): boolean {
   const [name, id, email] = personKey(person).split('\n')
   const own = personKey(voter).split('\n')
   // In an entry that a voter has handed in, the name field can hold the voter's number or e-mail address.
@@ -228,7 +228,7 @@ function isSamePerson(person: Person, voter: Person): boolean {
 }
 
 /** Returns a person's name, followed by their number or e-mail address in brackets if they have one. */
-export function labelOf({ name, id = '', email = '' }: Person): string {
+export function labelOf({ name, id = '', email = '' }: ListedPerson): string {
   const mark = id || email
   return mark === '' ? name : `${name} (${mark})`
 }
@@ -237,7 +237,7 @@ export function labelOf({ name, id = '', email = '' }: Person): string {
  * Fails unless, for each weight, the roll and the list have the same number of voters. Without a register,
  * nothing more can be compared.
  */
-export function compareNumbers(file: string, roll: FlatRoll, path: string, voters: readonly Voter[]): void {
+export function compareNumbers(file: string, roll: FlatRoll, path: string, voters: readonly ListedVoter[]): void {
   const counts = new Map<bigint, number>()
   for (const { weight } of voters) counts.set(weight, (counts.get(weight) ?? 0) + 1)
   for (const weight of roll.weights) counts.set(BigInt(weight), (counts.get(BigInt(weight)) ?? 0) - 1)

@@ -6,7 +6,7 @@
  */
 
 import { basename, dirname, join } from 'node:path'
-import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
 import { isCredential } from '../../../../core/election/index.ts'
 import { seriesIdIn } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
@@ -14,17 +14,17 @@ import { readBytesAs } from '../../files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
 import { headingKey, kindOf } from '../../reading/tables/headings.ts'
 import { readList } from '../../reading/tables/read.ts'
-import type { Row, Sheet } from '../../reading/tables/table.ts'
-import type { Person } from '../../reading/voters/directory.ts'
-import { cleanName, faultOfName } from '../../reading/voters/names.ts'
+import type { TableRow, TableSheet } from '../../reading/tables/table.ts'
+import type { ListedPerson } from '../../reading/voters/directory.ts'
+import { cleanName, voterNameError } from '../../reading/voters/names.ts'
 import { SPARE_CODES_FILE } from './spare-lines.ts'
-import { credentialsOf, faultOfUnread, proofsOf, type ReadEntry, unreadText } from './unread.ts'
+import { credentialsOf, unreadLineError, proofsOf, type ReadEntry, unreadText } from './unread.ts'
 
 /** The secret of the check numbers (`return-secret.ts`). */
 export const RETURN_SECRET_FILE = 'return-secret.json'
 
 /** One line of `credentials.csv` or `register.csv`. */
-export interface Holder extends Person {
+export interface CredentialHolder extends ListedPerson {
   readonly line: number
   readonly credential: string
   /** The cells of all columns by their headings, for filling in the letters to voters. */
@@ -32,22 +32,22 @@ export interface Holder extends Person {
 }
 
 /** A voter with a private credential. */
-export type PrivateCredential = Pick<Holder, 'name' | 'credential'> & Partial<Pick<Holder, 'columns'>>
+export type PrivateCredential = Pick<CredentialHolder, 'name' | 'credential'> & Partial<Pick<CredentialHolder, 'columns'>>
 
-type CredentialsRefusal = Refusal<'credentials-invalid'>
+type CredentialsRefusal = CodedError<'credentials-invalid'>
 
 /**
  * Reads a table of names and their private or public credentials. An error gives the line number but never
  * quotes the line, because it may contain a private credential.
  */
-export function readHolders(bytes: Uint8Array): Result<readonly Holder[], CredentialsRefusal> {
+export function readHolders(bytes: Uint8Array): Result<readonly CredentialHolder[], CredentialsRefusal> {
   const list = readList(bytes)
   if (!list.ok) return refuse('credentials-invalid', list.error.detail)
   const { rows, heading, nameAt, credentialAt } = layoutIn(list.value.sheets)
   const at = (kind: 'id' | 'email'): number =>
     heading.findIndex((cell, i) => i !== nameAt && i !== credentialAt && kindOf(cell) === kind)
   const [id, email] = [at('id'), at('email')]
-  const holders: Holder[] = []
+  const holders: CredentialHolder[] = []
   const read: ReadEntry[] = []
   const width = Math.max(heading.length, credentialAt + 1)
   // Seals and fingerprints cover name, number and address, so every release must read these alike.
@@ -55,13 +55,13 @@ export function readHolders(bytes: Uint8Array): Result<readonly Holder[], Creden
     if (cells.slice(width).some(hasCredential)) return refuse('credentials-invalid', unreadText(number))
     const credential = cells[credentialAt] ?? ''
     const text = cells.join()
-    // `faultOfUnread` reports a row as missed if the row seems to have a public credential that is not in
+    // `unreadLineError` reports a row as missed if the row seems to have a public credential that is not in
     // `read`. A voter number can look like a public credential. So if the row has a private credential, add
     // such a look-alike from any of its cells to `read`.
     const [visible = ''] = credentialsOf(isCredential(credential) ? text : credential)
     read.push({ credential: visible, proof: proofsOf(text)[0] })
     const name = cleanName(cells[nameAt] ?? '')
-    const fault = faultOfName(name)
+    const fault = voterNameError(name)
     if (fault !== undefined) return refuse('credentials-invalid', `line ${number}: ${fault}`)
     holders.push({
       line: number,
@@ -79,7 +79,7 @@ export function readHolders(bytes: Uint8Array): Result<readonly Holder[], Creden
   // If a row has no credential, skip the check for missed rows. The caller reports that row with its line
   // number.
   const isWhole = holders.every(({ credential }) => hasCredential(credential))
-  const fault = isWhole ? faultOfUnread(bytes, read) : undefined
+  const fault = isWhole ? unreadLineError(bytes, read) : undefined
   return fault === undefined ? ok(holders) : refuse('credentials-invalid', fault)
 }
 
@@ -89,7 +89,7 @@ function hasCredential(cell: string): boolean {
 
 interface Layout {
   /** The rows below the heading. */
-  readonly rows: readonly Row[]
+  readonly rows: readonly TableRow[]
   readonly heading: readonly string[]
   readonly nameAt: number
   readonly credentialAt: number
@@ -102,7 +102,7 @@ const HEADING_ROWS_MAX = 10
  * Finds the columns by their headings, because people insert and move columns. Without a heading, uses the
  * first two columns.
  */
-function layoutIn(sheets: readonly Sheet[]): Layout {
+function layoutIn(sheets: readonly TableSheet[]): Layout {
   for (const { rows } of sheets)
     for (const [i, { cells: heading }] of rows.slice(0, HEADING_ROWS_MAX).entries()) {
       // Stop at the first row that contains a credential. That row describes a voter, even if the voter's
@@ -118,7 +118,7 @@ function layoutIn(sheets: readonly Sheet[]): Layout {
 }
 
 /** Reads private credentials, and refuses a file in which a credential occurs twice. */
-export function readCredentials(bytes: Uint8Array): Result<readonly Holder[], CredentialsRefusal> {
+export function readCredentials(bytes: Uint8Array): Result<readonly CredentialHolder[], CredentialsRefusal> {
   const holders = readHolders(bytes)
   if (!holders.ok) return holders
   const lineOf = new Map<string, number>()

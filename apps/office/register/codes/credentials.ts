@@ -34,7 +34,7 @@ import { kindOf } from '../../reading/tables/headings.ts'
 import { saveMapping } from '../../reading/tables/mapping-file.ts'
 import { MAPPING_FILE, type VoterMapping } from '../../reading/voters/mapping.ts'
 import { ownVotes, scaleOf } from '../../reading/voters/scale.ts'
-import type { Voter, VoterList } from '../../reading/voters/voter-list.ts'
+import type { ListedVoter, VoterList } from '../../reading/voters/voter-list.ts'
 import type { VoterFileOptions } from '../../reading/voters/voters-in.ts'
 import { type Reporter, slowProgress } from '../../reporter.ts'
 import { writeTable } from '../../spreadsheet.ts'
@@ -78,7 +78,7 @@ type LinkOf = (credential: string) => string
 /** The voters on a list, and the headings of the list's extra columns. */
 export interface VoterTable extends Partial<Pick<VoterList, 'address' | 'paperColumns'>> {
   readonly mapping?: VoterMapping
-  readonly voters: readonly Voter[]
+  readonly voters: readonly ListedVoter[]
   readonly isWeighted: boolean
   /** The headings of the columns with voter numbers and e-mail addresses. */
   readonly headings: { readonly id?: string; readonly email?: string }
@@ -86,7 +86,7 @@ export interface VoterTable extends Partial<Pick<VoterList, 'address' | 'paperCo
 }
 
 /** A voter and the credential made for that voter. */
-export interface IssuedCredential extends Voter {
+export interface IssuedCredential extends ListedVoter {
   readonly credential: string
   readonly entry: RollEntry
 }
@@ -151,10 +151,10 @@ export async function generateCredentials(
 
 /** Makes the lines of the spares, and warns if some voters' codes cannot be replaced. */
 export function sparesFor(
-  voters: readonly Voter[],
+  voters: readonly ListedVoter[],
   wanted: number | undefined,
   reporter: Reporter,
-): readonly Voter[] {
+): readonly ListedVoter[] {
   if (!voters.every(isPerson)) throw usageError('the list of voters has lines of spare codes; delete them')
   const spares = newSpares(voters, wanted)
   const weights = new Set(spares.map(({ weight }) => weight))
@@ -185,10 +185,10 @@ export async function writeCodeSet(
   if (!options.omitsCodes)
     await writeTable(join(directory, SPARE_CODES_FILE), ['name', 'credential'], rows, 0o600)
   const sorted = entries.toSorted((a, b) => compareCredentials(a.credential, b.credential))
-  const places = sorted.flatMap((entry, place) => (spares.has(entry) ? [place] : []))
+  const indexes = sorted.flatMap((entry, index) => (spares.has(entry) ? [index] : []))
   return {
     ...files,
-    roll: await writeRoll(directory, entries, table.isWeighted, scaleOf(table.voters), places),
+    roll: await writeRoll(directory, entries, table.isWeighted, scaleOf(table.voters), indexes),
   }
 }
 
@@ -228,7 +228,7 @@ export function tableOf({
 /** Makes a credential for each voter, and shows the progress. */
 export async function issueWithProgress(
   uuid: string,
-  { length: count }: readonly Voter[],
+  { length: count }: readonly ListedVoter[],
   reporter: Reporter,
 ): Promise<NewCredentials> {
   // Free the list's cells before the threads need their own memory.
@@ -242,7 +242,7 @@ export async function issueWithProgress(
 }
 
 /** Makes a credential for each voter. */
-export function issueCredentials(uuid: string, voters: readonly Voter[]): readonly IssuedCredential[] {
+export function issueCredentials(uuid: string, voters: readonly ListedVoter[]): readonly IssuedCredential[] {
   const made = issueHere({ uuid, count: voters.length })
   return entriesOf(voters, made).map((entry, i) => ({
     ...voters[i]!,
@@ -252,7 +252,7 @@ export function issueCredentials(uuid: string, voters: readonly Voter[]): readon
 }
 
 /** Returns the entries of the roll for new credentials, in the order of the voters. */
-export function entriesOf(voters: readonly Voter[], { points }: NewCredentials): readonly RollEntry[] {
+export function entriesOf(voters: readonly ListedVoter[], { points }: NewCredentials): readonly RollEntry[] {
   return voters.map(({ weight }, i) => ({ credential: pointAt(points, i), weight }))
 }
 
@@ -309,12 +309,12 @@ export async function writeIssued(
   await makePrivateDirectory(directory)
   const kinds = (['id', 'email'] as const).filter((kind) => headings[kind] !== undefined)
   const personalHeadings = kinds.map((kind) => headings[kind]!)
-  const personal = (voter: Voter): readonly string[] => kinds.map((kind) => voter[kind] ?? '')
+  const personal = (voter: ListedVoter): readonly string[] => kinds.map((kind) => voter[kind] ?? '')
   const write = async (
     name: string,
-    lines: readonly Voter[],
+    lines: readonly ListedVoter[],
     heading: readonly string[],
-    rowOf: (voter: Voter, i: number) => readonly string[],
+    rowOf: (voter: ListedVoter, i: number) => readonly string[],
   ): Promise<string> => {
     const path = join(directory, `${name}.${format}`)
     await writeTable(path, heading, mapLazily(lines, rowOf), 0o600)
@@ -372,7 +372,7 @@ export async function writeIssued(
 /** Writes one file per voter into the directory `letters`, and returns the directory's path. */
 async function writeSingleFiles(
   letters: string,
-  voters: readonly Voter[],
+  voters: readonly ListedVoter[],
   credentials: readonly string[],
 ): Promise<string> {
   await makePrivateDirectory(letters)

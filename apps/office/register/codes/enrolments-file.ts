@@ -12,7 +12,7 @@ import {
   jsonOf,
   ok,
   plainCell,
-  type Refusal,
+  type CodedError,
   type Result,
   refuse,
   toHex,
@@ -28,8 +28,8 @@ import { readTextBytes } from '../../encodings/decode-text.ts'
 import { headingKey, kindOf } from '../../reading/tables/headings.ts'
 import { readList } from '../../reading/tables/read.ts'
 import { rowsAs } from '../../reading/tables/table.ts'
-import { cleanName, faultOfName } from '../../reading/voters/names.ts'
-import { credentialsOf, faultOfUnread } from './unread.ts'
+import { cleanName, voterNameError } from '../../reading/voters/names.ts'
+import { credentialsOf, unreadLineError } from './unread.ts'
 
 /** An entry and its position in the file. `enrolment` is undefined if the entry is malformed. */
 export interface EnrolmentEntry {
@@ -66,7 +66,7 @@ export function isProven(uuid: string, enrolment: Enrolment): boolean {
  */
 export function readEnrolments(
   bytes: Uint8Array,
-): Result<readonly EnrolmentEntry[], Refusal<'enrolments-invalid'>> {
+): Result<readonly EnrolmentEntry[], CodedError<'enrolments-invalid'>> {
   const text = readTextBytes(bytes)
   const entries =
     text.ok && /^\s*[[{]/.test(text.value.text) ? ok(entriesInJson(text.value.text)) : entriesInList(bytes)
@@ -78,7 +78,7 @@ export function readEnrolments(
   )
   // Check whether the parser has overlooked an entry. Skip this check if an entry is malformed, because
   // callers refuse such a file anyway.
-  const fault = read.length === entries.value.length ? faultOfUnread(bytes, read) : undefined
+  const fault = read.length === entries.value.length ? unreadLineError(bytes, read) : undefined
   return fault === undefined ? entries : refuse('enrolments-invalid', fault)
 }
 
@@ -205,6 +205,6 @@ function ofTexts(texts: EnrolmentTexts): Enrolment | undefined {
   const name = texts.name.trim()
   const credential = fromHex(texts.credential.trim(), CREDENTIAL_BYTES)
   const proof = fromHex(texts.proof.trim(), PROOF_BYTES)
-  if (faultOfName(name) !== undefined || credential === undefined || proof === undefined) return undefined
+  if (voterNameError(name) !== undefined || credential === undefined || proof === undefined) return undefined
   return { name, credential, proof }
 }

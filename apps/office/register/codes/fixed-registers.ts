@@ -11,7 +11,7 @@ import { createHmac } from 'node:crypto'
 import { access, constants, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { toHex } from '../../../../core/base/index.ts'
-import { type Exchange, isReserveOf } from '../../../../core/election/internal.ts'
+import { type ExchangeTerms, isReserveOf } from '../../../../core/election/internal.ts'
 import {
   type ElectionRecord,
   hasResult,
@@ -27,7 +27,7 @@ import { warn } from '../../message.ts'
 import type { SigningKey } from '../../offices.ts'
 import { personKey } from '../../reading/voters/directory.ts'
 import type { Reporter } from '../../reporter.ts'
-import type { Registered } from './register.ts'
+import type { RegisterEntry } from './register.ts'
 
 /**
  * Whether a register's fingerprint can still be saved. It can be saved until the election opens, even if a
@@ -53,7 +53,7 @@ export function canNote(key: string): Promise<boolean> {
  * Returns a register's fingerprint. The fingerprint stays the same if a spreadsheet program sorts the
  * register or saves it in another format.
  */
-export function fingerprintOf(register: readonly Registered[], { privateKey }: SigningKey): string {
+export function fingerprintOf(register: readonly RegisterEntry[], { privateKey }: SigningKey): string {
   const lines = register.map((person) => `${toHex(person.credentialOf())}\n${personKey(person)}\n`)
   const hmac = createHmac('sha256', privateKey).update('psephos/register-fingerprint\n')
   for (const line of lines.sort()) hmac.update(line)
@@ -99,7 +99,7 @@ export async function fixRegisters(
  * tickets.
  */
 export function heldExchanges<T extends WithStatus>(
-  exchanges: readonly (Exchange & { readonly read: { readonly record: T } })[],
+  exchanges: readonly (ExchangeTerms & { readonly read: { readonly record: T } })[],
 ): readonly T[] {
   const live = exchanges.filter(({ read }) => !isVoid(read.record))
   return live.filter((one) => !live.some((first) => isReserveOf(one, first))).map(({ read }) => read.record)

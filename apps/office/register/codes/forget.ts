@@ -80,8 +80,8 @@ interface Forgetting {
 
 /** Finds the files to delete. Call `requireKeysSent` first. */
 export async function planForgetting(directory: string, keepRegister = false): Promise<Forgetting> {
-  const places = await placesIn(directory)
-  const found = await Promise.all(places.map((place) => privateFilesOf(place, keepRegister)))
+  const folders = await codeDirectories(directory)
+  const found = await Promise.all(folders.map((folder) => privateFilesOf(folder, keepRegister)))
   // Delete the per-voter files first and the lists last. If the deletion is interrupted, the next run finds
   // the remaining files.
   const files = [...found.flatMap(({ single }) => single), ...found.flatMap(({ lists }) => lists)]
@@ -89,24 +89,24 @@ export async function planForgetting(directory: string, keepRegister = false): P
     throw new OfficeError('nothing-to-forget', `there are no private credentials in ${directory}`)
   const names = found.flatMap(({ lists, single }, i) => [
     ...lists.map((path) => `  ${path}`),
-    ...(single.length > 0 ? [`  ${join(places[i]!, 'voters')}/  ${single.length} files, one per voter`] : []),
+    ...(single.length > 0 ? [`  ${join(folders[i]!, 'voters')}/  ${single.length} files, one per voter`] : []),
   ])
   if (files.some((path) => basename(path) === SPARE_CODES_FILE))
     names.push(
       'PRINT THE SPARE LETTERS FIRST (credentials letters --spares). Giving them out needs the register.',
     )
   const loss = keepRegister ? LOSS.replace(LOST_REGISTER, '') : LOSS
-  return { places, files, text: `These files will be deleted:\n${names.join('\n')}\n\n${loss}` }
+  return { places: folders, files, text: `These files will be deleted:\n${names.join('\n')}\n\n${loss}` }
 }
 
-export async function forgetCredentials({ places, files }: Forgetting): Promise<void> {
+export async function forgetCredentials({ places: folders, files }: Forgetting): Promise<void> {
   await deletePrivate(files)
   // `voters/` stays if it contains other files.
-  for (const place of places) await rmdir(join(place, 'voters')).catch(() => {})
+  for (const folder of folders) await rmdir(join(folder, 'voters')).catch(() => {})
 }
 
 /** Returns `directory` and its subdirectories for exchanges or ballot papers. */
-export async function placesIn(directory: string): Promise<readonly string[]> {
+export async function codeDirectories(directory: string): Promise<readonly string[]> {
   const entries = await readdir(directory, { withFileTypes: true }).catch((error: unknown) => {
     throw unreadable(directory, error)
   })

@@ -7,14 +7,14 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { groupBy } from '../../../../core/base/index.ts'
-import type { Person } from '../../reading/voters/directory.ts'
+import type { ListedPerson } from '../../reading/voters/directory.ts'
 import type { Reporter } from '../../reporter.ts'
 import { writeTable } from '../../spreadsheet.ts'
 import { TABLE_FORMATS, type TableFormat } from '../../table-format.ts'
 import { printable } from '../../text.ts'
 
 /** A voter on the registrar's list, with the file and position of the entry that matches this voter. */
-export interface Match extends Person {
+export interface EnrolmentMatch extends ListedPerson {
   readonly file: string
   /** The position as text, such as `line 3`, or `entry 3` if the file is a JSON array. */
   readonly place: string
@@ -29,7 +29,7 @@ export const MATCHES_FILES: readonly string[] = TABLE_FORMATS.map((format) => `$
 export const MATCHES_SHOWN_MAX = 50
 
 /** Returns the table of matches: a header row, then one row for each entry. */
-export function matchRows(matches: readonly Match[]): readonly (readonly string[])[] {
+export function matchRows(matches: readonly EnrolmentMatch[]): readonly (readonly string[])[] {
   const kinds = (['id', 'email'] as const).filter((kind) => matches.some((match) => match[kind]))
   return [
     ['name', ...kinds.map((kind) => (kind === 'id' ? 'number' : kind)), 'place', 'file'],
@@ -51,7 +51,7 @@ function fileText(file: string): string {
 /** Writes the table of matches into the roll's directory, replacing any earlier table. Returns its path. */
 export async function writeMatches(
   directory: string,
-  matches: readonly Match[],
+  matches: readonly EnrolmentMatch[],
   format: TableFormat = 'csv',
 ): Promise<string> {
   for (const name of MATCHES_FILES) await rm(join(directory, name), { force: true })
@@ -65,7 +65,7 @@ export async function writeMatches(
  * Warns about each file with more than one entry. Does not warn if all entries are in one file, because the
  * clerk has then collected them into that file.
  */
-export function warnOfSharedFiles(matches: readonly Match[], reporter: Pick<Reporter, 'warn'>): void {
+export function warnOfSharedFiles(matches: readonly EnrolmentMatch[], reporter: Pick<Reporter, 'warn'>): void {
   const files = groupBy(matches, ({ file }) => file)
   if (files.size < 2) return
   for (const [file, voters] of files) {
@@ -79,7 +79,7 @@ export function warnOfSharedFiles(matches: readonly Match[], reporter: Pick<Repo
   }
 }
 
-function voterText({ name, id, email }: Person): string {
+function voterText({ name, id, email }: ListedPerson): string {
   const detail = id ?? email
   return detail === undefined ? `"${name}"` : `"${name}" (${detail})`
 }

@@ -17,14 +17,14 @@ import { readTextBytes } from '../../encodings/decode-text.ts'
 import { OfficeError, ofFile } from '../../error.ts'
 import { readBytesAs, readInput } from '../../files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
-import type { Person } from '../../reading/voters/directory.ts'
+import type { ListedPerson } from '../../reading/voters/directory.ts'
 import { type PrivateCredential, readCredentials, readHolders } from './credentials-file.ts'
 import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
 import { cellFingerprint, openSeal, SEAL_COLUMN, type SealedFor, sealedLine } from './seal.ts'
-import { isPerson, SPARE_CODES_FILE, type Spare, spareIn } from './spare-lines.ts'
+import { isPerson, SPARE_CODES_FILE, type SpareCode, spareIn } from './spare-lines.ts'
 
 /** A voter in a register. */
-export interface Registered extends Person {
+export interface RegisterEntry extends ListedPerson {
   /**
    * Returns the public credential. If the file has the private credential, the public one is derived from it.
    * Deriving is slow, so it is put off until this method is called.
@@ -34,11 +34,11 @@ export interface Registered extends Person {
   readonly isSecret?: boolean
 }
 
-export interface SpareLine extends Registered, Spare {}
+export interface SpareLine extends RegisterEntry, SpareCode {}
 
 /** The parsed content of a register file. */
 export interface RegisterFile {
-  readonly people: readonly Registered[]
+  readonly people: readonly RegisterEntry[]
   readonly spares: readonly SpareLine[]
   /**
    * Checks that every line was written by someone who holds that line's private credential. The evidence is
@@ -53,7 +53,7 @@ export interface RegisterFile {
 }
 
 /** Returns all lines of a register: its people and its spares. */
-export function linesIn({ people, spares }: RegisterFile): readonly Registered[] {
+export function linesIn({ people, spares }: RegisterFile): readonly RegisterEntry[] {
   return [...people, ...spares]
 }
 
@@ -61,7 +61,7 @@ export function linesIn({ people, spares }: RegisterFile): readonly Registered[]
 export const CREDENTIAL_BYTES = 32
 
 /** Reads the voters in a register, in file order. `uuid` is empty if the election is not known. */
-export async function readRegister(uuid: string, file: string): Promise<readonly Registered[]> {
+export async function readRegister(uuid: string, file: string): Promise<readonly RegisterEntry[]> {
   return (await readRegisterFile(uuid, file)).people
 }
 
@@ -87,7 +87,7 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
   }
   const holders = readHolders(bytes)
   if (!holders.ok) throw invalid(holders.error.detail)
-  const all = holders.value.map(({ line, credential, columns: _, ...person }): Registered => {
+  const all = holders.value.map(({ line, credential, columns: _, ...person }): RegisterEntry => {
     const known = fromHex(credential, CREDENTIAL_BYTES)
     // Do not put the cell into the error, because it may be a private credential.
     if (known === undefined && !isCredential(credential))
@@ -121,7 +121,7 @@ export async function requireUnbrokenSeal(uuid: string, file: string): Promise<v
 /** Reads the spares of a directory of credentials, with their secret codes. */
 export async function readSpareCodes(
   directory: string,
-): Promise<readonly (Partial<Spare> & PrivateCredential)[]> {
+): Promise<readonly (Partial<SpareCode> & PrivateCredential)[]> {
   const path = join(directory, SPARE_CODES_FILE)
   const lines = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)
   return lines.map((line) => ({ ...line, ...spareIn(line) }))

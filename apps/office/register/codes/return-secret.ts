@@ -30,7 +30,7 @@ import { readAs, readText, writeNewFile } from '../../files.ts'
 import { RETURN_SECRET_BYTES_MAX, ROLL_BYTES_MAX } from '../../limits.ts'
 import type { SigningKey } from '../../offices.ts'
 import { RETURN_SECRET_FILE } from './credentials-file.ts'
-import { placesIn } from './forget.ts'
+import { codeDirectories } from './forget.ts'
 import { isRollOf } from './roll-forms.ts'
 
 /** The printer's public key, g^k, and the ciphertext of k, in hexadecimal. */
@@ -93,14 +93,14 @@ function cipherOf({ privateKey }: SigningKey, election: string, commitment: stri
 /** Reads the secrets in a directory of codes: none, one, or one for each ballot paper. It needs no key. */
 export async function returnSecretsIn(directory: string): Promise<readonly ReturnSecret[]> {
   const secrets: ReturnSecret[] = []
-  for (const place of await placesIn(directory)) {
-    const file = join(place, RETURN_SECRET_FILE)
+  for (const folder of await codeDirectories(directory)) {
+    const file = join(folder, RETURN_SECRET_FILE)
     if (!(await exists(file))) continue
     const { election, secret } = await readAs(file, RETURN_SECRET_BYTES_MAX, (text) => {
       const { data } = FILE.safeParse(jsonOf(text))
       return data ? ok(data) : refuse('credentials-invalid', DAMAGED)
     })
-    secrets.push({ election, stored: secret, file, roll: join(place, 'roll.json') })
+    secrets.push({ election, stored: secret, file, roll: join(folder, 'roll.json') })
   }
   return secrets
 }

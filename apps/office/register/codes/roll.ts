@@ -1,6 +1,6 @@
 /** Reads and checks a roll file: the public credentials of an election. */
 
-import { equalBytes, ok, present, type Refusal, type Result } from '../../../../core/base/index.ts'
+import { equalBytes, ok, present, type CodedError, type Result } from '../../../../core/base/index.ts'
 import { POINT_BYTES } from '../../../../core/crypto/index.ts'
 import {
   type FlatRoll,
@@ -42,7 +42,7 @@ export async function readRoll(file: string): Promise<RollFile> {
         `with ${totalWeight} votes altogether; ` +
         `an election has at most ${MAX_VOTERS} voters and ${MAX_TOTAL_WEIGHT} votes`,
     )
-  if (spares.some((place, i) => place >= voters || place <= (spares[i - 1] ?? -1)))
+  if (spares.some((index, i) => index >= voters || index <= (spares[i - 1] ?? -1)))
     throw new OfficeError('roll-invalid', `${file}: its list of spare codes is damaged; get the file again`)
   return { ...roll, ...scale, hash, ...(spares.length > 0 && { spares }) }
 }
@@ -58,7 +58,7 @@ export function letterCounts({ voters, spares = [] }: Pick<RollFile, 'voters' | 
 }
 
 /** Returns the roll in the text of a roll file, with its numbers of letters. */
-export function rollForLetters(text: string): Result<FlatRoll & LetterCounts, Refusal<string>> {
+export function rollForLetters(text: string): Result<FlatRoll & LetterCounts, CodedError<string>> {
   const { json, spares } = rollParts(text)
   const roll = parseRoll(json)
   return roll.ok ? ok({ ...roll.value, ...letterCounts({ ...roll.value, spares }) }) : roll
@@ -70,11 +70,11 @@ type ScaledRoll = FlatRoll & Pick<RollFile, 'weightScale'>
 export function rollOfPeople(roll: RollFile): ScaledRoll {
   if (roll.spares === undefined) return roll
   const spares = new Set(roll.spares)
-  const weights = roll.weights.filter((_, place) => !spares.has(place))
+  const weights = roll.weights.filter((_, index) => !spares.has(index))
   const credentials = new Uint8Array(weights.length * POINT_BYTES)
-  for (let place = 0, kept = 0; place < roll.voters; place++) {
-    const at = place * POINT_BYTES
-    if (!spares.has(place))
+  for (let index = 0, kept = 0; index < roll.voters; index++) {
+    const at = index * POINT_BYTES
+    if (!spares.has(index))
       credentials.set(roll.credentials.subarray(at, at + POINT_BYTES), POINT_BYTES * kept++)
   }
   const totalWeight = BigInt(weights.reduce((sum, weight) => sum + weight, 0))

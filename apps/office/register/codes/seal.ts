@@ -20,7 +20,7 @@ import {
   verifySeal,
 } from '../../../../core/election/index.ts'
 import { systemRandom } from '../../../../node/random.ts'
-import { type Person, personKey } from '../../reading/voters/directory.ts'
+import { type ListedPerson, personKey } from '../../reading/voters/directory.ts'
 
 /** The heading of the register column that holds the seal. */
 export const SEAL_COLUMN = 'seal'
@@ -35,7 +35,7 @@ export type SealedFor = Omit<SealedRegister, 'lines'>
  * Returns the data that a seal covers for one line of a register: the credential, name, voter number and
  * e-mail address.
  */
-export function sealedLine(person: Person, credential: Uint8Array): SealedLine {
+export function sealedLine(person: ListedPerson, credential: Uint8Array): SealedLine {
   return { credential, owner: personKey(person) }
 }
 

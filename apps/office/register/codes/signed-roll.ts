@@ -29,7 +29,7 @@ export function compareSpares(roll: RollFile, registers: readonly RegisterFile[]
     credential: toHex(credentialOf()),
   }))
   const marked = (roll.spares ?? [])
-    .flatMap((place) => rollEntries(roll, place, place + 1))
+    .flatMap((index) => rollEntries(roll, index, index + 1))
     .map(({ credential, weight }) => `${toHex(credential)} ${weight}`)
   const listed = found.map(({ credential, weight }) => `${credential} ${weight}`)
   const isNumbered = new Set(lines.map(({ number }) => number)).size === lines.length
@@ -69,8 +69,8 @@ function acceptedSpares(roll: RollFile, record: ElectionRecord): readonly number
       'spare' in change ? [toHex(change.spare)] : [],
     ),
   )
-  return rollEntries(roll).flatMap(({ credential }, place) =>
-    unused.has(place) || given.has(toHex(credential)) ? [place] : [],
+  return rollEntries(roll).flatMap(({ credential }, index) =>
+    unused.has(index) || given.has(toHex(credential)) ? [index] : [],
   )
 }
 

@@ -7,11 +7,11 @@ import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/random.ts'
 import { usageError } from '../../error.ts'
-import type { Person } from '../../reading/voters/directory.ts'
+import type { ListedPerson } from '../../reading/voters/directory.ts'
 import { scaleOf } from '../../reading/voters/scale.ts'
-import type { Voter } from '../../reading/voters/voter-list.ts'
+import type { ListedVoter } from '../../reading/voters/voter-list.ts'
 
-export interface Spare {
+export interface SpareCode {
   readonly number: number
   readonly weight: bigint
   readonly weightScale?: bigint
@@ -24,7 +24,7 @@ export const SPARE_CODES_FILE = 'spare-codes.csv'
 
 const LINE = /^\[spare ([1-9]\d{0,5}) weight ([1-9]\d{0,15})(?:\/([1-9]\d{0,15}))? key ([\da-f]{32})\]$/
 
-export function spareIn({ name }: Person): Spare | undefined {
+export function spareIn({ name }: ListedPerson): SpareCode | undefined {
   const [, number, weight = '', scale, secret = ''] = LINE.exec(name) ?? []
   return number === undefined
     ? undefined
@@ -32,19 +32,19 @@ export function spareIn({ name }: Person): Spare | undefined {
 }
 
 /** Returns a spare with the name under which a register lists it. */
-export function spareLine<T extends Spare>(spare: T): T & Voter {
+export function spareLine<T extends SpareCode>(spare: T): T & ListedVoter {
   const { number, weight, weightScale = 1n, secret } = spare
   const votes = weightScale === 1n ? weight : `${weight}/${weightScale}`
   return { ...spare, name: `[spare ${number} weight ${votes} key ${secret}]` }
 }
 
-export function isPerson(line: Person): boolean {
+export function isPerson(line: ListedPerson): boolean {
   return !LINE.test(line.name)
 }
 
 /** Leaves out the spares with which a roll would have too many entries or votes. */
-export function fittingSpares<T extends Pick<Voter, 'weight'>>(
-  voters: readonly Voter[],
+export function fittingSpares<T extends Pick<ListedVoter, 'weight'>>(
+  voters: readonly ListedVoter[],
   spares: readonly T[],
 ): readonly T[] {
   let room = voters.reduce((left, { weight }) => left - weight, MAX_TOTAL_WEIGHT)
@@ -58,7 +58,7 @@ export function fittingSpares<T extends Pick<Voter, 'weight'>>(
 }
 
 /** Makes the lines of spares. Each weight gets one, the commonest first; the rest go in proportion. */
-export function newSpares(voters: readonly Voter[], count = 0): readonly Voter[] {
+export function newSpares(voters: readonly ListedVoter[], count = 0): readonly ListedVoter[] {
   if (count === 0) return []
   if (count > MAX_SPARES) throw usageError(`a roll has at most ${MAX_SPARES} spare codes; ask for fewer`)
   const sizes = new Map<bigint, number>()

@@ -24,7 +24,7 @@ export function proofsOf(text: string): readonly string[] {
  * Returns an error message for the first line with a credential or proof that is not in `read`, or undefined
  * if there is no such line.
  */
-export function faultOfUnread(bytes: Uint8Array, read: readonly ReadEntry[]): string | undefined {
+export function unreadLineError(bytes: Uint8Array, read: readonly ReadEntry[]): string | undefined {
   const lines = rawLines(bytes)
   const credentials = read.map(({ credential }) => credential.toLowerCase())
   const known = new Set(credentials)

@@ -18,11 +18,11 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../error.ts'
 import { requestId, waitingRequests } from '../../reading/chain/standing.ts'
-import { type Person, personKey } from '../../reading/voters/directory.ts'
+import { type ListedPerson, personKey } from '../../reading/voters/directory.ts'
 import { scaleOf } from '../../reading/voters/scale.ts'
-import { type Added, addedVoters, notedPeople, type Paper, type Registers, tagOf } from './changes/added.ts'
+import { type AddedVoter, addedVoters, notedPeople, type PaperRegister, type SharedRegisters, tagOf } from './changes/added.ts'
 import { finderOf, labelOf } from './compare.ts'
-import { type Registered, readRegisterFile, type SpareLine } from './register.ts'
+import { type RegisterEntry, readRegisterFile, type SpareLine } from './register.ts'
 
 /** The codes of one election or ballot paper. */
 export interface ElectionCodes {
@@ -32,7 +32,7 @@ export interface ElectionCodes {
   /** Each voter's first credential, by `personKey`. */
   readonly firsts: ReadonlyMap<string, Uint8Array>
   /** The voters, by their first credentials in hexadecimal. */
-  readonly owners: ReadonlyMap<string, Person>
+  readonly owners: ReadonlyMap<string, ListedPerson>
   /** Whether it is a corrected paper with new codes, and so with other spare letters than its series. */
   readonly hasOwnLetters: boolean
 }
@@ -40,7 +40,7 @@ export interface ElectionCodes {
 /** A change of one voter in all of that voter's elections. */
 export interface VoterChangeRow {
   readonly kind: VoterChange['kind']
-  readonly person: Person | undefined
+  readonly person: ListedPerson | undefined
   readonly spare: number | undefined
   readonly reason: string
   /** A change is `waiting` until all elections have made it, and `void` if its spare was revoked later. */
@@ -50,7 +50,7 @@ export interface VoterChangeRow {
 }
 
 /** Empty if a person still has the first letter. */
-export interface VoterStatus {
+export interface LetterStatus {
   readonly revoked?: 'replaced' | 'removed'
   /** The number of the spare letter that is valid for the person. */
   readonly letter?: number
@@ -63,11 +63,11 @@ interface PaperPeople {
   readonly unmatched: readonly string[]
 }
 
-export interface VoterRegister<P extends Paper = Paper> {
-  readonly registers: Registers
+export interface VoterRegister<P extends PaperRegister = PaperRegister> {
+  readonly registers: SharedRegisters
   /** All who ever were voters, including the added ones. */
-  readonly people: readonly Registered[]
-  readonly added: readonly Added[]
+  readonly people: readonly RegisterEntry[]
+  readonly added: readonly AddedVoter[]
   readonly spares: readonly SpareLine[]
   /** The spares that no election has given out. */
   readonly unusedSpares: readonly SpareLine[]
@@ -83,21 +83,21 @@ export interface VoterRegister<P extends Paper = Paper> {
   /** Returns each ballot paper with its people. Throws if the register has a person or credential twice. */
   boxes(): readonly (P & PaperPeople)[]
   /** Returns the tag by which the chain names an added voter. */
-  tagOf(person: Person): Uint8Array
+  tagOf(person: ListedPerson): Uint8Array
   /** Finds the person of a line from another file. */
-  find(person: Person): Registered | undefined
+  find(person: ListedPerson): RegisterEntry | undefined
   /** Returns the public credential that is valid for a person. Default: in the first election. */
-  currentCode(person: Person, election?: ElectionCodes): Uint8Array | undefined
-  status(person: Person): VoterStatus
+  currentCode(person: ListedPerson, election?: ElectionCodes): Uint8Array | undefined
+  status(person: ListedPerson): LetterStatus
   /** Like `status`, for the secret code of a letter. It counts as revoked once any election refuses it. */
-  statusOfLetter(code: string): VoterStatus
+  statusOfLetter(code: string): LetterStatus
   /** Returns the person whom a change is about; undefined if the registrar's own files do not say. */
-  personIn(election: ElectionCodes, change: VoterChange): Person | undefined
+  personIn(election: ElectionCodes, change: VoterChange): ListedPerson | undefined
 }
 
 /** Reads the registers. With the election's `uuid`, also takes a file of secret codes, which has no spares. */
-export async function loadVoterRegister<P extends Paper>(
-  registers: Registers<P>,
+export async function loadVoterRegister<P extends PaperRegister>(
+  registers: SharedRegisters<P>,
   uuid = '',
 ): Promise<VoterRegister<P>> {
   const all = await readRegisterFile(uuid, registers.all)
@@ -166,7 +166,7 @@ export async function loadVoterRegister<P extends Paper>(
   }
 }
 
-function credentialOn({ record, firsts }: ElectionCodes, person: Person): Uint8Array | undefined {
+function credentialOn({ record, firsts }: ElectionCodes, person: ListedPerson): Uint8Array | undefined {
   const first = firsts.get(personKey(person))
   return first && currentCredential(record, first)
 }
@@ -187,7 +187,7 @@ export function isLive({ record }: ElectionCodes, kind: VoterChange['kind']): bo
 }
 
 /** Whether an election lacks a person's change, or lets the person's new letter vote for another. */
-function lagsOn(codes: ElectionCodes, person: Person, number: number | undefined): boolean {
+function lagsOn(codes: ElectionCodes, person: ListedPerson, number: number | undefined): boolean {
   const own = credentialOn(codes, person)
   if (number === undefined || isUnusedOn(codes, number)) return own !== undefined
   const spare = codes.spares.get(number)
@@ -219,13 +219,13 @@ function changesIn(
   return [...entries.values()]
 }
 
-function statusesAfter(changes: readonly VoterChangeRow[]): ReadonlyMap<string, VoterStatus> {
-  const statuses = new Map<string, VoterStatus>()
+function statusesAfter(changes: readonly VoterChangeRow[]): ReadonlyMap<string, LetterStatus> {
+  const statuses = new Map<string, LetterStatus>()
   for (const { kind, person, spare, state } of changes) {
     if (person === undefined || state === 'waiting') continue
     // The rows are in the order of the ballot papers, not of time. A removal is always a person's last change.
     if (statuses.get(personKey(person))?.revoked === 'removed') continue
-    const status: VoterStatus = {
+    const status: LetterStatus = {
       ...(kind !== 'add' && { revoked: kind === 'remove' ? 'removed' : 'replaced' }),
       ...(state === 'made' && present({ letter: spare })),
     }
@@ -235,7 +235,7 @@ function statusesAfter(changes: readonly VoterChangeRow[]): ReadonlyMap<string, 
 }
 
 function peopleOnPapers(
-  people: readonly Registered[],
+  people: readonly RegisterEntry[],
   elections: readonly ElectionCodes[],
 ): readonly PaperPeople[] {
   const known = new Map<string, string>()
@@ -265,17 +265,17 @@ function peopleOnPapers(
 }
 
 /** An election in which voters cast ballots. A ballot paper also says which credentials its voters have. */
-export interface BallotBox extends Partial<PaperPeople> {
+export interface RegisterElection extends Partial<PaperPeople> {
   readonly read: CertifiedElection
 }
 
 /** Turns a credential of the register of all voters into the voter's credential in a box, if there is one. */
-export function credentialIn({ credentials }: BallotBox, registered: Uint8Array): Uint8Array | undefined {
+export function credentialIn({ credentials }: RegisterElection, registered: Uint8Array): Uint8Array | undefined {
   return credentials === undefined ? registered : credentials.get(toHex(registered))
 }
 
 /** Like {@link credentialIn}, but follows replacements. Undefined for a removed voter. */
-export function currentCodeIn(box: BallotBox, registered: Uint8Array): Uint8Array | undefined {
+export function currentCodeIn(box: RegisterElection, registered: Uint8Array): Uint8Array | undefined {
   const first = credentialIn(box, registered)
   return first && currentCredential(box.read.record, first)
 }

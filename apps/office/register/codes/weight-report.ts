@@ -10,7 +10,7 @@ import {
   readableVotes,
   weightGroups,
 } from '../../../../core/election/index.ts'
-import type { Message } from '../../message.ts'
+import type { TranslatableMessage } from '../../message.ts'
 
 /** Maximum number of weights for which the report lists the effect of rounding. */
 const CHANGES_NAMED = 100
@@ -88,9 +88,9 @@ export function weightReport(weights: ArrayLike<bigint | number>): WeightReport 
 export function weightWarning(
   { voters, distinctWeights, readableVotes, coarser }: WeightReport,
   scale?: bigint,
-): Message | undefined {
+): TranslatableMessage | undefined {
   if (!isTooReadable(readableVotes)) return undefined
-  const text: Message = ({ weights: t }) => {
+  const text: TranslatableMessage = ({ weights: t }) => {
     if (distinctWeights < 2) return t.unanimous({ voters })
     const found = t.found({
       about: Math.max(1, Math.round(readableVotes)),

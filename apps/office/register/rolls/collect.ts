@@ -11,9 +11,9 @@ import type { Enrolment, RollEntry } from '../../../../core/election/index.ts'
 import { OfficeError } from '../../error.ts'
 import { readBytesAs } from '../../files.ts'
 import { ENROLMENTS_BYTES_MAX } from '../../limits.ts'
-import { Directory } from '../../reading/voters/directory.ts'
+import { PersonDirectory } from '../../reading/voters/directory.ts'
 import { hasReversedText } from '../../reading/voters/names.ts'
-import type { Voter, VoterList } from '../../reading/voters/voter-list.ts'
+import type { ListedVoter, VoterList } from '../../reading/voters/voter-list.ts'
 import type { Reporter } from '../../reporter.ts'
 import {
   type CredentialsOptions,
@@ -28,7 +28,7 @@ import {
   writeRoll,
 } from '../codes/credentials.ts'
 import { type EnrolmentEntry, isProven, readEnrolments } from '../codes/enrolments-file.ts'
-import { type Match, warnOfSharedFiles, writeMatches } from '../codes/matches.ts'
+import { type EnrolmentMatch, warnOfSharedFiles, writeMatches } from '../codes/matches.ts'
 import { warnOfWeights } from '../codes/roll.ts'
 import type { WeightReport } from '../codes/weight-report.ts'
 
@@ -47,7 +47,7 @@ export interface CollectedRoll {
   readonly omitted: number
   readonly roll: string
   /** Says which voter each entry belongs to, in the order of the input files. */
-  readonly matches: readonly Match[]
+  readonly matches: readonly EnrolmentMatch[]
   /** The path of the table that lists `matches`. */
   readonly matchesFile: string
   /** The files with the credentials that were made for voters without an entry. */
@@ -131,10 +131,10 @@ interface Accepted {
  * voter whom an entry names.
  */
 interface Judgement {
-  readonly accepted: ReadonlyMap<Voter, Accepted>
+  readonly accepted: ReadonlyMap<ListedVoter, Accepted>
   readonly faults: readonly string[]
-  readonly named: ReadonlySet<Voter>
-  readonly matches: readonly Match[]
+  readonly named: ReadonlySet<ListedVoter>
+  readonly matches: readonly EnrolmentMatch[]
 }
 
 function judge(
@@ -143,13 +143,13 @@ function judge(
   entries: readonly FiledEntry[],
   reporter: Reporter,
 ): Judgement {
-  const known = new Directory(voters)
-  const accepted = new Map<Voter, Accepted>()
+  const known = new PersonDirectory(voters)
+  const accepted = new Map<ListedVoter, Accepted>()
   /** Maps each public credential to its voter's name. */
   const owners = new Map<string, string>()
   const faults: string[] = []
-  const named = new Set<Voter>()
-  const matches: Match[] = []
+  const named = new Set<ListedVoter>()
+  const matches: EnrolmentMatch[] = []
   for (const [i, entry] of entries.entries()) {
     const { file, enrolment, isHidden = false } = entry
     const place = `${file}: ${entry.place}`

@@ -38,7 +38,7 @@ const ENGLISH: AttendanceTexts = {
 }
 
 /** How many people voted, and how. */
-export interface Attendance {
+export interface AttendanceCounts {
   /** The number of people in the register. */
   readonly voters: number
   readonly electronic: number
@@ -51,7 +51,7 @@ export async function writeAttendance(
   uuid: string,
   { register, otherRegisters, out }: AttendanceOptions,
   reporter: Reporter,
-): Promise<Attendance> {
+): Promise<AttendanceCounts> {
   tableFormatOf(out)
   await requireFree(out)
   return saveAttendance(out, await readParticipation(client, uuid, register, reporter, otherRegisters))
@@ -62,7 +62,7 @@ export async function saveAttendance(
   out: string,
   voters: readonly Participant[],
   texts: AttendanceTexts = ENGLISH,
-): Promise<Attendance> {
+): Promise<AttendanceCounts> {
   const { heading, rows } = attendanceTable(voters, texts)
   await writeTable(out, heading, rows, 0o600)
   const count = (wanted: Participant['way']): number => voters.filter(({ way }) => way === wanted).length

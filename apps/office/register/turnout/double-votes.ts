@@ -3,7 +3,7 @@
  * also counts.
  */
 
-import { type Act, type Client, madeStrikes } from '../../../../client/index.ts'
+import { type RecordedAct, type Client, madeStrikes } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import {
   currentCredential,
@@ -33,7 +33,7 @@ export async function struckKeys(client: Client, uuid: string): Promise<StruckKe
     struck.credentials.add(toHex(firstCredential(record, fromHex(key)!)))
   if (record.tickets === undefined) return struck
   const history = await client.records(uuid)
-  const named = new Map<Act, readonly string[] | undefined>()
+  const named = new Map<RecordedAct, readonly string[] | undefined>()
   for (const act of history.acts) {
     if (act.by?.office !== 'registrar' || act.tickets === undefined) continue
     const list = await client.transaction(fromHex(act.transaction ?? '', 32) ?? new Uint8Array(32))

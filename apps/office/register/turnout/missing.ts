@@ -7,7 +7,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { isUuid } from '../../../../core/election/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { personKey } from '../../reading/voters/directory.ts'
-import type { Voter } from '../../reading/voters/voter-list.ts'
+import type { ListedVoter } from '../../reading/voters/voter-list.ts'
 import { readVoters } from '../../reading/voters/voters-in.ts'
 import { readRegister } from '../codes/register.ts'
 
@@ -15,12 +15,12 @@ import { readRegister } from '../codes/register.ts'
  * Reads the lists of missing (not enrolled) voters that are stored next to these registers. Returns each
  * voter only once.
  */
-export async function missingBeside(registers: readonly string[]): Promise<readonly Voter[]> {
+export async function missingBeside(registers: readonly string[]): Promise<readonly ListedVoter[]> {
   const folders = registers
     .map((path) => dirname(resolve(path)))
     // The register of an exchange is in a subdirectory, so also look for the list in the parent directory.
     .flatMap((folder) => (isUuid(basename(folder)) ? [folder, dirname(folder)] : [folder]))
-  const voters = new Map<string, Voter>()
+  const voters = new Map<string, ListedVoter>()
   for (const folder of new Set(folders))
     for (const path of [join(folder, 'missing.csv'), join(folder, 'missing.xlsx')]) {
       if (!(await exists(path))) continue
@@ -38,10 +38,10 @@ export async function missingBeside(registers: readonly string[]): Promise<reado
  * voters nor in the register of the exchange that took place. Without the other registers, the voter could be
  * mistaken for another voter with the same name.
  */
-export async function enrolledBeside(registers: readonly string[]): Promise<readonly Voter[]> {
+export async function enrolledBeside(registers: readonly string[]): Promise<readonly ListedVoter[]> {
   const given = registers.map((path) => resolve(path))
   const parents = given.flatMap((path) => (isUuid(basename(dirname(path))) ? dirname(dirname(path)) : []))
-  const voters = new Map<string, Voter>()
+  const voters = new Map<string, ListedVoter>()
   for (const parent of new Set(parents))
     for (const uuid of (await readdir(parent)).filter(isUuid))
       for (const path of [join(parent, uuid, 'register.csv'), join(parent, uuid, 'register.xlsx')]) {

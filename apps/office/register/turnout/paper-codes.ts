@@ -19,7 +19,7 @@ import {
 import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
 
 /** The election and the polling station that a code must name in order to be valid. */
-export interface PaperPlace {
+export interface PaperCodeScope {
   /** The id (UUID) of the election. */
   readonly uuid: string
   /** The polling station's name or number, which voters entered when they made their codes. */
@@ -38,7 +38,7 @@ export function takesPaperCodes(record: ElectionRecord): boolean {
 }
 
 /** Reads and verifies a paper code. Returns undefined if the text does not look like one. */
-export function readPaperCode(text: string, { uuid, station = '' }: PaperPlace): ReadCode | undefined {
+export function readPaperCode(text: string, { uuid, station = '' }: PaperCodeScope): ReadCode | undefined {
   if (!isPaperCode(text)) return undefined
   if (plainStation(station) === '')
     return {

@@ -6,39 +6,39 @@
  * might refer to a voter is either matched to exactly one voter or reported as doubtful. Many lists number
  * their rows, so a number never overrules a name unless the clerk has named its column.
  */
-import { fromHex, remembered } from '../../../../core/base/index.ts'
-import { type Message, someOf } from '../../message.ts'
+import { fromHex, memoize } from '../../../../core/base/index.ts'
+import { type TranslatableMessage, someOf } from '../../message.ts'
 import { mayNumberRows } from '../../reading/tables/headings.ts'
-import type { Row } from '../../reading/tables/table.ts'
+import type { TableRow } from '../../reading/tables/table.ts'
 import { nameIn } from '../../reading/voters/columns.ts'
-import { type Person, personKey, readingsOf } from '../../reading/voters/directory.ts'
+import { type ListedPerson, personKey, readingsOf } from '../../reading/voters/directory.ts'
 import { nameKey, numberKey, unorderedKey } from '../../reading/voters/names.ts'
-import type { Voter, VoterList } from '../../reading/voters/voter-list.ts'
+import type { ListedVoter, VoterList } from '../../reading/voters/voter-list.ts'
 import { finderOf, labelOf } from '../codes/compare.ts'
 import { CREDENTIAL_BYTES } from '../codes/register.ts'
 
 /** A person in a register. `listed` is the same person's row in the list of voters, if it was found. */
-export interface Enrolled extends Person {
-  readonly listed?: Voter
+export interface RegisteredPerson extends ListedPerson {
+  readonly listed?: ListedVoter
 }
 
 /**
  * Everyone who may vote on paper. `people` are the people in the registers. If the election required
  * enrolment, voters who did not enrol are in no register.
  */
-export interface Electorate<T extends Enrolled> {
+export interface PaperElectorate<T extends RegisteredPerson> {
   readonly people: readonly T[]
   /** The people who are in the list of voters but in no register. */
-  readonly absent: readonly Voter[]
+  readonly absent: readonly ListedVoter[]
 }
 
-/** Builds an `Electorate` by matching the people in the registers with the list of voters. */
-export function electorateOf<T extends Person>(
+/** Builds an `PaperElectorate` by matching the people in the registers with the list of voters. */
+export function electorateOf<T extends ListedPerson>(
   registered: readonly T[],
-  list: readonly Voter[],
-): Electorate<T & Enrolled> {
+  list: readonly ListedVoter[],
+): PaperElectorate<T & RegisteredPerson> {
   const find = finderOf(list)
-  const people = registered.map((person): T & Enrolled => {
+  const people = registered.map((person): T & RegisteredPerson => {
     const listed = find(person)
     return listed === undefined ? person : { ...person, listed }
   })
@@ -47,22 +47,22 @@ export function electorateOf<T extends Person>(
 }
 
 /**
- * Builds an `Electorate` from the people in the registers and the voters who did not enrol (`missing.csv`).
+ * Builds an `PaperElectorate` from the people in the registers and the voters who did not enrol (`missing.csv`).
  * No registrar has checked `missing.csv` against the roll, so details from that file are never added to a
  * person in a register. A voter in `missing.csv` goes into `absent`, unless a register shows that the voter
  * got a credential later.
  */
-export function electorateWithMissing<T extends Person>(
+export function electorateWithMissing<T extends ListedPerson>(
   registered: readonly T[],
-  missing: readonly Voter[],
-): Electorate<T & Enrolled> {
+  missing: readonly ListedVoter[],
+): PaperElectorate<T & RegisteredPerson> {
   const find = finderOf(missing)
   // Treat two records as one person only if both the voter number and the e-mail address are equal. If a
   // missing voter later gets a credential by letter, the new register copies both values from `missing.csv`,
   // so they do match. A looser test is unsafe: two people with the same name can share an address, or differ
   // only in their voter number.
-  const marksOf = ({ id, email }: Person): string => keysOf([id, email]).join('\n')
-  const isSame = (person: Person, voter: Voter | undefined): boolean =>
+  const marksOf = ({ id, email }: ListedPerson): string => keysOf([id, email]).join('\n')
+  const isSame = (person: ListedPerson, voter: ListedVoter | undefined): boolean =>
     voter !== undefined && readingsOf(voter).some((one) => marksOf(person) === marksOf(one))
   const found = new Set(registered.filter((person) => isSame(person, find(person))).map(find))
   return { people: registered, absent: missing.filter((voter) => !found.has(voter)) }
@@ -77,13 +77,13 @@ export function electorateWithMissing<T extends Person>(
  * - `absent`: the voter is in no register.
  * - `note`: the row looks like a title, heading or total, but also names a voter.
  */
-export type Doubt = 'unknown' | 'several' | 'numbered' | 'differs' | 'absent' | 'note'
+export type UnmatchedReason = 'unknown' | 'several' | 'numbered' | 'differs' | 'absent' | 'note'
 
 /**
  * The voter that a row refers to, or the reason why the row was not matched. `owner` is the person who has
  * the row's number or e-mail address, but not its name.
  */
-type Meaning<T> = { readonly voter: T } | { readonly doubt: Doubt; readonly owner?: Person }
+type Meaning<T> = { readonly voter: T } | { readonly doubt: UnmatchedReason; readonly owner?: ListedPerson }
 
 /**
  * A row of a polling station's list: the person as written there, and either the matching voter or the reason
@@ -91,9 +91,9 @@ type Meaning<T> = { readonly voter: T } | { readonly doubt: Doubt; readonly owne
  */
 export type PaperRow<T> = {
   readonly line: number
-  readonly written: Person
+  readonly written: ListedPerson
   /** The reading of a matched row that was not used, if the workbook shows it or it fits another voter. */
-  readonly rival?: Person
+  readonly rival?: ListedPerson
 } & Meaning<T>
 
 /**
@@ -115,9 +115,9 @@ export interface MatchOptions {
  * Looks up the voter for each row of a polling station's list, and returns the rows in order. Titles,
  * headings and totals are left out unless they name a voter.
  */
-export function matchPaperList<T extends Enrolled>(
+export function matchPaperList<T extends RegisteredPerson>(
   list: VoterList,
-  electorate: Electorate<T>,
+  electorate: PaperElectorate<T>,
   options: MatchOptions = {},
 ): readonly PaperRow<T>[] {
   const index = indexOf(electorate)
@@ -171,12 +171,12 @@ export function matchPaperList<T extends Enrolled>(
 function namedRows<T>(
   { voters, layout: { doubts, columns, headings, nameByWords } }: VoterList,
   { byName }: Index<T>,
-): { readonly voters: readonly Voter[]; readonly nameHeading: string } {
+): { readonly voters: readonly ListedVoter[]; readonly nameHeading: string } {
   const { id = -1 } = columns
   const isGuessed = nameByWords?.includes(id) && doubts.some(({ code }) => code === 'name-guessed')
   if (!isGuessed || voters.some((row) => !row.id || byName(row.name).length > 0))
     return { voters, nameHeading: headings[columns.name[0]!] ?? '' }
-  const numbered = <R extends Omit<Voter, 'weight'>>(row: R): R => ({
+  const numbered = <R extends Omit<ListedVoter, 'weight'>>(row: R): R => ({
     ...row,
     name: row.id ?? row.name,
     others: [row.name, ...(row.others ?? [])],
@@ -190,11 +190,11 @@ function namedRows<T>(
  * show it: half of them contradict the column, or one does and it counts up. Without such rows, it counts from 1.
  */
 function withoutRowNumbers<T>(
-  rows: readonly Voter[],
+  rows: readonly ListedVoter[],
   { byName }: Index<T>,
   { stated = [] }: MatchOptions,
-): readonly Voter[] | undefined {
-  const numbersRows = (cellOf: (row: Voter) => string | undefined): boolean => {
+): readonly ListedVoter[] | undefined {
+  const numbersRows = (cellOf: (row: ListedVoter) => string | undefined): boolean => {
     const cells = rows.map((row) => nameKey(cellOf(row) ?? ''))
     const isRunning = cells.every((cell, i) => Number(cell) === Number(cells[0]) + i)
     const fits = rows.flatMap(({ name }, i) => {
@@ -228,7 +228,7 @@ function mostlyCountUp(cells: readonly string[]): boolean {
  * are and they do not count up, only a part of a voter's name is such a cell.
  */
 function rivalNames<T>(
-  rows: readonly Voter[],
+  rows: readonly ListedVoter[],
   heading: string,
   { byNamePart }: Index<T>,
   { stated = [] }: MatchOptions,
@@ -248,7 +248,7 @@ function rivalNames<T>(
 }
 
 /** Returns a warning about the rows with two readings, if any. A register does not say which release made it. */
-export function readingDoubtsOf<T>(rows: readonly PaperRow<T>[]): readonly Message[] {
+export function readingWarnings<T>(rows: readonly PaperRow<T>[]): readonly TranslatableMessage[] {
   const pairs = rows.flatMap(({ written, rival }) =>
     rival === undefined ? [] : [{ used: labelOf(written), other: labelOf(rival) }],
   )
@@ -260,10 +260,10 @@ export function readingDoubtsOf<T>(rows: readonly PaperRow<T>[]): readonly Messa
  * Returns a station's voters as release 0.5 read them, if the registers know the texts that differ only in
  * that form. One known F42 shows that an unknown F43 does not mean the voter 43.
  */
-function fittingReading<T>(shown: readonly Voter[], { byAny }: Index<T>): readonly Voter[] {
+function fittingReading<T>(shown: readonly ListedVoter[], { byAny }: Index<T>): readonly ListedVoter[] {
   if (shown.every(({ earlier }) => earlier === undefined)) return shown
   const earlier = shown.map((voter) => ({ ...(voter.earlier ?? voter), weight: voter.weight }))
-  const isKnown = (reading: readonly Voter[]): boolean =>
+  const isKnown = (reading: readonly ListedVoter[]): boolean =>
     (['name', 'id', 'email'] as const).some((field) =>
       reading.some(
         (voter, i) => shown[i]![field] !== earlier[i]![field] && byAny(voter[field] ?? '').length > 0,
@@ -273,7 +273,7 @@ function fittingReading<T>(shown: readonly Voter[], { byAny }: Index<T>): readon
 }
 
 /** Returns the voter's cell in another column, such as M00042, that a row has only as release 0.5 read it. */
-function formattedCell({ name, id }: Person, listed: Voter | undefined): string | undefined {
+function formattedCell({ name, id }: ListedPerson, listed: ListedVoter | undefined): string | undefined {
   if (listed?.earlier?.others === undefined) return undefined
   const { others = [] } = listed
   const shown = keysOf([listed.name, listed.id, listed.email, ...others])
@@ -283,7 +283,7 @@ function formattedCell({ name, id }: Person, listed: Voter | undefined): string 
 
 /** A person and their details from the register and the list of voters, normalised with `nameKey`. */
 interface Candidate<T> {
-  readonly person: Person
+  readonly person: ListedPerson
   /** Undefined if the person is in no register. */
   readonly voter: T | undefined
   readonly names: readonly string[]
@@ -292,7 +292,7 @@ interface Candidate<T> {
   readonly ids: readonly string[]
   readonly emails: readonly string[]
   readonly cells: readonly string[]
-  readonly earlier: Person | undefined
+  readonly earlier: ListedPerson | undefined
 }
 
 type Lookup<T> = (text: string) => readonly Candidate<T>[]
@@ -309,8 +309,8 @@ interface Index<T> {
   readonly byNumber: Lookup<T>
 }
 
-function indexOf<T extends Enrolled>({ people, absent }: Electorate<T>): Index<T> {
-  const candidateOf = (person: Person, listed: Voter | undefined, voter?: T): Candidate<T> => ({
+function indexOf<T extends RegisteredPerson>({ people, absent }: PaperElectorate<T>): Index<T> {
+  const candidateOf = (person: ListedPerson, listed: ListedVoter | undefined, voter?: T): Candidate<T> => ({
     person,
     voter,
     names: keysOf([person.name, listed?.name]),
@@ -354,7 +354,7 @@ function indexOf<T extends Enrolled>({ people, absent }: Electorate<T>): Index<T
 /** Joins two lookups. Joins each pair of groups only once, because thousands of voters can share a name. */
 function either<T>(first: Lookup<T>, second: Lookup<T>): Lookup<T> {
   type Group = ReturnType<Lookup<T>>
-  const joined = remembered((one: Group) => remembered((other: Group) => [...new Set([...one, ...other])]))
+  const joined = memoize((one: Group) => memoize((other: Group) => [...new Set([...one, ...other])]))
   return (text) => {
     const [one, other] = [first(text), second(text)]
     if (one.length === 0 || other.length === 0) return one.length === 0 ? other : one
@@ -376,7 +376,7 @@ function has<T>(group: readonly T[], one: T): boolean {
 }
 
 function meaningOf<T>(
-  { name, id = '', email = '', others = [] }: Omit<Voter, 'weight'>,
+  { name, id = '', email = '', others = [] }: Omit<ListedVoter, 'weight'>,
   index: Index<T>,
   { isWhole = false, stated = [] }: MatchOptions,
   mayLook: (people: number) => boolean,
@@ -426,7 +426,7 @@ function meaningOf<T>(
 /** Whether a row means the one person who fits it. If it has another name, only a stated column decides. */
 function isIdentified<T>(
   one: Candidate<T>,
-  row: Required<Pick<Voter, 'name' | 'id' | 'email' | 'others'>>,
+  row: Required<Pick<ListedVoter, 'name' | 'id' | 'email' | 'others'>>,
   { byName, byAny, byCell }: Index<T>,
   stated: NonNullable<MatchOptions['stated']>,
 ): boolean {
@@ -445,7 +445,7 @@ function isIdentified<T>(
  * none. Ignores voters who are already named in another row (`isLost` is false for them).
  */
 function voterTextIn<T>(
-  { cells }: Row,
+  { cells }: TableRow,
   { layout: { columns }, voters }: VoterList,
   { byName, byAny }: Index<T>,
   isLost: (one: Candidate<T>) => boolean,

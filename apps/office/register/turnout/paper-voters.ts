@@ -15,31 +15,31 @@
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { isPaperCode } from '../../../../core/election/index.ts'
 import { OfficeError } from '../../error.ts'
-import { PAPER_FAULTS_MAX } from '../../limits.ts'
+import { PAPER_ERRORS_MAX } from '../../limits.ts'
 import { textOf } from '../../message.ts'
 import { optionValue } from '../../reading/tables/mapping.ts'
-import type { Person } from '../../reading/voters/directory.ts'
+import type { ListedPerson } from '../../reading/voters/directory.ts'
 import { nameKey, unorderedKey } from '../../reading/voters/names.ts'
 import { profileOf } from '../../reading/voters/proposal/shapes.ts'
-import type { Voter } from '../../reading/voters/voter-list.ts'
+import type { ListedVoter } from '../../reading/voters/voter-list.ts'
 import type { VotersFile } from '../../reading/voters/voters-in.ts'
 import type { Reporter } from '../../reporter.ts'
 import { cellsOf, labelOf } from '../codes/compare.ts'
-import { CREDENTIAL_BYTES, type Registered, readRegister } from '../codes/register.ts'
+import { CREDENTIAL_BYTES, type RegisterEntry, readRegister } from '../codes/register.ts'
 import { enrolledBeside, missingBeside } from './missing.ts'
 import { readPaperCode } from './paper-codes.ts'
 import {
-  type Doubt,
-  type Enrolled,
+  type UnmatchedReason,
+  type RegisteredPerson,
   electorateOf,
   electorateWithMissing,
   type MatchOptions,
   matchPaperList,
   type PaperRow,
-  readingDoubtsOf,
+  readingWarnings,
 } from './paper-list.ts'
 import { readPeople } from './registered-list.ts'
-import type { Scan } from './scans.ts'
+import type { ScannedCode } from './scans.ts'
 
 /** A voter who voted on paper. */
 export interface PaperVoter {
@@ -75,17 +75,17 @@ export interface PaperVoter {
    */
   readonly isUnconfirmed?: boolean
   /** Undefined for a line of a plain list, which is for all current ballot papers. */
-  readonly copies?: Copies | undefined
+  readonly copies?: CopyDecisions | undefined
 }
 
 /**
  * Whether a paper ballot is for each corrected ballot paper, by uuid. Only `yes` strikes the voter off. The clerk
  * must decide on a missing uuid. `unsure` is the answer "No" for a tick that may be newer than the copy.
  */
-export type Copies = Readonly<Record<string, 'no' | 'unsure' | 'yes'>>
+export type CopyDecisions = Readonly<Record<string, 'no' | 'unsure' | 'yes'>>
 
 /** Reads a cell of the column `copies` in a desk's file. */
-export function copiesIn(cell = ''): Copies {
+export function copiesIn(cell = ''): CopyDecisions {
   return Object.fromEntries([...cell.matchAll(/\b(\w+)=(no|unsure|yes)\b/g)].map((match) => match.slice(1)))
 }
 
@@ -102,13 +102,13 @@ export interface PaperOptions {
   /** The path of that list's mapping. */
   readonly votersMapping?: string
   /** The voters who were added after the registers were made. */
-  readonly added?: readonly Registered[]
+  readonly added?: readonly RegisterEntry[]
 }
 
 /** Looks up scanned paper codes in the registers. Returns each voter once. */
 export async function scannedVoters(
   uuid: string,
-  scans: readonly Scan[],
+  scans: readonly ScannedCode[],
   registers: readonly string[],
   options: PaperOptions,
 ): Promise<readonly PaperVoter[]> {
@@ -144,11 +144,11 @@ export async function readPaperVoters(
       ? electorateWithMissing(people, [...all, ...(await enrolledBeside(registers))])
       : electorateOf(people, all)
   const rows = matchPaperList(list, electorate, { isWhole, stated })
-  for (const doubt of readingDoubtsOf(rows)) reporter.warn(`${file}: ${textOf(doubt)}`)
+  for (const doubt of readingWarnings(rows)) reporter.warn(`${file}: ${textOf(doubt)}`)
   const notes = rows.flatMap((row) =>
     'doubt' in row && row.doubt === 'note' ? [`line ${row.line}: "${row.written.name}"`] : [],
   )
-  if (notes.length > 0) throw new OfficeError('voters-invalid', `${file}: ${listed(notes)}${REASONS.note}`)
+  if (notes.length > 0) throw new OfficeError('voters-invalid', `${file}: ${joinErrors(notes)}${REASONS.note}`)
   const faults: string[] = []
   const voters: [number, PaperVoter][] = []
   const codeFaults: string[] = []
@@ -173,14 +173,14 @@ export async function readPaperVoters(
     }
   }
   if (codeFaults.length > 0)
-    throw new OfficeError('paper-code-invalid', `${file}: ${listed(codeFaults)}; nobody was struck off`)
+    throw new OfficeError('paper-code-invalid', `${file}: ${joinErrors(codeFaults)}; nobody was struck off`)
   if (faults.length === 0) return eachOnce(voters)
   throw new OfficeError(
     'voters-unknown',
     registers.length === 0
       ? `${file} has names of voters; ` +
           'also give the register that says who has which credential, with --register FILE'
-      : `${file}: no register has a credential for ${listed(faults)}; nobody was struck off${numbersAdvice(rows, list)}`,
+      : `${file}: no register has a credential for ${joinErrors(faults)}; nobody was struck off${numbersAdvice(rows, list)}`,
   )
 }
 
@@ -211,7 +211,7 @@ function numbersAdvice(rows: readonly PaperRow<unknown>[], { layout }: VotersFil
   ].join('')
 }
 
-function citesCode({ id = '', others = [] }: Voter): boolean {
+function citesCode({ id = '', others = [] }: ListedVoter): boolean {
   return [id, ...others].some(isPaperCode)
 }
 
@@ -229,7 +229,7 @@ function eachOnce(found: readonly (readonly [line: number, voter: PaperVoter])[]
 async function listedVoters(
   registers: readonly string[],
   { voters, votersMapping }: PaperOptions,
-): Promise<readonly Voter[]> {
+): Promise<readonly ListedVoter[]> {
   return voters === undefined
     ? missingBeside(registers)
     : (await readPeople(voters, registers, votersMapping)).voters
@@ -238,7 +238,7 @@ async function listedVoters(
 /**
  * The explanation for each kind of doubt. An error message quotes the doubtful line and then adds this text.
  */
-const REASONS: Readonly<Record<Doubt, string>> = {
+const REASONS: Readonly<Record<UnmatchedReason, string>> = {
   unknown: '',
   several:
     ' (several voters have this name; add their numbers, and remove or correct a cell that fits a namesake)',
@@ -256,7 +256,7 @@ const REASONS: Readonly<Record<Doubt, string>> = {
 }
 
 /** Returns the voter that a row names, or else an explanation for the error message. */
-function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): PaperVoter | string {
+function personIn(row: PaperRow<Found & RegisteredPerson>, options: PaperOptions): PaperVoter | string {
   if ('doubt' in row)
     return row.owner
       ? ` (the number or address on this line belongs to "${row.owner.name}")`
@@ -289,13 +289,13 @@ function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): Paper
 }
 
 /** Whether a voter's row has one of a line's marks, or else the name of a line without marks. */
-function isInRow(listed: Voter, name: string, marks: readonly string[]): boolean {
+function isInRow(listed: ListedVoter, name: string, marks: readonly string[]): boolean {
   const cells = cellsOf(listed)
   if (marks.length > 0) return marks.some((key) => cells.includes(key))
   return cells.includes(nameKey(name)) || unorderedKey(name) === unorderedKey(listed.name)
 }
 
-function byCredential(credential: Uint8Array, holder: Person | undefined): PaperVoter {
+function byCredential(credential: Uint8Array, holder: ListedPerson | undefined): PaperVoter {
   const name = toHex(credential)
   return holder ? { name, credential, registered: labelOf(holder) } : { name, credential, isNameless: true }
 }
@@ -304,8 +304,8 @@ function byCredential(credential: Uint8Array, holder: Person | undefined): Paper
  * Returns a function that finds a credential's holder. Building the lookup table can be slow, so it is built
  * on the first call.
  */
-function holdersAmong(people: readonly Found[]): (credential: Uint8Array) => Person | undefined {
-  let holders: ReadonlyMap<string, Person> | undefined
+function holdersAmong(people: readonly Found[]): (credential: Uint8Array) => ListedPerson | undefined {
+  let holders: ReadonlyMap<string, ListedPerson> | undefined
   return (credential) => {
     holders ??= new Map(
       people.flatMap((person) => [person, ...person.others]).map((one) => [toHex(one.credentialOf()), one]),
@@ -315,15 +315,15 @@ function holdersAmong(people: readonly Found[]): (credential: Uint8Array) => Per
 }
 
 /** Joins the first few faults into one text, and says how many more there are. */
-export function listed(faults: readonly string[]): string {
-  const more = faults.length > PAPER_FAULTS_MAX ? `; and ${faults.length - PAPER_FAULTS_MAX} more` : ''
-  return `${faults.slice(0, PAPER_FAULTS_MAX).join('; ')}${more}`
+export function joinErrors(faults: readonly string[]): string {
+  const more = faults.length > PAPER_ERRORS_MAX ? `; and ${faults.length - PAPER_ERRORS_MAX} more` : ''
+  return `${faults.slice(0, PAPER_ERRORS_MAX).join('; ')}${more}`
 }
 
 /** A voter in one or more registers. */
-interface Found extends Registered {
+interface Found extends RegisterEntry {
   /** The same person's lines in the registers that were read after this one. */
-  readonly others: Registered[]
+  readonly others: RegisterEntry[]
 }
 
 /**
@@ -350,10 +350,10 @@ async function readRegisters(
   return people
 }
 
-function hasMark({ id = '', email = '' }: Registered): boolean {
+function hasMark({ id = '', email = '' }: RegisterEntry): boolean {
   return id !== '' || email !== ''
 }
 
-function keyOf({ name, id = '', email = '' }: Registered): string {
+function keyOf({ name, id = '', email = '' }: RegisterEntry): string {
   return JSON.stringify([name, id, email])
 }

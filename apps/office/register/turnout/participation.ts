@@ -18,22 +18,22 @@ import { OfficeError, ofFile } from '../../error.ts'
 import { fetchArchive } from '../../reading/archives/export.ts'
 import { sourceOfShared } from '../../reading/archives/file-source.ts'
 import { withTemporaryFile } from '../../reading/archives/temporary-file.ts'
-import type { Person } from '../../reading/voters/directory.ts'
+import type { ListedPerson } from '../../reading/voters/directory.ts'
 import type { Reporter } from '../../reporter.ts'
 import { singleRegister } from '../codes/changes/added.ts'
-import { type Registered, readRegister } from '../codes/register.ts'
-import { type BallotBox, credentialIn, currentCodeIn, loadVoterRegister } from '../codes/voter-register.ts'
+import { type RegisterEntry, readRegister } from '../codes/register.ts'
+import { type RegisterElection, credentialIn, currentCodeIn, loadVoterRegister } from '../codes/voter-register.ts'
 import { type PapersRegisters, withPapersRegisters } from '../rolls/series/people.ts'
 import { REGISTERS_FILE } from '../rolls/series/registers.ts'
 
 /** How a voter has taken part: with a counting or sealed electronic ballot, on paper, or not at all. */
-export type Way = 'electronic' | 'paper' | 'none'
+export type VotingChannel = 'electronic' | 'paper' | 'none'
 
 /** A voter in a register, and how that voter has taken part. */
-export interface Participant extends Person {
+export interface Participant extends ListedPerson {
   /** The public credential in hexadecimal. */
   readonly credential: string
-  readonly way: Way
+  readonly way: VotingChannel
   /** The names of the ballot papers, or of the election, on which an electronic ballot counts for this voter. */
   readonly counted: readonly string[]
 }
@@ -72,7 +72,7 @@ export async function participationOnPapers(
   client: Client,
   registers: PapersRegisters,
   reporter: Reporter,
-  listed?: readonly Registered[],
+  listed?: readonly RegisterEntry[],
 ): Promise<readonly Participant[]> {
   const voters = await loadVoterRegister(registers)
   const boxes: FilledBox[] = []
@@ -82,14 +82,14 @@ export async function participationOnPapers(
   return participants(people, boxes, registers.origin ?? registers.all)
 }
 
-interface FilledBox extends BallotBox {
+interface FilledBox extends RegisterElection {
   /** How people have voted, by their current credentials in hexadecimal. */
-  readonly ways: ReadonlyMap<string, Way>
+  readonly ways: ReadonlyMap<string, VotingChannel>
 }
 
 /** Leaves out removed voters, unless they have voted in another box. Throws if a vote is none of these people's. */
 function participants(
-  people: readonly Registered[],
+  people: readonly RegisterEntry[],
   boxes: readonly FilledBox[],
   register: string,
 ): readonly Participant[] {
@@ -127,7 +127,7 @@ async function votesIn(client: Client, uuid: string, reporter: Reporter): Promis
       'refused',
       "a meeting's roster does not show who has voted; psephos meeting show --json has each motion's turnout",
     )
-  const ways = new Map<string, Way>()
+  const ways = new Map<string, VotingChannel>()
   for (const one of electronic) if (!revocationOf(read.record, fromHex(one)!)) ways.set(one, 'electronic')
   for (const one of paper) {
     const code = currentCodeIn({ read }, fromHex(one)!)

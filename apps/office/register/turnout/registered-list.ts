@@ -13,7 +13,7 @@ import {
   readVoterList,
   type VoterList,
   type VoterOptions,
-  type VoterRefusal,
+  type VoterListRejection,
 } from '../../reading/voters/voter-list.ts'
 import { readVoters } from '../../reading/voters/voters-in.ts'
 import { readRegister } from '../codes/register.ts'
@@ -27,7 +27,7 @@ export async function readForRegisters(
   bytes: Uint8Array,
   options: VoterOptions,
   registers: readonly string[],
-): Promise<Result<VoterList, VoterRefusal>> {
+): Promise<Result<VoterList, VoterListRejection>> {
   const read = readVoterList(bytes, { isByWords: false, ...options })
   if (options.mapping !== undefined || options.isByWords) return read
   if (!read.ok)

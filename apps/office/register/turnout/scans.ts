@@ -11,14 +11,14 @@ import { kindOf } from '../../reading/tables/headings.ts'
 import { rawLines } from '../../reading/tables/raw-lines.ts'
 import { unclearText } from '../../reading/tables/table.ts'
 import { isZip, readWorkbook } from '../../reading/tables/workbook.ts'
-import { type PaperPlace, type ReadCode, readPaperCode } from './paper-codes.ts'
+import { type PaperCodeScope, type ReadCode, readPaperCode } from './paper-codes.ts'
 
 const NO_CODE =
   'this is not the code of a voter. If a clerk wrote it, put it into a separate file, without --station'
 const JOINED = 'a code shares this line with other text; keep the code, on a line of its own'
 
 /** The credential in a scanned code, and the code's line number. */
-export interface Scan {
+export interface ScannedCode {
   readonly line: number
   readonly credential: Uint8Array
 }
@@ -26,12 +26,12 @@ export interface Scan {
 /**
  * Returns the credentials in the scanned codes. Throws an error that lists all lines without a valid code.
  */
-export async function readScans(file: string, place: PaperPlace): Promise<readonly Scan[]> {
-  const credentials: Scan[] = []
+export async function readScans(file: string, scope: PaperCodeScope): Promise<readonly ScannedCode[]> {
+  const credentials: ScannedCode[] = []
   const faults = new Map<string, number[]>()
   for (const { line, text } of await scansIn(file)) {
     if (text.trim() === '' || (line === 1 && isHeadingOfScans(text))) continue
-    const code = codeIn(text, place)
+    const code = codeIn(text, scope)
     if ('credential' in code) credentials.push({ line, credential: code.credential })
     else if (faults.has(code.fault)) faults.get(code.fault)!.push(line)
     else faults.set(code.fault, [line])
@@ -69,7 +69,7 @@ function isHeadingOfScans(text: string): boolean {
   return /^[a-z ]+$/i.test(text) && kindOf(text) !== undefined
 }
 
-function codeIn(scan: string, place: PaperPlace): ReadCode {
+function codeIn(scan: string, scope: PaperCodeScope): ReadCode {
   // Remove the quotation marks and the trailing separator that spreadsheet programs add.
   const text = scan
     .trim()
@@ -77,5 +77,5 @@ function codeIn(scan: string, place: PaperPlace): ReadCode {
     .replace(/^"(.*)"$/, '$1')
   const last = text.lastIndexOf('psephos:')
   if (last > 0 && isPaperCode(text.slice(last))) return { fault: JOINED }
-  return readPaperCode(text, place) ?? { fault: NO_CODE }
+  return readPaperCode(text, scope) ?? { fault: NO_CODE }
 }

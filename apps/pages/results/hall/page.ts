@@ -7,41 +7,41 @@ import {
   canChange,
   currentMotion,
   followMeeting,
-  type Motion,
-  type Proceedings,
+  type MeetingMotion,
+  type MeetingProceedings,
   readDescription,
   recordFigures,
   STALE_AFTER_MS,
   turnoutOf,
-  type Watch,
+  type ElectionWatch,
 } from '../../../../client/index.ts'
 import { cancellationOf, companionOf, hasEnded, isVoid, statusOf } from '../../../../core/ledger/index.ts'
-import { type Child, element, foreign } from '../../parts/element.ts'
-import type { Frame, Screen } from '../../parts/frame.ts'
+import { type ElementChild, element, userText } from '../../parts/element.ts'
+import type { PageFrame, PageScreen } from '../../parts/frame.ts'
 import { setTranslations } from '../../parts/original.ts'
 import { prose } from '../../parts/prose.ts'
 import { withLoneWarning } from '../lone.ts'
-import { letterheadIn, type Network } from '../network.ts'
+import { letterheadIn, type ObserverNetwork } from '../network.ts'
 import { quorumPart } from '../turnout.ts'
 import { drawnLater } from '../verdict/place.ts'
-import type { Words } from '../words.ts'
+import type { ObserverLocale } from '../words.ts'
 
 /** How long the screen waits at least before it asks the network again. */
 const FOLLOW_MS = 300
 /** How long it waits at most. Only a certified block shows that the network still runs. */
 const READ_ANYWAY_MS = STALE_AFTER_MS / 3
 
-export interface Hall {
-  readonly words: () => Words
-  readonly frame: Frame
-  readonly network: Network
+export interface HallOptions {
+  readonly words: () => ObserverLocale
+  readonly frame: PageFrame
+  readonly network: ObserverNetwork
   readonly id: string
   /** Whether the visitor is still on this screen. */
   readonly isShown: () => boolean
 }
 
 /** Shows a meeting and follows it until the visitor leaves. Throws only if the first reading fails. */
-export async function showHall({ words, frame, network, id, isShown }: Hall): Promise<void> {
+export async function showHall({ words: locale, frame, network, id, isShown }: HallOptions): Promise<void> {
   const { client, trust } = network
   let meeting = await followMeeting(client, id)
   const offices = await client.genesis()
@@ -51,9 +51,9 @@ export async function showHall({ words, frame, network, id, isShown }: Hall): Pr
   const isStale = (): boolean =>
     isRunning(meeting) && Date.now() - newest.seenAt > trust.genesis.parameters.heartbeatMs + STALE_AFTER_MS
   const letterhead = letterheadIn(client, meeting.roster.record)
-  const draw = (): Screen => {
+  const draw = (): PageScreen => {
     if (meeting.roster.record.roll !== undefined) frame.setLetterhead(letterhead)
-    return withLoneWarning(hallScreen(words(), meeting, isStale()), words(), offices, meeting.motions)
+    return withLoneWarning(hallScreen(locale(), meeting, isStale()), locale(), offices, meeting.motions)
   }
   let drawn = ''
   const update = (): void => {
@@ -96,7 +96,7 @@ export async function showHall({ words, frame, network, id, isShown }: Hall): Pr
 }
 
 /** Whether a member of the meeting may have changed since it was read, or the next motion was drafted. */
-function hasNews({ roster, motions, uuids }: Proceedings, watch: Watch): boolean {
+function hasNews({ roster, motions, uuids }: MeetingProceedings, watch: ElectionWatch): boolean {
   const next = uuids[motions.length]
   if (next !== undefined && watch.changedAt(next) > roster.height) return true
   return [roster, ...motions].some(
@@ -105,7 +105,7 @@ function hasNews({ roster, motions, uuids }: Proceedings, watch: Watch): boolean
 }
 
 /** Whether news can still come. After a meeting the network rests, so an old block is no cause for alarm. */
-function isRunning({ roster, motions }: Proceedings): boolean {
+function isRunning({ roster, motions }: MeetingProceedings): boolean {
   return [roster, ...motions].some(({ record }) => !hasEnded(record))
 }
 
@@ -122,12 +122,12 @@ function isTooTall(): boolean {
   return document.documentElement.scrollHeight > innerHeight
 }
 
-function shownMotion({ motions }: Proceedings): Motion | undefined {
+function shownMotion({ motions }: MeetingProceedings): MeetingMotion | undefined {
   return currentMotion(motions.filter(({ record }) => record.roll !== undefined))
 }
 
-function hallScreen(words: Words, meeting: Proceedings, isStale: boolean): Screen {
-  const t = words.texts.hall
+function hallScreen(locale: ObserverLocale, meeting: MeetingProceedings, isStale: boolean): PageScreen {
+  const t = locale.texts.hall
   const { record, time } = meeting.roster
   const motion = shownMotion(meeting)
   // The election that was read last may be an unsigned motion, whose translations must not appear.
@@ -137,34 +137,34 @@ function hallScreen(words: Words, meeting: Proceedings, isStale: boolean): Scree
     'div',
     { class: 'hall' },
     isStale &&
-      element('p', { class: 'panel', role: 'alert' }, t.stale({ time: words.format.timeWithZone(time) })),
+      element('p', { class: 'panel', role: 'alert' }, t.stale({ time: locale.format.timeWithZone(time) })),
     element(
       'p',
       { class: 'hall-top' },
-      element('a', { href: `#${meeting.id}` }, foreign(record.draft.name)),
+      element('a', { href: `#${meeting.id}` }, userText(record.draft.name)),
       isOver && motion && element('span', {}, t.over),
       motion && element('span', {}, t.motion({ number: motion.number })),
     ),
-    ...(motion ? motionParts(words, motion) : [element('h1', {}, isOver ? t.over : t.none)]),
+    ...(motion ? motionParts(locale, motion) : [element('h1', {}, isOver ? t.over : t.none)]),
   )
   return { title: record.draft.name, body: [hall] }
 }
 
-function motionParts(words: Words, { record, stage }: Motion): readonly Child[] {
-  const { texts, format } = words
+function motionParts(locale: ObserverLocale, { record, stage }: MeetingMotion): readonly ElementChild[] {
+  const { texts, format } = locale
   const figures = recordFigures(record)
   const question = record.draft.questions[0]!
-  const wording = element('h1', {}, foreign(question.question))
+  const wording = element('h1', {}, userText(question.question))
   if (stage === 'decided')
-    return [wording, drawnLater(words, (drawer) => [...drawer.result(figures), ...drawer.turnout(figures)])]
+    return [wording, drawnLater(locale, (drawer) => [...drawer.result(figures), ...drawer.turnout(figures)])]
   const staged = texts.hall.stages[stage === 'unsigned' || stage === 'keying' ? 'ready' : stage]
-  const said = statusOf(record) === 'closed' ? words.plans.changes.states.closed : staged
+  const said = statusOf(record) === 'closed' ? locale.plans.changes.states.closed : staged
   const standing = element('p', { class: `hall-stage is-${stage}` }, said)
-  const lines = [...failureLines(record, words.plans), ...waitLines(record, words.plans).slice(1)]
+  const lines = [...failureLines(record, locale.plans), ...waitLines(record, locale.plans).slice(1)]
   const why = lines.map((line) => element('p', {}, line))
   if (statusOf(record) === 'failed') return [wording, standing, ...why]
   if (isVoid(record))
-    return [wording, standing, element('p', {}, foreign(cancellationOf(record)?.request.reason ?? ''))]
+    return [wording, standing, element('p', {}, userText(cancellationOf(record)?.request.reason ?? ''))]
   const { roll = 0, voters } = turnoutOf(figures)
   const voted = texts.hall.voted({ voted: format.number(voters.sum), all: format.number(roll) })
   const turnout = [
@@ -177,12 +177,12 @@ function motionParts(words: Words, { record, stage }: Motion): readonly Child[] 
     element(
       'ul',
       { class: 'hall-answers' },
-      ...question.answers.flat().map((one) => element('li', {}, foreign(one))),
+      ...question.answers.flat().map((one) => element('li', {}, userText(one))),
     ),
     standing,
     ...why,
     ...(stage === 'open' || stage === 'counting' ? turnout : []),
-    drawnLater(words, (drawer) => drawer.rule(question, figures.rules)),
-    quorumPart(words, figures),
+    drawnLater(locale, (drawer) => drawer.rule(question, figures.rules)),
+    quorumPart(locale, figures),
   ]
 }

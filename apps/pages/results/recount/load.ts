@@ -14,7 +14,7 @@ const PART_BYTES: number = 4 * 1024 * 1024
 const SEARCHED_BYTES_MAX: number = 256 * 1024 * 1024
 
 /** The progress of a download. `isBusy` means that all nodes are busy and will be asked again. */
-export interface Arrived {
+export interface DownloadProgress {
   readonly entries: number
   readonly all: number
   readonly bytes: number
@@ -22,7 +22,7 @@ export interface Arrived {
 }
 
 /** A downloaded archive, with the certified record of its election. */
-export interface Loaded {
+export interface DownloadedArchive {
   readonly archive: Blob
   /** The proofs that the trustees' decryption factors are correct. Undefined if the election has none. */
   readonly proofs: Blob | undefined
@@ -33,22 +33,22 @@ export interface Loaded {
 export async function loadArchive(
   client: Client,
   uuid: string,
-  onProgress: (arrived: Arrived) => void,
+  onProgress: (arrived: DownloadProgress) => void,
   signal: AbortSignal,
-): Promise<Loaded> {
+): Promise<DownloadedArchive> {
   let blobs: Blob[] = []
   let waiting: Uint8Array[] = []
   let waitingBytes = 0
-  let last: Arrived = { entries: 0, all: 0, bytes: 0, isBusy: false }
+  let last: DownloadProgress = { entries: 0, all: 0, bytes: 0, isBusy: false }
   const collect = (): void => {
     blobs.push(new Blob(waiting as BlobPart[]))
     waiting = []
     waitingBytes = 0
   }
   const sink = {
-    write: (piece: Uint8Array) => {
-      waiting.push(piece)
-      waitingBytes += piece.length
+    write: (chunk: Uint8Array) => {
+      waiting.push(chunk)
+      waitingBytes += chunk.length
       if (waitingBytes >= PART_BYTES) collect()
     },
     restart: () => {
@@ -57,7 +57,7 @@ export async function loadArchive(
       waitingBytes = 0
     },
   }
-  const tell = (arrived: Partial<Arrived>): void => {
+  const tell = (arrived: Partial<DownloadProgress>): void => {
     last = { ...last, isBusy: false, ...arrived }
     onProgress(last)
   }

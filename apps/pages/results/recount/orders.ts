@@ -1,24 +1,24 @@
 /** Defines the messages that the recount page and its workers exchange. */
-import type { AuditReport, BallotsSeen, BallotWork } from '../../../../core/election/audit/index.ts'
+import type { AuditReport, ExaminedBallots, BallotWork } from '../../../../core/election/audit/index.ts'
 
 /**
  * The data that workers need to examine ballots. Each worker gets its own copy, because the page cannot use
  * shared memory.
  */
-export type Work = Omit<BallotWork, 'archive'>
+export type RecountInput = Omit<BallotWork, 'archive'>
 
 /**
  * A message from the page to a worker. The first worker receives an `open` message, and locates the ballots
  * in the archive. The other workers then receive a `help` message, with the archive and the ballots'
- * locations (`Work`).
+ * locations (`RecountInput`).
  */
-export type Order =
+export type RecountRequest =
   | { readonly kind: 'open'; readonly archive: Blob; readonly hints?: Blob | undefined }
-  | { readonly kind: 'help'; readonly archive: Blob; readonly hints?: Blob | undefined; readonly work: Work }
+  | { readonly kind: 'help'; readonly archive: Blob; readonly hints?: Blob | undefined; readonly work: RecountInput }
   /** Examines the ballots from `from` up to but excluding `to`. */
   | { readonly kind: 'examine'; readonly from: number; readonly to: number }
   /** Passes a worker's findings about some ballots to the first worker. */
-  | { readonly kind: 'take'; readonly seen: readonly BallotsSeen[] }
+  | { readonly kind: 'take'; readonly seen: readonly ExaminedBallots[] }
   /**
    * Asks the first worker for the report. Sent once that worker has received the findings for all ballots.
    */
@@ -27,16 +27,16 @@ export type Order =
 /** A message from a worker to the page. */
 export type WorkerMessage =
   /** The first worker has located the ballots, and is now running other checks. */
-  | { readonly kind: 'work'; readonly work: Work; readonly ballots: number }
+  | { readonly kind: 'work'; readonly work: RecountInput; readonly ballots: number }
   /** The worker is ready to examine ballots. */
   | { readonly kind: 'ready' }
-  | { readonly kind: 'seen'; readonly seen: readonly BallotsSeen[] }
-  | { readonly kind: 'report'; readonly recounted: Recounted }
-  /** The worker could not carry out an `Order`, for example because the file was removed. */
+  | { readonly kind: 'seen'; readonly seen: readonly ExaminedBallots[] }
+  | { readonly kind: 'report'; readonly recounted: RecountResult }
+  /** The worker could not carry out an `RecountRequest`, for example because the file was removed. */
   | { readonly kind: 'failed'; readonly reason: string }
 
 /** The findings of a recount. */
-export interface Recounted {
+export interface RecountResult {
   readonly report: AuditReport
   /**
    * The position (counted from 0) and the hexadecimal hash of the archive's last entry. Absent if the archive

@@ -9,18 +9,18 @@ import { differenceOf, needsUrn } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { type AuditReport, isNotYet, isPending } from '../../../../core/election/audit/index.ts'
 import { type ElectionRecord, isUnderWay, statusOf } from '../../../../core/ledger/index.ts'
-import { button, type Child, element } from '../../parts/element.ts'
-import type { Screen } from '../../parts/frame.ts'
-import { pairs, table, type Words, ways } from '../words.ts'
-import type { Recounted } from './orders.ts'
-import { checkWords } from './running.ts'
-import { recountedVotes, type Sources } from './votes.ts'
+import { button, type ElementChild, element } from '../../parts/element.ts'
+import type { PageScreen } from '../../parts/frame.ts'
+import { pairs, table, type ObserverLocale, ways } from '../words.ts'
+import type { RecountResult } from './orders.ts'
+import { checkText } from './running.ts'
+import { recountedVotes, type RecountSources } from './votes.ts'
 
 /** The download links for the archive and the files beside it, keyed by file extension. */
-export type Downloads = { readonly bel: string; readonly proofs?: string; readonly companion?: string }
+export type DownloadLinks = { readonly bel: string; readonly proofs?: string; readonly companion?: string }
 
 /** The findings of a recount, and the certified record to compare them with. */
-export interface RecountFindings extends Recounted, Sources {
+export interface RecountOutcome extends RecountResult, RecountSources {
   readonly seconds: number
   /**
    * Whether the only ballots missing from the archive are those of voters on paper and of revoked codes.
@@ -28,53 +28,53 @@ export interface RecountFindings extends Recounted, Sources {
    */
   readonly isWhole?: boolean | undefined
   /** The links for saving the archive. Set only if the archive was loaded from the network. */
-  readonly download?: Downloads | undefined
+  readonly download?: DownloadLinks | undefined
 }
 
 /**
  * Draws the outcome of a recount. The `again` callback goes back to the screen on which a recount is started.
  */
-export function outcomeScreen(words: Words, outcome: RecountFindings, again: () => void): Screen {
-  const { texts, format } = words
+export function outcomeScreen(locale: ObserverLocale, outcome: RecountOutcome, again: () => void): PageScreen {
+  const { texts, format } = locale
   const { recount } = texts
   const { report, seconds, record, download } = outcome
   const { name, ballots, counted, election } = report
   // An archive without a result can still have the ballots of voters who are struck off.
   const isOver = report.result !== undefined
   const counting = [recount.counting, format.number(counted)] as const
-  const saving = (ending: keyof Downloads, text: string): Child =>
+  const saving = (ending: keyof DownloadLinks, text: string): ElementChild =>
     download?.[ending] !== undefined &&
     element('p', {}, element('a', { href: download[ending], download: `${election}.${ending}` }, text))
   return {
     title: name === '' ? recount.title : recount.titleOf({ election: name }),
     body: [
-      verdictOf(words, outcome),
+      verdictOf(locale, outcome),
       record && statusOf(record) === 'cancelled' && element('p', {}, recount.cancelled),
-      ...(record ? failureLines(record, words.plans) : []).map((line) => element('p', {}, line)),
-      ...limitsOf(words, report),
-      ...recountedVotes(words, outcome, isCertified(outcome)),
+      ...(record ? failureLines(record, locale.plans) : []).map((line) => element('p', {}, line)),
+      ...limitsOf(locale, report),
+      ...recountedVotes(locale, outcome, isCertified(outcome)),
       ballots > 0 &&
         pairs([
           [recount.checked, format.number(ballots)],
           ...(isOver ? [counting] : []),
           [recount.duration, recount.seconds({ seconds: format.number(Math.ceil(seconds)) })],
         ]),
-      isOver && leftOutOf(words, outcome),
+      isOver && leftOutOf(locale, outcome),
       record !== undefined && needsUrn(record) && !outcome.isWhole && element('p', {}, recount.unchecked),
-      checksOf(words, report),
+      checksOf(locale, report),
       saving('bel', recount.save),
       saving('proofs', recount.saveProofs),
       saving('companion', recount.saveCompanion),
       element('p', {}, element('a', { href: 'https://www.belenios.org/' }, recount.tool)),
       element('p', { class: 'actions' }, button(recount.again, again, { class: 'secondary' })),
       record !== undefined && element('p', {}, element('a', { href: `#${record.draft.uuid}` }, recount.back)),
-      ways(words, record?.draft.uuid),
+      ways(locale, record?.draft.uuid),
     ],
   }
 }
 
 /** Says how many ballots the archive leaves out, and why. */
-function leftOutOf({ texts: { recount }, format }: Words, { record, isWhole }: RecountFindings): Child {
+function leftOutOf({ texts: { recount }, format }: ObserverLocale, { record, isWhole }: RecountOutcome): ElementChild {
   const revoked = record?.changes?.leftOut ?? 0
   const onPaper = (record?.paper?.leftOut ?? 0) - revoked
   const sealed = record?.reconciliation?.sealed
@@ -87,15 +87,15 @@ function leftOutOf({ texts: { recount }, format }: Words, { record, isWhole }: R
 }
 
 /** Whether the archive is sound, and is exactly the one that the network has certified. */
-function isCertified({ report, record, head }: RecountFindings): boolean {
+function isCertified({ report, record, head }: RecountOutcome): boolean {
   return (
     report.ok && record !== undefined && differenceOf(record, report) === undefined && isLast(record, head)
   )
 }
 
-function verdictOf({ texts: { recount } }: Words, outcome: RecountFindings): HTMLElement {
+function verdictOf({ texts: { recount } }: ObserverLocale, outcome: RecountOutcome): HTMLElement {
   const { report, record } = outcome
-  const panel = (isGood: boolean, title: string, ...more: readonly Child[]): HTMLElement =>
+  const panel = (isGood: boolean, title: string, ...more: readonly ElementChild[]): HTMLElement =>
     element('section', { class: isGood ? 'panel' : 'mistakes' }, element('h2', {}, title), ...more)
   const isOver = report.result !== undefined
   if (report.outcomes.length === 0 && !report.ok)
@@ -120,9 +120,9 @@ function verdictOf({ texts: { recount } }: Words, outcome: RecountFindings): HTM
 
 /** Explains what a successful recount still leaves unproven. */
 function limitsOf(
-  { texts: { recount }, format }: Words,
+  { texts: { recount }, format }: ObserverLocale,
   { ok, unproven, irregular }: AuditReport,
-): readonly Child[] {
+): readonly ElementChild[] {
   if (!ok || unproven === undefined) return []
   return [
     element('p', {}, recount.unproven),
@@ -131,7 +131,7 @@ function limitsOf(
 }
 
 /** Whether the archive's last entry is the last entry of the certified bulletin board. */
-function isLast({ board }: ElectionRecord, head: Recounted['head']): boolean {
+function isLast({ board }: ElectionRecord, head: RecountResult['head']): boolean {
   return board !== undefined && head?.height === board.height && head.hash === toHex(board.hash)
 }
 
@@ -145,12 +145,12 @@ function failures({ checks }: AuditReport): HTMLElement {
   return element('div', {}, ...failed.map(({ id, detail = '' }) => exact(`${id}: ${detail}`)))
 }
 
-function checksOf({ texts: { recount } }: Words, { checks }: AuditReport): HTMLElement {
+function checksOf({ texts: { recount } }: ObserverLocale, { checks }: AuditReport): HTMLElement {
   const rows = checks.map((check) => {
     const { id, ok, detail } = check
     const passed = isPending(check) ? recount.notYet : recount.passed
     const outcome = ok ? passed : recount.failed
-    const what = `${id}: ${checkWords(recount, id)}`
+    const what = `${id}: ${checkText(recount, id)}`
     const isNote = ok && detail !== undefined && !isNotYet(detail)
     return [
       isNote ? element('div', {}, what, exact(detail)) : what,

@@ -6,23 +6,23 @@ import { isUuid } from '../../../../core/election/index.ts'
 import { MAX_COMPANION_BYTES } from '../../../../core/election/rules/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { element } from '../../parts/element.ts'
-import type { Frame, Screen } from '../../parts/frame.ts'
-import type { Network } from '../network.ts'
-import type { Words } from '../words.ts'
-import { checkMissing, type Loaded, loadArchive } from './load.ts'
-import type { Recounted } from './orders.ts'
-import { type Downloads, outcomeScreen, type RecountFindings } from './outcome.ts'
+import type { PageFrame, PageScreen } from '../../parts/frame.ts'
+import type { ObserverNetwork } from '../network.ts'
+import type { ObserverLocale } from '../words.ts'
+import { checkMissing, type DownloadedArchive, loadArchive } from './load.ts'
+import type { RecountResult } from './orders.ts'
+import { type DownloadLinks, outcomeScreen, type RecountOutcome } from './outcome.ts'
 import { recount } from './recount.ts'
 import { createRunningView, type RunningView } from './running.ts'
 import { type ExtraFiles, startScreen, titleOf } from './start.ts'
 
 /** The parts of the page that a recount uses. */
 export interface RecountPage {
-  readonly words: () => Words
-  readonly frame: Frame
-  readonly network: () => Promise<Network>
+  readonly words: () => ObserverLocale
+  readonly frame: PageFrame
+  readonly network: () => Promise<ObserverNetwork>
   /** Draws an error, and a button that tries again. */
-  readonly problem: (error: unknown, retry: () => void) => Screen
+  readonly problem: (error: unknown, retry: () => void) => PageScreen
   /** The election to recount. If it is absent, visitors can only recount a file. */
   readonly record?: ElectionRecord | undefined
 }
@@ -39,10 +39,10 @@ const LEFT = 'left'
  * Shows the first screen of a recount. Returns a function that stops the recount. Call that function when the
  * visitor leaves.
  */
-export function openRecount({ words, frame, network, problem, record }: RecountPage): () => void {
+export function openRecount({ words: locale, frame, network, problem, record }: RecountPage): () => void {
   let stopping = new AbortController()
-  let download: Downloads | undefined
-  const warnOf = createLoneWarning({ words, frame, network })
+  let download: DownloadLinks | undefined
+  const warnOf = createLoneWarning({ words: locale, frame, network })
   const leave = (): void => {
     stopping.abort(LEFT)
     warnOf(undefined)
@@ -54,7 +54,7 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
     warnOf(record?.draft.uuid)
     const uuid = record?.draft.uuid ?? ''
     const ways = { recountHere: () => recountHere(uuid), recountFile, save: () => save(uuid) }
-    frame.show(() => startScreen(words(), { record, isStopped, ...ways }))
+    frame.show(() => startScreen(locale(), { record, isStopped, ...ways }))
   }
 
   /** Runs a long task and shows a progress screen with a button that stops the task. */
@@ -64,9 +64,9 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
     stopping = new AbortController()
     const { signal } = stopping
     const view = createRunningView(
-      words,
+      locale,
       frame,
-      () => titleOf(words(), record),
+      () => titleOf(locale(), record),
       () => stopping.abort(),
     )
     frame.show(view.draw)
@@ -121,10 +121,10 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
       frame.say(document.querySelector('main h2')?.textContent ?? '')
     })
 
-  let outcome: RecountFindings
-  const show = (found: RecountFindings): void => {
+  let outcome: RecountOutcome
+  const show = (found: RecountOutcome): void => {
     outcome = found
-    frame.show(() => outcomeScreen(words(), outcome, () => start()))
+    frame.show(() => outcomeScreen(locale(), outcome, () => start()))
   }
 
   /**
@@ -142,7 +142,7 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
 
 /** Returns a function that shows an election's warning of a lone validator, in place of the last one. */
 function createLoneWarning({
-  words,
+  words: locale,
   frame,
   network,
 }: Pick<RecountPage, 'words' | 'frame' | 'network'>): (uuid: string | undefined) => void {
@@ -152,7 +152,7 @@ function createLoneWarning({
     const [read, offices] = await Promise.all([client.election(uuid), client.genesis()])
     const lone = custodyOf(read, offices).loneValidator
     if (lone !== undefined && shown === uuid)
-      frame.setWarning(() => words().custody.texts.loneValidator({ name: words().custody.name(lone) }))
+      frame.setWarning(() => locale().custody.texts.loneValidator({ name: locale().custody.name(lone) }))
   }
   return (uuid) => {
     shown = uuid
@@ -162,7 +162,7 @@ function createLoneWarning({
   }
 }
 
-function downloadsOf({ archive, proofs, certified }: Loaded): Downloads {
+function downloadsOf({ archive, proofs, certified }: DownloadedArchive): DownloadLinks {
   const { companion } = certified.record
   return {
     bel: URL.createObjectURL(archive),
@@ -179,7 +179,7 @@ async function readCompanion(file: Blob): Promise<Uint8Array> {
 }
 
 /** Awaits a recount, and adds its duration in seconds to the result. */
-async function timed(recounting: Promise<Recounted>): Promise<Recounted & { readonly seconds: number }> {
+async function timed(recounting: Promise<RecountResult>): Promise<RecountResult & { readonly seconds: number }> {
   const began = performance.now()
   const recounted = await recounting
   return { ...recounted, seconds: (performance.now() - began) / 1000 }

@@ -5,7 +5,7 @@
  * small batch of ballots to each idle worker, and the first worker collects the findings of all workers. The
  * archive is a `Blob`, so every worker can read it without making a copy.
  */
-import type { Order, Recounted, Work, WorkerMessage } from './orders.ts'
+import type { RecountRequest, RecountResult, RecountInput, WorkerMessage } from './orders.ts'
 import { WORKER } from './worker.ts'
 
 /**
@@ -24,14 +24,14 @@ const WORKERS_MAX = 16
  * The progress of a recount. In the `reading` stage, the recount checks the archive's entries and the
  * election's setup. In the `result` stage, it checks the encrypted tally, its decryption and the result.
  */
-export interface Progress {
+export interface RecountProgress {
   readonly stage: 'reading' | 'ballots' | 'result'
   readonly done: number
   readonly ballots: number
 }
 
 export interface RecountOptions {
-  readonly onProgress: (progress: Progress) => void
+  readonly onProgress: (progress: RecountProgress) => void
   /** Stops the recount when aborted. The recount then rejects with the signal's reason. */
   readonly signal: AbortSignal
   /** The `.hints` file that `psephos export` writes. It speeds up the recount. */
@@ -60,13 +60,13 @@ const policy = trustedTypes?.createPolicy('recount', {
 })
 
 /** Recounts an archive. Rejects if a worker fails, for example because the device has too little memory. */
-export function recount(archive: Blob, options: RecountOptions): Promise<Recounted> {
+export function recount(archive: Blob, options: RecountOptions): Promise<RecountResult> {
   const { onProgress, signal, hints, proofs } = options
   const piece = hints === undefined ? PIECE_BALLOTS : PIECE_WITH_HINTS
   const count = Math.min(options.workers ?? navigator.hardwareConcurrency, WORKERS_MAX)
   const workers = Array.from({ length: Math.max(1, count) }, startWorker)
   const [first] = workers as [Worker, ...Worker[]]
-  const send = (worker: Worker, order: Order): void => worker.postMessage(order)
+  const send = (worker: Worker, order: RecountRequest): void => worker.postMessage(order)
   let ballots = Number.POSITIVE_INFINITY
   let [given, done] = [0, 0]
   let isCounted = false
@@ -76,7 +76,7 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
     send(worker, { kind: 'examine', from: given, to })
     given = to
   }
-  const begin = (work: Work, count: number): void => {
+  const begin = (work: RecountInput, count: number): void => {
     ballots = count
     onProgress({ stage: 'ballots', done, ballots })
     for (const worker of workers) if (worker !== first) send(worker, { kind: 'help', archive, hints, work })
@@ -89,7 +89,7 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
     onProgress({ stage: 'result', done, ballots })
     send(first, { kind: 'report', proofs })
   }
-  return new Promise<Recounted>((resolve, reject) => {
+  return new Promise<RecountResult>((resolve, reject) => {
     signal.throwIfAborted()
     signal.addEventListener('abort', () => reject(signal.reason), { once: true })
     const onMessage = (worker: Worker, message: WorkerMessage): void => {

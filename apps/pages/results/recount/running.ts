@@ -5,16 +5,16 @@
 
 import type { Texts } from '../../../locales/compiled/results.ts'
 import { button, element } from '../../parts/element.ts'
-import type { Frame, Screen } from '../../parts/frame.ts'
-import type { Words } from '../words.ts'
-import type { Arrived } from './load.ts'
-import type { Progress } from './recount.ts'
+import type { PageFrame, PageScreen } from '../../parts/frame.ts'
+import type { ObserverLocale } from '../words.ts'
+import type { DownloadProgress } from './load.ts'
+import type { RecountProgress } from './recount.ts'
 
 /** The progress of the download, or of the recount. */
-export type State = Arrived | Progress
+export type RunningState = DownloadProgress | RecountProgress
 
 /** The ids of the audit checks that run in each stage. */
-const CHECKS: Readonly<Record<Progress['stage'], readonly string[]>> = {
+const CHECKS: Readonly<Record<RecountProgress['stage'], readonly string[]>> = {
   reading: ['A01', 'A02', 'A03', 'A04', 'A05', 'A06', 'A07', 'A08', 'A09', 'A10'],
   ballots: ['A11', 'A12', 'A13', 'A14'],
   result: ['A15', 'A16', 'A17', 'A18'],
@@ -22,22 +22,22 @@ const CHECKS: Readonly<Record<Progress['stage'], readonly string[]>> = {
 
 /** The view of a recount in progress. */
 export interface RunningView {
-  readonly draw: () => Screen
-  readonly update: (state: State) => void
+  readonly draw: () => PageScreen
+  readonly update: (state: RunningState) => void
 }
 
 /** Creates the view of a recount in progress. The view announces each new stage to screen readers. */
 export function createRunningView(
-  words: () => Words,
-  frame: Pick<Frame, 'say'>,
+  locale: () => ObserverLocale,
+  frame: Pick<PageFrame, 'say'>,
   title: () => string,
   stop: () => void,
 ): RunningView {
-  let state: State = { stage: 'reading', done: 0, ballots: 0 }
+  let state: RunningState = { stage: 'reading', done: 0, ballots: 0 }
   let show = (): void => {}
   let said = ''
-  const draw = (): Screen => {
-    const { texts } = words()
+  const draw = (): PageScreen => {
+    const { texts } = locale()
     const heading = element('p', { class: 'lead' })
     const bar = element('progress', { 'aria-labelledby': 'stage' })
     heading.id = 'stage'
@@ -45,7 +45,7 @@ export function createRunningView(
     const checks = element('div')
     let stage: string | undefined
     show = () => {
-      const { text, detail, part } = describe(words(), state)
+      const { text, detail, part } = describe(locale(), state)
       heading.textContent = text
       count.textContent = detail
       if (part === undefined) bar.removeAttribute('value')
@@ -53,7 +53,7 @@ export function createRunningView(
       const next = 'stage' in state ? state.stage : undefined
       if (next === stage) return
       stage = next
-      checks.replaceChildren(...(next === undefined ? [] : checkList(words(), next)))
+      checks.replaceChildren(...(next === undefined ? [] : checkList(locale(), next)))
     }
     show()
     return {
@@ -76,7 +76,7 @@ export function createRunningView(
     update: (next) => {
       state = next
       show()
-      const { text } = describe(words(), state)
+      const { text } = describe(locale(), state)
       if (text !== said) frame.say(text)
       said = text
     },
@@ -85,8 +85,8 @@ export function createRunningView(
 
 /** Returns the name of the stage, its progress in words, and the fraction completed (0 to 1). */
 function describe(
-  { texts: { recount }, format }: Words,
-  state: State,
+  { texts: { recount }, format }: ObserverLocale,
+  state: RunningState,
 ): { readonly text: string; readonly detail: string; readonly part?: number } {
   if ('entries' in state) {
     const { entries, all, bytes, isBusy } = state
@@ -109,13 +109,13 @@ function describe(
   }
 }
 
-function checkList({ texts: { recount } }: Words, stage: Progress['stage']): readonly HTMLElement[] {
-  const items = CHECKS[stage].map((id) => element('li', {}, checkWords(recount, id)))
+function checkList({ texts: { recount } }: ObserverLocale, stage: RecountProgress['stage']): readonly HTMLElement[] {
+  const items = CHECKS[stage].map((id) => element('li', {}, checkText(recount, id)))
   return [element('h2', {}, recount.checksNow), element('ul', {}, ...items)]
 }
 
 /** Explains a check in the language of the page. */
-export function checkWords({ words }: Texts['recount'], id: string): string {
-  const known: Readonly<Record<string, string>> = words
+export function checkText({ words: locale }: Texts['recount'], id: string): string {
+  const known: Readonly<Record<string, string>> = locale
   return known[id] ?? id
 }

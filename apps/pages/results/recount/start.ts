@@ -8,12 +8,12 @@ import { ballotsOnBoard } from '../../../../client/index.ts'
 import { choiceCount, isNumbers } from '../../../../core/election/index.ts'
 import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import { button, element } from '../../parts/element.ts'
-import type { Screen } from '../../parts/frame.ts'
-import { section, type Words, ways } from '../words.ts'
+import type { PageScreen } from '../../parts/frame.ts'
+import { section, type ObserverLocale, ways } from '../words.ts'
 import type { RecountOptions } from './recount.ts'
 
 /** Returns the heading of a recount. */
-export function titleOf({ texts: { recount } }: Words, record: ElectionRecord | undefined): string {
+export function titleOf({ texts: { recount } }: ObserverLocale, record: ElectionRecord | undefined): string {
   return record === undefined ? recount.title : recount.titleOf({ election: record.draft.name })
 }
 
@@ -21,7 +21,7 @@ export function titleOf({ texts: { recount } }: Words, record: ElectionRecord | 
 export type ExtraFiles = Pick<RecountOptions, 'hints' | 'proofs'> & { readonly companion?: Blob | undefined }
 
 /** The state and the actions of the first screen. */
-export interface Start {
+export interface RecountStart {
   /** The election to recount. If it is absent, only a file can be recounted. */
   readonly record: ElectionRecord | undefined
   /** Whether the visitor has just stopped a recount. */
@@ -33,10 +33,10 @@ export interface Start {
 
 /** Draws the screen on which the visitor fetches an archive or chooses a file. */
 export function startScreen(
-  words: Words,
-  { record, isStopped, recountHere, recountFile, save }: Start,
-): Screen {
-  const { texts, format } = words
+  locale: ObserverLocale,
+  { record, isStopped, recountHere, recountFile, save }: RecountStart,
+): PageScreen {
+  const { texts, format } = locale
   const { recount } = texts
   /**
    * Finds the archive among the chosen files and recounts it. Also uses the hints, proofs and companion if
@@ -63,7 +63,7 @@ export function startScreen(
   )
   const hasBoard = record !== undefined && statusOf(record) !== 'sorting'
   return {
-    title: titleOf(words, record),
+    title: titleOf(locale, record),
     body: [
       isStopped && element('p', { class: 'panel' }, recount.stopped),
       element('p', {}, recount.story),
@@ -90,7 +90,7 @@ export function startScreen(
         element('p', {}, joinSentences([recount.fileStory, recount.proofsStory])),
         file,
       ),
-      ways(words, record?.draft.uuid),
+      ways(locale, record?.draft.uuid),
     ],
   }
 }

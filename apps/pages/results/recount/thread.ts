@@ -5,20 +5,20 @@
 import { assert } from '../../../../core/base/index.ts'
 import { loadArithmetic } from '../../../../core/crypto/index.ts'
 import {
-  type Audit,
+  type OpenAudit,
   BALLOTS_AT_ONCE,
   BALLOTS_WITH_HINTS,
-  type BallotsSeen,
+  type ExaminedBallots,
   type BallotWork,
   type ByteSource,
   ballotCount,
   createExaminer,
-  type Hints,
+  type AuditHints,
   MAX_PROOFS_FILE_BYTES,
   openAudit,
   readingAhead,
 } from '../../../../core/election/audit/index.ts'
-import type { Order, Recounted, WorkerMessage } from './orders.ts'
+import type { RecountRequest, RecountResult, WorkerMessage } from './orders.ts'
 
 /**
  * Maximum size of an archive that the first worker loads entirely into memory. Loading it all saves time,
@@ -41,7 +41,7 @@ declare class FileReaderSync {
 /** The whole files, if the browser has no `FileReaderSync` to read them piece by piece. */
 const loaded = new WeakMap<Blob, Uint8Array>()
 
-let audit: Audit | undefined
+let audit: OpenAudit | undefined
 let examine: ReturnType<typeof createExaminer> | undefined
 let ballotsAtOnce = BALLOTS_AT_ONCE
 
@@ -50,7 +50,7 @@ let ballotsAtOnce = BALLOTS_AT_ONCE
 await loadArithmetic()
 
 /** Handles one message from the page. */
-export async function follow(order: Order): Promise<void> {
+export async function handleRequest(order: RecountRequest): Promise<void> {
   if (typeof FileReaderSync === 'undefined')
     for (const part of Object.values(order))
       if (part instanceof Blob) loaded.set(part, new Uint8Array(await part.arrayBuffer()))
@@ -68,7 +68,7 @@ export async function follow(order: Order): Promise<void> {
  * Opens the hints file and makes the worker examine ballots in larger batches. Does nothing if there is no
  * hints file.
  */
-function hintsOf(blob: Blob | undefined): Hints | undefined {
+function hintsOf(blob: Blob | undefined): AuditHints | undefined {
   if (blob === undefined) return undefined
   ballotsAtOnce = BALLOTS_WITH_HINTS
   const random = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length))
@@ -94,15 +94,15 @@ function send(message: WorkerMessage): void {
   postMessage(message)
 }
 
-function examined(from: number, to: number): readonly BallotsSeen[] {
+function examined(from: number, to: number): readonly ExaminedBallots[] {
   assert(examine !== undefined, 'a worker gets the archive before ballots')
-  const all: BallotsSeen[] = []
+  const all: ExaminedBallots[] = []
   for (let next = from; next < to; next += ballotsAtOnce)
     all.push(examine(next, Math.min(next + ballotsAtOnce, to)))
   return all
 }
 
-function recounted(proofs: Blob | undefined): Recounted {
+function recounted(proofs: Blob | undefined): RecountResult {
   assert(audit !== undefined, 'the first worker has opened the archive')
   const { head } = audit
   // Read at most one byte past the size limit. That is enough for the audit to reject a file that is too

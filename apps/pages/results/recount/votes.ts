@@ -1,15 +1,15 @@
 /** Draws the result that a recount found, and its votes beside the certified ones. */
-import { auditFigures, checkCompanion, type Figures, recordFigures } from '../../../../client/index.ts'
+import { auditFigures, checkCompanion, type ElectionFigures, recordFigures } from '../../../../client/index.ts'
 import type { AuditReport } from '../../../../core/election/audit/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import { type Child, element } from '../../parts/element.ts'
+import { type ElementChild, element } from '../../parts/element.ts'
 import { drawnLater } from '../verdict/place.ts'
-import { section, type Words } from '../words.ts'
+import { section, type ObserverLocale } from '../words.ts'
 
 /** The sources of a recount's figures. */
-export interface Sources {
+export interface RecountSources {
   readonly report: AuditReport
   /** The certified record of the election, if the network has answered. */
   readonly record?: ElectionRecord | undefined
@@ -21,8 +21,8 @@ export interface Sources {
  * Draws the result of a recount. `isCertified` says that the archive is sound and is that of the record. Only
  * then does the result use the record's rules and paper ballots.
  */
-export function recountedVotes(words: Words, sources: Sources, isCertified: boolean): readonly Child[] {
-  const { texts } = words
+export function recountedVotes(locale: ObserverLocale, sources: RecountSources, isCertified: boolean): readonly ElementChild[] {
+  const { texts } = locale
   const { record } = sources
   const found = archiveFigures(sources)
   const certified = record && recordFigures(record)
@@ -34,16 +34,16 @@ export function recountedVotes(words: Words, sources: Sources, isCertified: bool
       section(
         texts.result,
         shown.gap === 'rules' && !isCertified && element('p', {}, texts.recount.companionMissing),
-        drawnLater(words, (drawer) => drawer.result(shown, source)),
+        drawnLater(locale, (drawer) => drawer.result(shown, source)),
         exchangeIn(shown.questions) === undefined &&
-          drawnLater(words, (drawer) => drawer.turnout(shown, source)),
+          drawnLater(locale, (drawer) => drawer.turnout(shown, source)),
         shown.paper?.totals && element('p', {}, texts.paperUnchecked),
       ),
-    certified?.result && section(texts.recount.comparison, ...comparisons(words, found, certified)),
+    certified?.result && section(texts.recount.comparison, ...comparisons(locale, found, certified)),
   ]
 }
 
-function archiveFigures({ report, companion: file }: Sources): Figures {
+function archiveFigures({ report, companion: file }: RecountSources): ElectionFigures {
   const questions = report.outcomes.map(({ question }) => question)
   const { companion } = checkCompanion({ description: report.description ?? '', questions }, file)
   return auditFigures(report, companion)
@@ -53,8 +53,8 @@ function archiveFigures({ report, companion: file }: Sources): Figures {
  * Draws the certified votes under the certified names, because a forged file could swap the answers. Adds the
  * recounted votes if the file has the same question.
  */
-function comparisons(words: Words, found: Figures, certified: Figures): readonly Child[] {
-  const { recount } = words.texts
+function comparisons(locale: ObserverLocale, found: ElectionFigures, certified: ElectionFigures): readonly ElementChild[] {
+  const { recount } = locale.texts
   return certified.questions.map((question, i) => {
     const inFile = found.questions[i]
     const isSame = inFile !== undefined && labelsOf(inFile) === labelsOf(question)
@@ -65,7 +65,7 @@ function comparisons(words: Words, found: Figures, certified: Figures): readonly
     ]
     return (
       !isNumbers(question) &&
-      drawnLater(words, (drawer) => drawer.comparison(question, columns, certified.rules))
+      drawnLater(locale, (drawer) => drawer.comparison(question, columns, certified.rules))
     )
   })
 }

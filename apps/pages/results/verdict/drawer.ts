@@ -8,35 +8,35 @@ import {
   paragraphs,
 } from '../../../../client/drawing/index.ts'
 import type { Translations } from '../../../../client/index.ts'
-import { type Figures, rowName, type VotesResult, voteRows } from '../../../../client/result/index.ts'
-import { quorumLines, ruleLines, weightText, wordsFor } from '../../../../client/rules/index.ts'
+import { type ElectionFigures, rowName, type VotesResult, voteRows } from '../../../../client/result/index.ts'
+import { quorumLines, ruleLines, weightText, localeForRules } from '../../../../client/rules/index.ts'
 import {
-  countWordsOf,
-  type Decision,
+  countLocaleOf,
+  type DecidedElection,
   decide,
   finalityLines,
   type OverviewPaper,
   overviewRows,
   resultView,
-  type VerdictWords,
+  type VerdictLocale,
 } from '../../../../client/verdict/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
-import type { Rules } from '../../../../core/election/rules/index.ts'
+import type { ElectionRules } from '../../../../core/election/rules/index.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
-import { element, foreign, isolated } from '../../parts/element.ts'
-import { type Nodes, nodesOf } from '../../parts/nodes.ts'
+import { element, userText, isolated } from '../../parts/element.ts'
+import { type DomNodes, nodesOf } from '../../parts/nodes.ts'
 import { translationOf } from '../../parts/original.ts'
-import type { Words } from '../words.ts'
+import type { ObserverLocale } from '../words.ts'
 
 /** A column of a question's votes, in the order of the tally. */
-export interface Column {
+export interface VotesColumn {
   readonly heading: string
   readonly votes: readonly bigint[]
 }
 
 /** A row of the vote's table, before it is counted. */
 export interface ObservedPaper extends Omit<OverviewPaper, 'decision'> {
-  readonly figures?: Figures | undefined
+  readonly figures?: ElectionFigures | undefined
   /** Those of the current election by default. */
   readonly translations?: Translations
 }
@@ -45,30 +45,30 @@ export interface ObservedPaper extends Omit<OverviewPaper, 'decision'> {
 const MAX_BARS = { shared: 2, alone: 8 } as const
 
 /** Draws in one language. */
-export interface Drawer {
+export interface VerdictDrawer {
   /** Draws the table of a vote. */
-  overview(papers: readonly ObservedPaper[]): Nodes
+  overview(papers: readonly ObservedPaper[]): DomNodes
   /** Draws each question with its verdict and its figures, and says whether the result is final. */
-  result(figures: Figures, source?: 'network' | 'archive'): Nodes
+  result(figures: ElectionFigures, source?: 'network' | 'archive'): DomNodes
   /** Says how many people voted, and how many the quorum needs. */
-  turnout(figures: Figures, source?: 'network' | 'archive'): Nodes
+  turnout(figures: ElectionFigures, source?: 'network' | 'archive'): DomNodes
   /** Says how a question will be counted and decided. */
-  rule(question: AnyQuestion, rules?: Rules, place?: number): Nodes
-  quorum(rules: Rules): Nodes
+  rule(question: AnyQuestion, rules?: ElectionRules, index?: number): DomNodes
+  quorum(rules: ElectionRules): DomNodes
   /** Draws several counts of one question side by side, in the order of the ballot. */
-  comparison(question: VotesResult['question'], columns: readonly Column[], rules?: Rules): Nodes
+  comparison(question: VotesResult['question'], columns: readonly VotesColumn[], rules?: ElectionRules): DomNodes
 }
 
 /** Loads the texts of a language, and returns its drawer. */
-export async function loadDrawer({ language, format }: Pick<Words, 'language' | 'format'>): Promise<Drawer> {
-  const words: VerdictWords = {
+export async function loadDrawer({ language, format }: Pick<ObserverLocale, 'language' | 'format'>): Promise<VerdictDrawer> {
+  const locale: VerdictLocale = {
     ...(await loadVerdictTexts(language)),
     format,
     name: (name) => translated(name),
   }
   // Counting rankings can take seconds, so all parts of a screen share one decision.
-  const decisions = new WeakMap<Figures, Decision>()
-  const decided = (figures: Figures, source?: 'network' | 'archive'): Decision => {
+  const decisions = new WeakMap<ElectionFigures, DecidedElection>()
+  const decided = (figures: ElectionFigures, source?: 'network' | 'archive'): DecidedElection => {
     const known = decisions.get(figures)
     const decision = known?.mayLackPaper === (source === 'archive') ? known : decide(figures, source)
     decisions.set(figures, decision)
@@ -79,59 +79,59 @@ export async function loadDrawer({ language, format }: Pick<Words, 'language' | 
       const rows = papers.flatMap(({ figures, translations, ...paper }) =>
         overviewRows(
           { ...paper, decision: figures && decided(figures) },
-          { ...words, name: (name) => translated(name, translations) },
+          { ...locale, name: (name) => translated(name, translations) },
           papers.length > 1 ? MAX_BARS.shared : MAX_BARS.alone,
         ),
       )
       const finality = new Set(
-        papers.flatMap(({ figures }) => (figures ? finalityLines(figures, words) : [])),
+        papers.flatMap(({ figures }) => (figures ? finalityLines(figures, locale) : [])),
       )
       // If the papers were declared apart, only their own sections can say which line is theirs.
       const isShared = papers.every(
-        ({ figures }) => finalityLines(figures ?? {}, words).length === finality.size,
+        ({ figures }) => finalityLines(figures ?? {}, locale).length === finality.size,
       )
       const lines = isShared ? [...finality].map((line) => element('p', { class: 'small-print' }, line)) : []
-      return [...nodesOf(drawOverview(rows, words.verdict)), ...lines]
+      return [...nodesOf(drawOverview(rows, locale.verdict)), ...lines]
     },
     result: (figures, source) => {
-      const view = resultView(decided(figures, source), words)
+      const view = resultView(decided(figures, source), locale)
       const questions = view.questions.flatMap((one) => headed(one.question, drawQuestion(one)))
       const finality = view.finality.map((line) => element('p', { class: 'finality' }, line))
       return [...questions, ...finality]
     },
     turnout: (figures, source) => {
-      const view = resultView(decided(figures, source), words)
+      const view = resultView(decided(figures, source), locale)
       return nodesOf(paragraphs(view.turnout))
     },
-    rule: (question, rules, place = 0) =>
+    rule: (question, rules, index = 0) =>
       nodesOf(
         paragraphs([
-          ...methodLines(question, words),
-          ...ruleLines(question, rules?.questions[place], wordsFor(rules, words)),
+          ...methodLines(question, locale),
+          ...ruleLines(question, rules?.questions[index], localeForRules(rules, locale)),
         ]),
       ),
-    quorum: (rules) => nodesOf(paragraphs(quorumLines(rules, words))),
+    quorum: (rules) => nodesOf(paragraphs(quorumLines(rules, locale))),
     comparison: (question, columns, rules) =>
-      headed(question.question, drawComparison(question, columns, wordsFor(rules, words))),
+      headed(question.question, drawComparison(question, columns, localeForRules(rules, locale))),
   }
 }
 
-function headed(question: string, drawing: Drawing): Nodes {
-  return [element('h3', {}, foreign(question)), ...nodesOf(drawing)]
+function headed(question: string, drawing: Drawing): DomNodes {
+  return [element('h3', {}, userText(question)), ...nodesOf(drawing)]
 }
 
-function methodLines(question: AnyQuestion, words: VerdictWords): readonly string[] {
+function methodLines(question: AnyQuestion, locale: VerdictLocale): readonly string[] {
   if (!isNumbers(question)) return []
-  const counting = countWordsOf(words)
-  return [methodText(question, counting) ?? words.counting.noMethod, ...tieRules(question, counting)]
+  const counting = countLocaleOf(locale)
+  return [methodText(question, counting) ?? locale.counting.noMethod, ...tieRules(question, counting)]
 }
 
 function drawComparison(
   question: VotesResult['question'],
-  columns: readonly Column[],
-  words: VerdictWords,
+  columns: readonly VotesColumn[],
+  locale: VerdictLocale,
 ): Drawing {
-  const t = words.verdict
+  const t = locale.verdict
   return drawVotes(question.question, {
     heading: t.columns.answer,
     columns: columns.map(({ heading }) => heading),
@@ -139,7 +139,7 @@ function drawComparison(
       kind: row.kind,
       name: rowName(row, t.blank),
       isWinner: false,
-      cells: columns.map(({ votes }) => weightText(votes[row.choice] ?? 0n, words)),
+      cells: columns.map(({ votes }) => weightText(votes[row.choice] ?? 0n, locale)),
     })),
     lines: [],
   })

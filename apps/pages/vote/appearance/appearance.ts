@@ -7,15 +7,15 @@ import type { Election } from '../../../../client/pages.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-appearance.ts'
 import { element } from '../../parts/element.ts'
 import { letterheadOf } from '../../parts/letterhead.ts'
-import { electionOf, type ShownAppearance, type Visit, type VotersClient } from '../visit.ts'
+import { electionOf, type ShownAppearance, type VoterSession, type VotersClient } from '../visit.ts'
 import { AwaitedBooklet } from './booklet.ts'
 import { documentOffer } from './document.ts'
-import { bookletLine, type Profiled, withProfile } from './profiles.ts'
+import { bookletLine, type ProfiledQuestion, withProfile } from './profiles.ts'
 
 const random = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length))
 
 /** Loads the texts around pictures, statements and documents in the page's language. */
-export async function loadAppearance(visit: Visit, voter: VotersClient): Promise<ShownAppearance> {
+export async function loadAppearance(visit: VoterSession, voter: VotersClient): Promise<ShownAppearance> {
   const texts = await visit.addTexts(TEXTS, loadTexts)
   let last: { readonly key: string; readonly booklet: AwaitedBooklet } | undefined
   const bookletOf = (election: Election): AwaitedBooklet => {
@@ -24,12 +24,12 @@ export async function loadAppearance(visit: Visit, voter: VotersClient): Promise
     if (last?.key !== key) last = { key, booklet: new AwaitedBooklet(() => voter.booklet(election)) }
     return last.booklet
   }
-  const profiledAt = (place: number): Profiled | undefined => {
+  const profiledAt = (index: number): ProfiledQuestion | undefined => {
     const election = electionOf(visit)
-    const own = election.appearance?.questions?.[place]
+    const own = election.appearance?.questions?.[index]
     if ((own?.pictures ?? own?.statements) === undefined) return undefined
-    const { answers } = election.questions[place]!
-    return { ...own, place, answers, booklet: bookletOf(election), texts: texts() }
+    const { answers } = election.questions[index]!
+    return { ...own, place: index, answers, booklet: bookletOf(election), texts: texts() }
   }
   return {
     preload: (election) => {
@@ -39,27 +39,27 @@ export async function loadAppearance(visit: Visit, voter: VotersClient): Promise
       const organiser = election.appearance?.organiser
       return organiser && letterheadOf(organiser, () => voter.logo(election))
     },
-    order: (place) => {
+    order: (index) => {
       const { questions, appearance } = electionOf(visit)
-      if (!appearance?.questions?.[place]?.randomOrder) return undefined
+      if (!appearance?.questions?.[index]?.randomOrder) return undefined
       visit.memory.orders ??= questions.map((question) => shownOrder(question, random))
-      return visit.memory.orders[place]
+      return visit.memory.orders[index]
     },
-    notes: (place) => {
+    notes: (index) => {
       const election = electionOf(visit)
-      const { document, randomOrder } = election.appearance?.questions?.[place] ?? {}
-      const hasLists = election.questions[place]!.kind === 'lists'
+      const { document, randomOrder } = election.appearance?.questions?.[index] ?? {}
+      const hasLists = election.questions[index]!.kind === 'lists'
       return [
-        document && documentOffer(document, () => voter.document(election, place), texts()),
+        document && documentOffer(document, () => voter.document(election, index), texts()),
         randomOrder && element('p', { class: 'aside' }, hasLists ? texts().randomLists : texts().randomOrder),
       ]
     },
-    progress: (place) => {
-      const profiled = profiledAt(place)
+    progress: (index) => {
+      const profiled = profiledAt(index)
       return profiled && bookletLine(profiled)
     },
-    withProfile: (place, answer, row) => {
-      const profiled = profiledAt(place)
+    withProfile: (index, answer, row) => {
+      const profiled = profiledAt(index)
       return profiled === undefined ? row : withProfile(profiled, answer, row)
     },
   }

@@ -1,7 +1,7 @@
 /** Offers a question's document. The page only saves it, so that nothing in it runs with the page's rights. */
 import type { QuestionAppearance } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/vote-appearance.ts'
-import { button, element, foreign } from '../../parts/element.ts'
+import { button, element, userText } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import { stateLine } from './state-line.ts'
 
@@ -23,6 +23,6 @@ export function documentOffer(
     id: 'document',
     class: 'plain',
   })
-  saving.prepend(foreign(name), ' ')
+  saving.prepend(userText(name), ' ')
   return element('div', { class: 'document' }, saving, line)
 }

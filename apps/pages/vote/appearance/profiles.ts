@@ -5,14 +5,14 @@
 import type { QuestionAppearance } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/vote-appearance.ts'
 import { element, isolated } from '../../parts/element.ts'
-import { paint, picturePlace } from '../../parts/picture.ts'
+import { paint, pictureCanvas } from '../../parts/picture.ts'
 import { prose } from '../../parts/prose.ts'
 import { spoken } from '../kinds/place.ts'
 import type { AwaitedBooklet } from './booklet.ts'
 import { stateLine } from './state-line.ts'
 
 /** A question that has pictures or statements. `place` is its index. */
-export interface Profiled extends QuestionAppearance {
+export interface ProfiledQuestion extends QuestionAppearance {
   readonly place: number
   readonly answers: readonly string[]
   readonly booklet: AwaitedBooklet
@@ -20,7 +20,7 @@ export interface Profiled extends QuestionAppearance {
 }
 
 /** Says that the booklet is missing, until it has arrived. */
-export function bookletLine({ booklet, texts }: Profiled): HTMLElement {
+export function bookletLine({ booklet, texts }: ProfiledQuestion): HTMLElement {
   const { line, show } = stateLine({ ...texts.booklet, loaded: '' })
   booklet.watch(() => show(booklet.state))
   return line
@@ -30,7 +30,7 @@ export function bookletLine({ booklet, texts }: Profiled): HTMLElement {
  * Adds picture and statement to an answer's row, whose label or legend ends with the answer's name. The
  * statement is outside the label, so that reading it chooses nothing.
  */
-export function withProfile(question: Profiled, answer: number, row: HTMLElement): HTMLElement {
+export function withProfile(question: ProfiledQuestion, answer: number, row: HTMLElement): HTMLElement {
   const label = row.querySelector('legend, label') ?? row
   const profile = element('div', { class: 'profile' }, row)
   if (question.pictures?.includes(answer)) label.lastElementChild?.before(portrait(question, answer))
@@ -39,16 +39,16 @@ export function withProfile(question: Profiled, answer: number, row: HTMLElement
   return profile
 }
 
-function portrait({ booklet, place }: Profiled, answer: number): HTMLElement {
-  const canvas = picturePlace('portrait')
+function portrait({ booklet, place: index }: ProfiledQuestion, answer: number): HTMLElement {
+  const canvas = pictureCanvas('portrait')
   booklet.watch(() => {
-    const picture = booklet.content?.profiles[place]?.[answer]?.picture
+    const picture = booklet.content?.profiles[index]?.[answer]?.picture
     if (picture !== undefined) void paint(canvas, picture)
   })
   return canvas
 }
 
-function statement({ booklet, place, answers, texts }: Profiled, answer: number): HTMLElement {
+function statement({ booklet, place: index, answers, texts }: ProfiledQuestion, answer: number): HTMLElement {
   const body = element('div')
   const label = `${texts.statement}: ${isolated(spoken(answers[answer]!))}`
   const summary = element('summary', { 'aria-label': label }, texts.statement)
@@ -65,7 +65,7 @@ function statement({ booklet, place, answers, texts }: Profiled, answer: number)
     if (content === undefined)
       return body.replaceChildren(element('p', {}, texts.booklet[state === 'failed' ? state : 'loading']))
     // The booklet's translations apply only here. Otherwise they could rename an answer.
-    body.replaceChildren(prose(content.profiles[place]?.[answer]?.statement ?? '', content.translations))
+    body.replaceChildren(prose(content.profiles[index]?.[answer]?.statement ?? '', content.translations))
     for (const link of body.querySelectorAll('a')) connectOnlyOnClick(link)
     if (body.querySelector('a') !== null) body.append(element('p', { class: 'aside' }, texts.linkSeen))
   })

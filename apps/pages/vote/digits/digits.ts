@@ -9,7 +9,7 @@ import { isVoid } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-digits.ts'
 import { notice } from '../../parts/notices.ts'
 import type { OwnBallot } from '../receipts.ts'
-import { type Digits, electionOf, type Visit } from '../visit.ts'
+import { type ShownCheckNumbers, electionOf, type VoterSession } from '../visit.ts'
 import { type DigitsState, digitsScreen } from './screen.ts'
 import { openTabBallots } from './tab.ts'
 
@@ -20,7 +20,7 @@ export const DIGITS_WAIT_MS = 30_000
 const SCREEN_ORDER = ['asking', 'shown', 'failed', 'lost'] as const
 
 /** Loads the texts about check numbers in the page's language. */
-export async function loadDigits(visit: Visit): Promise<Digits> {
+export async function loadDigits(visit: VoterSession): Promise<ShownCheckNumbers> {
   const texts = await visit.addTexts(TEXTS, loadTexts)
   const { ownBallots } = visit
   const tab = openTabBallots()

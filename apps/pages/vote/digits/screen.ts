@@ -7,12 +7,12 @@
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { Election, QuestionDigits } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-digits.ts'
-import { button, type Child, element, foreign } from '../../parts/element.ts'
-import type { Screen } from '../../parts/frame.ts'
+import { button, type ElementChild, element, userText } from '../../parts/element.ts'
+import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { errorDetails } from '../../parts/problem.ts'
 import { actions, lead, paragraph, strong } from '../screens/parts.ts'
-import type { Visit } from '../visit.ts'
+import type { VoterSession } from '../visit.ts'
 
 /** What the page knows of a ballot's check numbers. They are `lost` if this tab lacks the ballot's opening. */
 export type DigitsState =
@@ -39,15 +39,15 @@ interface Check {
 }
 
 /** Shows the check numbers, or says what to do without them. */
-export function digitsScreen(visit: Visit, words: () => Texts, check: Check): Screen {
+export function digitsScreen(visit: VoterSession, words: () => Texts, check: Check): PageScreen {
   const texts = words()
   const { ballots, outcome, again, leave } = check
   const hasHeadings = ballots.length > 1 && outcome.kind === 'shown'
-  const screen = (title: string, ...body: readonly Child[]): Screen => ({
+  const screen = (title: string, ...body: readonly ElementChild[]): PageScreen => ({
     title,
     above: ballots.map(
       ({ election }) =>
-        !hasHeadings && element('p', { class: 'paper' }, element('strong', {}, foreign(election.name))),
+        !hasHeadings && element('p', { class: 'paper' }, element('strong', {}, userText(election.name))),
     ),
     body,
   })
@@ -87,7 +87,7 @@ export function digitsScreen(visit: Visit, words: () => Texts, check: Check): Sc
           'div',
           { id: 'digits', class: 'unprinted' },
           ...ballots.flatMap((ballot) => [
-            hasHeadings && element('h2', {}, foreign(ballot.election.name)),
+            hasHeadings && element('h2', {}, userText(ballot.election.name)),
             hasHeadings && ballot.isEarlier && strong(texts.earlier),
             ballot.outcome.kind === 'shown' && numbersOf(ballot.election, ballot.outcome.digits),
           ]),
@@ -109,7 +109,7 @@ function numbersOf({ questions }: Election, all: readonly QuestionDigits[]): HTM
     return element(
       'div',
       {},
-      element('dt', {}, foreign(questions[question]?.question ?? '')),
+      element('dt', {}, userText(questions[question]?.question ?? '')),
       element('dd', {}, element('ul', { class: 'digits' }, ...numbers)),
     )
   }

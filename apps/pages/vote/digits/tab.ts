@@ -5,11 +5,11 @@
 import type { QuestionDigits } from '../../../../client/pages.ts'
 
 /** A ballot's opening until its digits have come, and then only the digits. */
-export type Held = { readonly opening: string } | { readonly digits: readonly QuestionDigits[] }
+export type TabBallot = { readonly opening: string } | { readonly digits: readonly QuestionDigits[] }
 
 /** The ballots that this tab has sent. Several ballots of a voter can wait, although only one can arrive. */
 export interface TabBallots {
-  of(tracker: string): Held | undefined
+  of(tracker: string): TabBallot | undefined
   /** Adds a ballot that is being sent. `voter` names the election and the owner. */
   add(voter: string, tracker: string, opening: string): void
   /** Replaces the openings of all ballots of a voter with the digits of the ballot that counts. */
@@ -19,7 +19,7 @@ export interface TabBallots {
   removeAll(prefix: string): void
 }
 
-type HeldBallot = Held & { readonly voter: string; readonly tracker: string }
+type HeldBallot = TabBallot & { readonly voter: string; readonly tracker: string }
 
 const NAME = 'psephos-digits'
 

@@ -11,11 +11,11 @@
 import type { Election } from '../../../../client/pages.ts'
 import { isDraft, isUpcoming, isVoid } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-enrolment.ts'
-import type { Visit } from '../visit.ts'
-import { type Key, type Keys, openKeys } from './keys.ts'
-import { lookAtLetters, statusOf } from './letters.ts'
-import { askDesks, handIn, readArrival, sentKeys } from './log-in.ts'
-import type { Enrolment, View } from './part.ts'
+import type { VoterSession } from '../visit.ts'
+import { type VoterKey, type VoterKeyStore, openKeys } from './keys.ts'
+import { refreshLetters, statusOf } from './letters.ts'
+import { queryServers, handIn, readArrival, sentKeys } from './log-in.ts'
+import type { EnrolmentModule, EnrolmentView } from './part.ts'
 import { checkCopyScreen, saveScreen } from './screens/copy.ts'
 import { keyScreen } from './screens/key.ts'
 import { letterScreen } from './screens/letter.ts'
@@ -23,9 +23,9 @@ import { logInScreen } from './screens/log-in.ts'
 import { paperScreen } from './screens/paper.ts'
 import { endOf, startOf } from './screens/start.ts'
 import { votingOf } from './screens/voting.ts'
-import { type Arrival, clientOf, isEnrolled, keyOf, redrawStart, type State } from './state.ts'
+import { type LogInReturn, clientOf, isEnrolled, keyOf, redrawStart, type EnrolmentState } from './state.ts'
 
-let arrival: Arrival | undefined
+let arrival: LogInReturn | undefined
 
 /**
  * Reads the result of a log-in from the URL fragment, and saves it for `openEnrolment`. Returns the id of the
@@ -38,7 +38,7 @@ export function takeLogIn(hash: string): string | undefined {
 }
 
 /** The information that the voters' page passes to the enrolment module. */
-export interface Surroundings {
+export interface EnrolmentContext {
   /** The URLs of the enrolment servers that are listed in the site's settings. */
   readonly addresses: readonly string[]
   /** Whether voters exchange their letters for keys before the election. */
@@ -52,15 +52,15 @@ export interface Surroundings {
  * network answer.
  */
 export async function openEnrolment(
-  visit: Visit,
+  visit: VoterSession,
   election: Election,
-  surroundings: Surroundings,
-): Promise<Enrolment> {
-  const keys: Keys = openKeys()
+  context: EnrolmentContext,
+): Promise<EnrolmentModule> {
+  const keys: VoterKeyStore = openKeys()
   const texts = await visit.addTexts(TEXTS, loadTexts)
   const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms))
-  const state: State = {
-    ...surroundings,
+  const state: EnrolmentState = {
+    ...context,
     visit,
     election,
     keys,
@@ -105,21 +105,21 @@ export async function openEnrolment(
 }
 
 /** Whether the view draws the key's screen. The views for making a copy do so once a copy has been checked. */
-function showsKey(view: View, key: Key | undefined): boolean {
+function showsKey(view: EnrolmentView, key: VoterKey | undefined): boolean {
   return view === 'key' || (['save', 'check'].includes(view) && key?.isCopied === true)
 }
 
 /** Finds out whether the voter is enrolled or can still enrol, and redraws the start screen. */
-async function findStatus(state: State): Promise<void> {
+async function findStatus(state: EnrolmentState): Promise<void> {
   const { election, addresses } = state
   const isEarly = isDraft(election)
   if (!isEarly) await findUnconfirmed(state)
   const key = keyOf(state)
-  if (isEarly && state.hasExchange) void lookAtLetters(state)
+  if (isEarly && state.hasExchange) void refreshLetters(state)
   if (isEnrolled(key) && isEarly) state.isVoid = await isEntryVoid(state, key.entry).catch(() => false)
   if (isEnrolled(key) && !isEarly) return lookUp(state, key)
   const canEnrol = !isEnrolled(key) || state.isVoid === true
-  if (addresses.length > 0 && canEnrol && isUpcoming(election)) return askDesks(state)
+  if (addresses.length > 0 && canEnrol && isUpcoming(election)) return queryServers(state)
   redrawStart(state)
 }
 
@@ -129,12 +129,12 @@ async function findStatus(state: State): Promise<void> {
  * offered to the voter but is not used automatically, because on a shared device it might belong to another
  * person.
  */
-export async function findUnconfirmed(state: State): Promise<void> {
+export async function findUnconfirmed(state: EnrolmentState): Promise<void> {
   const key = keyOf(state)
   if (key === undefined) return
   const earlier = earlierKeys(key)
   if (isEnrolled(key) && earlier.length === 0) return
-  const isOnRoll = async (one: Key): Promise<boolean | undefined> =>
+  const isOnRoll = async (one: VoterKey): Promise<boolean | undefined> =>
     (await statusOf(state, one).catch(() => undefined))?.isOnRoll
   const isLatestOnRoll = key.isSpent === false ? false : await isOnRoll(key)
   if (isLatestOnRoll === undefined) return
@@ -151,10 +151,10 @@ export async function findUnconfirmed(state: State): Promise<void> {
 }
 
 /**
- * Returns the keys that this browser sent before `key`, newest first. Each is a complete `Key`, so that it
+ * Returns the keys that this browser sent before `key`, newest first. Each is a complete `VoterKey`, so that it
  * can be stored if the voter picks it.
  */
-function earlierKeys(key: Key): readonly Key[] {
+function earlierKeys(key: VoterKey): readonly VoterKey[] {
   const letters = (key.letter?.earlier ?? []).map((code) => ({ code }))
   return [...sentKeys(key), ...letters]
     .filter(({ code }) => code !== key.code)
@@ -162,7 +162,7 @@ function earlierKeys(key: Key): readonly Key[] {
 }
 
 /** Asks the network whether the key is on the roll. */
-async function lookUp(state: State, key: Key): Promise<void> {
+async function lookUp(state: EnrolmentState, key: VoterKey): Promise<void> {
   try {
     state.status = await statusOf(state, key)
   } catch (error) {
@@ -175,7 +175,7 @@ async function lookUp(state: State, key: Key): Promise<void> {
  * Whether every exchange that the entry was made for has been abandoned. If so, the key cannot get on the
  * roll.
  */
-async function isEntryVoid({ visit, election }: State, entry: string): Promise<boolean> {
+async function isEntryVoid({ visit, election }: EnrolmentState, entry: string): Promise<boolean> {
   const { tickets } = JSON.parse(entry) as { readonly tickets: readonly { readonly election: string }[] }
   const exchanges = tickets.map((ticket) => ticket.election).filter((uuid) => uuid !== election.uuid)
   const client = await clientOf(visit)

@@ -1,18 +1,18 @@
 /** Writes and reads the file in which a voter keeps a copy of the key. */
 import { fileName, saveFile } from '../../parts/files.ts'
-import type { Key } from './keys.ts'
-import type { State } from './state.ts'
+import type { VoterKey } from './keys.ts'
+import type { EnrolmentState } from './state.ts'
 
 /** Maximum number of bytes that are searched for the key. A voter may choose a video by mistake. */
 const FILE_BYTES_MAX = 65_536
 
 /** Returns a URL that opens this page with the key filled in, like the link in a letter's QR code. */
-export function linkOf({ election, code }: Key): string {
+export function linkOf({ election, code }: VoterKey): string {
   return `${location.origin}${location.pathname}#${election}/${code}`
 }
 
 /** Makes the browser save the key as a text file. */
-export function saveKey({ election, texts }: State, key: Key): void {
+export function saveKey({ election, texts }: EnrolmentState, key: VoterKey): void {
   const { keyFile, fileHelp, address, code } = texts()
   const lines = [election.name, fileHelp, `${address}: ${linkOf(key)}`, `${code}: ${key.code}`, '']
   saveFile(fileName(election.name, `-${keyFile}.txt`), lines.join('\n\n'))

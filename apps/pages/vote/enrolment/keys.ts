@@ -24,7 +24,7 @@ export interface UsedLetter {
 }
 
 /** A key and the state of its enrolment. */
-export interface Key {
+export interface VoterKey {
   readonly election: string
   /** The private credential. */
   readonly code: string
@@ -62,7 +62,7 @@ export interface Key {
    * The keys that this device has sent without getting receipts from enough enrolment servers, newest first.
    * Any of these keys might still get on the roll.
    */
-  readonly unconfirmed?: readonly Pick<Key, 'code' | 'nonce' | 'entry' | 'receipts'>[] | undefined
+  readonly unconfirmed?: readonly Pick<VoterKey, 'code' | 'nonce' | 'entry' | 'receipts'>[] | undefined
   /** Whether the key was found on the roll, although too few enrolment servers gave receipts for it. */
   readonly isFound?: boolean | undefined
   /** Whether the voter has shown the page a copy of the key. Earlier releases did not ask for one. */
@@ -79,26 +79,26 @@ export interface Key {
 }
 
 /** The keys on this device. */
-export interface Keys {
-  of(election: string): Key | undefined
+export interface VoterKeyStore {
+  of(election: string): VoterKey | undefined
   /**
    * Finds the key that belongs to a log-in's nonce. Skips keys that were obtained with a letter, because
    * their nonces are public.
    */
-  byNonce(nonce: string): Key | undefined
+  byNonce(nonce: string): VoterKey | undefined
   /** Returns the key that was stored last. */
-  newest(): Key | undefined
+  newest(): VoterKey | undefined
   /**
    * Stores a key, and replaces any earlier key for the same election. Returns whether the browser stored the
    * key.
    */
-  keep(key: Key): boolean
+  keep(key: VoterKey): boolean
   remove(election: string): void
 }
 
 /** Opens the store of keys in the browser's local storage. */
-export function openKeys(storage: () => Storage = () => localStorage): Keys {
-  const read = (): readonly Key[] => {
+export function openKeys(storage: () => Storage = () => localStorage): VoterKeyStore {
+  const read = (): readonly VoterKey[] => {
     try {
       const stored: unknown = JSON.parse(storage().getItem(KEYS_NAME) ?? '[]')
       return Array.isArray(stored) ? stored.filter(isKey) : []
@@ -106,12 +106,12 @@ export function openKeys(storage: () => Storage = () => localStorage): Keys {
       return []
     }
   }
-  const write = (keys: readonly Key[]): void => {
+  const write = (keys: readonly VoterKey[]): void => {
     if (keys.length === 0) storage().removeItem(KEYS_NAME)
     else storage().setItem(KEYS_NAME, JSON.stringify(keys))
   }
-  const without = (election: string): readonly Key[] => read().filter((one) => one.election !== election)
-  const of = (election: string): Key | undefined => read().find((one) => one.election === election)
+  const without = (election: string): readonly VoterKey[] => read().filter((one) => one.election !== election)
+  const of = (election: string): VoterKey | undefined => read().find((one) => one.election === election)
   return {
     of,
     byNonce: (nonce) => read().find((one) => one.nonce === nonce && one.letter === undefined),
@@ -129,12 +129,12 @@ export function openKeys(storage: () => Storage = () => localStorage): Keys {
 }
 
 /** Asks the browser not to delete the keys by itself. The answer is ignored, because voters keep a copy. */
-export function askToPersist(): void {
+export function requestPersistence(): void {
   globalThis.navigator?.storage?.persist?.().catch(() => undefined)
 }
 
-function isKey(value: unknown): value is Key {
-  const key = (value ?? {}) as Partial<Record<keyof Key, unknown>>
+function isKey(value: unknown): value is VoterKey {
+  const key = (value ?? {}) as Partial<Record<keyof VoterKey, unknown>>
   const texts = [key.election, key.code, key.nonce, key.entry]
   return (
     texts.every((text) => typeof text === 'string') &&
@@ -142,7 +142,7 @@ function isKey(value: unknown): value is Key {
     [key.contact, key.desk].every((text) => text === undefined || typeof text === 'string') &&
     [key.desks, key.receipts].every(Array.isArray) &&
     [key.unconfirmed, key.tried].every((list) => list === undefined || Array.isArray(list)) &&
-    (key.contested === undefined || Array.isArray((key.contested as Key['contested'] | null)?.hosts)) &&
+    (key.contested === undefined || Array.isArray((key.contested as VoterKey['contested'] | null)?.hosts)) &&
     (key.letter === undefined || Array.isArray((key.letter as Partial<UsedLetter> | null)?.earlier))
   )
 }

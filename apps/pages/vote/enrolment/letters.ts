@@ -6,17 +6,17 @@
 import type { Election, PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
 import { isUpcoming, isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { codeOf, PageError } from '../../parts/problem.ts'
-import { askToPersist, type Key } from './keys.ts'
-import { clientOf, keyOf, type Letters, redrawStart, type State } from './state.ts'
+import { requestPersistence, type VoterKey } from './keys.ts'
+import { clientOf, keyOf, type LettersState, redrawStart, type EnrolmentState } from './state.ts'
 
 /** Asks the network whether letters can be exchanged now, and redraws the start screen. */
-export async function lookAtLetters(state: State): Promise<void> {
+export async function refreshLetters(state: EnrolmentState): Promise<void> {
   state.letters = { kind: 'asking' }
   state.letters = await readLetters(state).catch((error: unknown) => ({ kind: 'unknown', error }) as const)
   redrawStart(state)
 }
 
-async function readLetters({ visit, election, exchange }: State): Promise<Letters | undefined> {
+async function readLetters({ visit, election, exchange }: EnrolmentState): Promise<LettersState | undefined> {
   const client = await clientOf(visit)
   return lettersIn(await client.exchanges(election.uuid), exchange)
 }
@@ -31,7 +31,7 @@ type Exchange = Pick<Election, 'uuid' | 'phase' | 'opensAt' | 'closesAt'>
  * `named` is the exchange in the voter's link, and comes first in the result's list of exchanges. The other
  * groups' exchanges are listed too, because anybody can forge a link.
  */
-export function lettersIn(exchanges: readonly Exchange[], named?: string): Letters | undefined {
+export function lettersIn(exchanges: readonly Exchange[], named?: string): LettersState | undefined {
   if (exchanges.length === 0) return undefined
   const all = [...exchanges].sort((a, b) => a.opensAt - b.opensAt)
   const firsts = all.filter(({ opensAt }) => opensAt === all[0]!.opensAt)
@@ -51,7 +51,7 @@ function kindOf(exchange: Exchange): 'early' | 'open' | 'over' {
 }
 
 /** Finds the exchange that a letter's code belongs to, and makes a key. Does not submit the key yet. */
-export async function prepareLetter(state: State, code: string): Promise<PreparedExchange> {
+export async function prepareLetter(state: EnrolmentState, code: string): Promise<PreparedExchange> {
   const { visit, letters } = state
   const client = await clientOf(visit)
   const failures: unknown[] = []
@@ -88,7 +88,7 @@ export function reserveOpening(exchanges: readonly Exchange[]): number | undefin
  * `replaces` is the tracker of another exchange of this letter, which the voter has decided to replace.
  */
 export async function exchangeLetter(
-  state: State,
+  state: EnrolmentState,
   prepared: PreparedExchange,
   replaces?: string,
 ): Promise<void> {
@@ -99,7 +99,7 @@ export async function exchangeLetter(
   const earlier =
     stored?.letter === undefined ? [] : [stored.code, ...stored.letter.earlier].filter((one) => one !== code)
   const letter = { exchange, closesAt, wasExchanged, earlier }
-  const key: Key = {
+  const key: VoterKey = {
     election: election.uuid,
     code,
     hidesWhoVotes: true,
@@ -119,14 +119,14 @@ export async function exchangeLetter(
     throw error
   })
   keys.keep({ ...key, letter: { ...letter, receipt } })
-  askToPersist()
+  requestPersistence()
   state.isVoid = false
 }
 
 /** Asks the network whether a key is on the roll, and whether it has been used to vote. */
 export async function statusOf(
-  { visit, election }: Pick<State, 'visit' | 'election'>,
-  { code }: Key,
+  { visit, election }: Pick<EnrolmentState, 'visit' | 'election'>,
+  { code }: VoterKey,
 ): Promise<VoterStatus> {
   return (await visit.voter()).ballotOf({ election: election.uuid, credential: code })
 }

@@ -10,25 +10,25 @@
  * also waits a second before it sends the entry. If a server then copies the nonce, any token that it gets
  * will be later than the voter's.
  */
-import { doubtsIn } from '../../../../client/index.ts'
+import { warningsIn } from '../../../../client/index.ts'
 import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../../client/pages.ts'
-import { askToPersist, type Key, type Keys } from './keys.ts'
+import { requestPersistence, type VoterKey, type VoterKeyStore } from './keys.ts'
 import {
-  type Arrival,
+  type LogInReturn,
   clientOf,
-  type Desks,
+  type ServersState,
   isEnrolled,
   keyOf,
-  type LogIn,
+  type LogInToken,
   redrawStart,
-  type State,
+  type EnrolmentState,
   usableKey,
 } from './state.ts'
 
 /**
  * Asks the site's enrolment servers whether they serve this election, and makes a key if enrolment is open.
  */
-export async function askDesks(state: State): Promise<void> {
+export async function queryServers(state: EnrolmentState): Promise<void> {
   const { visit, election, addresses } = state
   state.desks = { kind: 'asking' }
   state.failure = undefined
@@ -41,7 +41,7 @@ export async function askDesks(state: State): Promise<void> {
       ),
     ),
   )
-  const own = chooseDesk(
+  const own = chooseServer(
     answers.filter(({ notice }) => notice === undefined || notice.election === election.uuid),
     triedWith(keyOf(state)),
     crypto.getRandomValues(new Uint32Array(1))[0]!,
@@ -77,11 +77,11 @@ export async function askDesks(state: State): Promise<void> {
  * Each address counts as a separate server. The registrar named in a notice is ignored, because a server can
  * copy the signed key from another server's notice.
  */
-export function chooseDesk(
+export function chooseServer(
   desks: readonly { readonly address: string; readonly notice: DeskNotice | undefined }[],
   tried: readonly string[] = [],
   lot = 0,
-): Extract<Desks, { kind: 'there' }> | undefined {
+): Extract<ServersState, { kind: 'there' }> | undefined {
   const answering = desks.flatMap(({ address, notice }) =>
     notice === undefined ? [] : [{ address, notice }],
   )
@@ -102,9 +102,9 @@ export function chooseDesk(
  * Returns the enrolment servers that have been tried, without duplicates and with `latest` at the end. Falls
  * back to `key.desk`, because earlier releases stored only the last server.
  */
-function triedWith(key: Key | undefined, latest: readonly string[] = []): readonly string[] {
+function triedWith(key: VoterKey | undefined, latest: readonly string[] = []): readonly string[] {
   const all = [...(key?.tried ?? (key?.desk === undefined ? [] : [key.desk])), ...latest]
-  return all.filter((desk, place) => all.lastIndexOf(desk) === place)
+  return all.filter((desk, index) => all.lastIndexOf(desk) === index)
 }
 
 /**
@@ -120,14 +120,14 @@ export function opensLater({ opensAt, time = Date.now() }: DeskNotice): boolean 
 }
 
 /** Stores a new key and sends the voter to the identity provider. Returns false if storing fails. */
-export async function leave(state: State): Promise<boolean> {
+export async function leaveForLogIn(state: EnrolmentState): Promise<boolean> {
   const { visit, election, keys, desks, prepared } = state
   if (desks.kind !== 'there') return true
   const { address: desk, notice, all } = desks
   const before = keyOf(state)
   // The voter might have enrolled in another tab since this page was drawn.
   const isDone = isEnrolled(before) && state.isVoid !== true
-  if (prepared === undefined || isDone) return askDesks(state).then(() => true)
+  if (prepared === undefined || isDone) return queryServers(state).then(() => true)
   const key = newKey(election.uuid, prepared, notice)
   const sent = before === undefined ? [] : sentKeys(before)
   const unconfirmed = sent.length === 0 ? undefined : sent
@@ -149,7 +149,7 @@ export async function leave(state: State): Promise<boolean> {
  * Returns the keys that an enrolment server may have stored, newest first. This includes keys without a
  * receipt, because a receipt can get lost.
  */
-export function sentKeys(key: Key): NonNullable<Key['unconfirmed']> {
+export function sentKeys(key: VoterKey): NonNullable<VoterKey['unconfirmed']> {
   const { code, nonce, entry, receipts, unconfirmed = [] } = key
   const isKnown = unconfirmed.some((one) => one.nonce === nonce)
   if (isKnown || key.isSpent === false || key.letter !== undefined) return unconfirmed
@@ -159,7 +159,7 @@ export function sentKeys(key: Key): NonNullable<Key['unconfirmed']> {
   return all.length > UNCONFIRMED_MAX ? all.filter((one) => one !== dropped) : all
 }
 
-function newKey(election: string, { credential, ...rest }: PreparedLogIn, { contact }: DeskNotice): Key {
+function newKey(election: string, { credential, ...rest }: PreparedLogIn, { contact }: DeskNotice): VoterKey {
   return {
     ...rest,
     election,
@@ -177,10 +177,10 @@ function newKey(election: string, { credential, ...rest }: PreparedLogIn, { cont
  */
 export function readArrival(
   hash: string,
-  keys: Keys,
-): { readonly election?: string | undefined; readonly arrival?: Arrival } {
+  keys: VoterKeyStore,
+): { readonly election?: string | undefined; readonly arrival?: LogInReturn } {
   const [, name, value = ''] = /^#(log-in(?:-refused|-reference)?)=(.*)$/s.exec(hash) ?? []
-  const refused = (code: string, message: string): Arrival => ({
+  const refused = (code: string, message: string): LogInReturn => ({
     kind: 'refused',
     code: code as DeskFailure['code'],
     message,
@@ -195,7 +195,7 @@ export function readArrival(
     }
   }
   const [nonce = '', reference = ''] = value.split('.')
-  const logIn: LogIn = name === 'log-in' ? { token: value } : { reference }
+  const logIn: LogInToken = name === 'log-in' ? { token: value } : { reference }
   const key = keys.byNonce(name === 'log-in' ? nonceIn(value) : nonce)
   if (key !== undefined) return { election: key.election, arrival: { kind: 'under-way', ...logIn } }
   return hasEnrolled ? {} : { arrival: refused('lost', 'no stored key belongs to this log-in') }
@@ -215,11 +215,11 @@ function nonceIn(token: string): string {
 }
 
 /** Sends the entry to all enrolment servers, and stores their receipts. */
-export async function handIn(state: State, logIn: LogIn): Promise<void> {
+export async function handIn(state: EnrolmentState, logIn: LogInToken): Promise<void> {
   const { visit, keys } = state
   const key = keyOf(state)
   if (key === undefined) return
-  const show = (arrival: Arrival | undefined): void => {
+  const show = (arrival: LogInReturn | undefined): void => {
     state.arrival = arrival
     visit.replace({ name: 'enrolment', view: arrival === undefined ? 'save' : 'log-in' })
   }
@@ -238,14 +238,14 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
       })
     const handed = await client.handIn({ entry, token, desks })
     const answered = { ...key, isSpent: true, isUnanswered: undefined }
-    const doubting = doubtsIn(handed, desk).map((one) => new URL(one.desk).host)
+    const doubting = warningsIn(handed, desk).map((one) => new URL(one.desk).host)
     if (isAccepted(handed, key, doubting)) {
       // If a server refused the entry, keep this device's earlier keys. That server might hold the entry for
       // one of them. If a cheating server backs the same entry, the earlier key could end up on the roll.
       const earlier = key.unconfirmed?.filter(({ nonce }) => nonce !== key.nonce) ?? []
       const unconfirmed = handed.refusals.length > 0 && earlier.length > 0 ? earlier : undefined
       keys.keep({ ...answered, receipts: handed.receipts, unconfirmed })
-      askToPersist()
+      requestPersistence()
       state.hasJustEnrolled = true
       state.named = { nonce: key.nonce, person: handed.enrolledAs }
       return show(undefined)
@@ -265,7 +265,7 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
  * Discards an enrolment that might have been made in another person's name. The next log-in uses a different
  * enrolment server.
  */
-export async function enrolAgain(state: State, nonce: string): Promise<void> {
+export async function enrolAgain(state: EnrolmentState, nonce: string): Promise<void> {
   const key = keyOf(state)
   // Keep the key in `unconfirmed`, because it may still get on the roll if the voter does not log in again.
   if (key?.nonce === nonce) state.keys.keep({ ...key, receipts: [], unconfirmed: sentKeys(key) })
@@ -279,7 +279,7 @@ export async function enrolAgain(state: State, nonce: string): Promise<void> {
  * Sending a key with a second token is unsafe, because a server might already know the entry. That server
  * could submit the entry with a token that is older than the voter's, and replace the entry later.
  */
-function markAsSent(state: State, nonce: string, token: string): boolean {
+function markAsSent(state: EnrolmentState, nonce: string, token: string): boolean {
   if (keyOf(state)?.nonce !== nonce) return false
   if (state.sent?.nonce === nonce) return state.sent.token === token
   const key = usableKey(state)
@@ -300,7 +300,7 @@ const TOKEN_SECOND_MS = 1100
 const TEMPORARY: ReadonlySet<DeskFailure['code']> = new Set(['busy', 'provider-down', 'unreachable'])
 
 /**
- * Maximum number of keys in `Key.unconfirmed`. Looking for these keys on the roll takes one request per key.
+ * Maximum number of keys in `VoterKey.unconfirmed`. Looking for these keys on the roll takes one request per key.
  */
 const UNCONFIRMED_MAX = 16
 
@@ -328,7 +328,7 @@ const REFUSALS_BY_PRIORITY: readonly DeskFailure['code'][] = [
 /**
  * Whether the voter is enrolled. This requires that a majority of the enrolment servers have stored the
  * entry, and that no server has given a suspicious refusal, which is one that casts doubt on the entry (see
- * `doubtsIn`). `doubting` lists the hosts of the servers that gave a suspicious refusal.
+ * `warningsIn`). `doubting` lists the hosts of the servers that gave a suspicious refusal.
  *
  * A cheating server could lock the voter out by always refusing. Suspicious refusals are therefore ignored
  * once the voter has logged in again through a second server. There are two exceptions:
@@ -338,7 +338,7 @@ const REFUSALS_BY_PRIORITY: readonly DeskFailure['code'][] = [
  * - A suspicious refusal is never ignored if it comes from the server that handled the current log-in. That
  *   server can force only one more log-in, because the next log-in uses another server.
  */
-function isAccepted(handed: HandedIn, { desk = '', contested }: Key, doubting: readonly string[]): boolean {
+function isAccepted(handed: HandedIn, { desk = '', contested }: VoterKey, doubting: readonly string[]): boolean {
   if (!handed.hasMajority) return false
   if (contested === undefined || contested.desk === desk) return doubting.length === 0
   if (doubting.includes(new URL(desk).host)) return false
@@ -350,7 +350,7 @@ function isAccepted(handed: HandedIn, { desk = '', contested }: Key, doubting: r
  * Returns the key to store after enrolling has failed. `doubting` lists the hosts of the servers whose
  * refusals cast doubt on the entry.
  */
-function keyAfterFailure(key: Key, handed: HandedIn, doubting: readonly string[]): Key {
+function keyAfterFailure(key: VoterKey, handed: HandedIn, doubting: readonly string[]): VoterKey {
   const { nonce, desk = '', unconfirmed = [], contested } = key
   const { receipts, refusals, hasMajority } = handed
   if (receipts.length === 0) return key

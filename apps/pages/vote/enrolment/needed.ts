@@ -3,7 +3,7 @@
  * that module.
  */
 import type { Election } from '../../../../client/pages.ts'
-import type { Site } from '../../../../client/site.ts'
+import type { SiteSettings } from '../../../../client/site.ts'
 import { isBeforeCount, isUpcoming } from '../../../../core/ledger/record/status.ts'
 
 /** The name under which the browser stores the keys (`keys.ts`). */
@@ -20,7 +20,7 @@ export function isFromLogIn(hash: string): boolean {
  * Whether the election needs the enrolment module: either its voters might have to log in, or this device has
  * a key for it.
  */
-export function needsEnrolment(site: Pick<Site, 'enrolment'> | undefined, election: Election): boolean {
+export function needsEnrolment(site: Pick<SiteSettings, 'enrolment'> | undefined, election: Election): boolean {
   const isBeforeEnd = isBeforeCount(election)
   return (site?.enrolment !== undefined && isBeforeEnd) || hasKey(election.uuid)
 }

@@ -9,14 +9,14 @@ import type {
 } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-enrolment.ts'
 import type { NetworkClient } from '../network.ts'
-import type { Visit } from '../visit.ts'
-import type { Key, Keys } from './keys.ts'
+import type { VoterSession } from '../visit.ts'
+import type { VoterKey, VoterKeyStore } from './keys.ts'
 
 /**
  * What the page knows about the enrolment servers. `away` means that a server has not answered, and that this
  * server might serve the election.
  */
-export type Desks =
+export type ServersState =
   | { readonly kind: 'asking' | 'away' }
   /** No enrolment server serves this election, so voters get their voting codes by letter. */
   | { readonly kind: 'none' }
@@ -29,7 +29,7 @@ export type Desks =
     }
 
 /** The state of the exchanges, in which voters swap the tickets from their letters for keys. */
-export type Letters =
+export type LettersState =
   | { readonly kind: 'asking' }
   | { readonly kind: 'unknown'; readonly error: unknown }
   /** Every exchange was abandoned. */
@@ -43,11 +43,11 @@ export type Letters =
     }
 
 /** The result of a log-in: a reference to the token or, from older servers, the token itself. */
-export type LogIn = { readonly token: string } | { readonly reference: string }
+export type LogInToken = { readonly token: string } | { readonly reference: string }
 
 /** The state of an enrolment after the voter has come back from the log-in. */
-export type Arrival =
-  | ({ readonly kind: 'under-way' } & LogIn)
+export type LogInReturn =
+  | ({ readonly kind: 'under-way' } & LogInToken)
   /** `token` is set if the entry can be handed in again without a new log-in. */
   | {
       readonly kind: 'refused'
@@ -57,19 +57,19 @@ export type Arrival =
     }
 
 /** The state of one election's enrolment. */
-export interface State {
-  readonly visit: Visit
+export interface EnrolmentState {
+  readonly visit: VoterSession
   readonly election: Election
-  readonly keys: Keys
+  readonly keys: VoterKeyStore
   readonly texts: () => Texts
   /** Web addresses of the enrolment servers, as listed by the site. */
   readonly addresses: readonly string[]
-  desks: Desks
+  desks: ServersState
   /** A newly made key. It is stored only when the voter leaves the page to log in. */
   prepared?: PreparedLogIn | undefined
   /** The error from making a key, or from looking the key up on the roll. */
   failure?: unknown
-  arrival?: Arrival | undefined
+  arrival?: LogInReturn | undefined
   /** The log-in with which this page sent an entry. The entry may be resent only with the same log-in. */
   sent?: { readonly nonce: string; readonly token: string }
   /** Waits for `ms` milliseconds. */
@@ -80,13 +80,13 @@ export interface State {
    * A key that this browser sent earlier and that is on the roll. Set only if the latest key is not on the
    * roll.
    */
-  earlierKey?: Key
+  earlierKey?: VoterKey
   /** Whether the election has an exchange, in which voters swap the tickets from their letters for keys. */
   readonly hasExchange: boolean
   /** The uuid of the exchange, taken from the link in the voter's letter. */
   readonly exchange?: string | undefined
   /** The state of the exchanges. Set only while the election is a draft and has an exchange. */
-  letters?: Letters | undefined
+  letters?: LettersState | undefined
   /** The name of the polling station, as the voter has typed it. */
   station?: string
   /** Whether all exchanges that received the key are abandoned, so that the key cannot get on the roll. */
@@ -103,7 +103,7 @@ export interface State {
 }
 
 /** Returns this device's key for the election. */
-export function keyOf({ keys, election }: Pick<State, 'keys' | 'election'>): Key | undefined {
+export function keyOf({ keys, election }: Pick<EnrolmentState, 'keys' | 'election'>): VoterKey | undefined {
   return keys.of(election.uuid)
 }
 
@@ -111,7 +111,7 @@ export function keyOf({ keys, election }: Pick<State, 'keys' | 'election'>): Key
  * Returns this device's key. Returns undefined if the key was sent but not accepted, or if all its exchanges
  * were abandoned.
  */
-export function usableKey(state: State): Key | undefined {
+export function usableKey(state: EnrolmentState): VoterKey | undefined {
   const key = keyOf(state)
   // Never resend a key that was sent but not accepted. A server that has seen the key's entry could submit it
   // with a log-in token older than the voter's, and later replace the entry (see
@@ -124,17 +124,17 @@ export function usableKey(state: State): Key | undefined {
  * Whether the key counts as enrolled: it has receipts from a majority of the enrolment servers, was found on
  * the roll, or was sent to an exchange with the ticket from the voter's letter.
  */
-export function isEnrolled(key: Key | undefined): key is Key {
+export function isEnrolled(key: VoterKey | undefined): key is VoterKey {
   return key !== undefined && (key.receipts.length > 0 || key.isFound === true || key.letter !== undefined)
 }
 
 /** Returns the client, typed with the methods that enrolment needs. */
-export async function clientOf(visit: Visit): Promise<NetworkClient> {
+export async function clientOf(visit: VoterSession): Promise<NetworkClient> {
   return (await visit.voter()) as NetworkClient
 }
 
 /** Redraws the election's start screen if the voter is still on it. */
-export function redrawStart({ visit, election }: State): void {
+export function redrawStart({ visit, election }: EnrolmentState): void {
   if (visit.isBegun && visit.step.name === 'start' && visit.election?.uuid === election.uuid)
     visit.frame.redraw()
 }

@@ -7,15 +7,15 @@ import type { Question } from '../../../../client/pages.ts'
 // import, the bundler would split that shared code into more files.
 import '../../parts/problem.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-kinds.ts'
-import type { Translation } from '../../parts/translation.ts'
+import type { PageTranslation } from '../../parts/translation.ts'
 import { gradesKind } from './grades.ts'
-import type { Kind, Kinds, MethodOf } from './kind.ts'
+import type { QuestionRenderer, QuestionRenderers, MethodOf } from './kind.ts'
 import { listsKind } from './lists.ts'
 import { approvalKind, pointsKind } from './points.ts'
 import { rankingKind } from './ranking.ts'
 
 /** Loads the texts for the special kinds of question in the page's language, and returns those kinds. */
-export async function openKinds(addTexts: Translation<unknown>['add'], methodOf: MethodOf): Promise<Kinds> {
+export async function openKinds(addTexts: PageTranslation<unknown>['add'], methodOf: MethodOf): Promise<QuestionRenderers> {
   const texts = await addTexts(TEXTS, loadTexts)
   const kinds = {
     lists: listsKind(texts),
@@ -32,7 +32,7 @@ export async function openKinds(addTexts: Translation<unknown>['add'], methodOf:
   }
   return {
     secrecy: (questions) => (questions.some(({ kind }) => kind === 'numbers') ? texts().secrecy : undefined),
-    of: (question): Kind | undefined => {
+    of: (question): QuestionRenderer | undefined => {
       const name = nameOf(question)
       return name && kinds[name]
     },

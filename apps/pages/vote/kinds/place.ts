@@ -1,8 +1,8 @@
 /** Helpers shared by all kinds of question. */
 import { translationOf } from '../../parts/original.ts'
 
-/** Returns the id of an answer's first control. `place` counts from 0. */
-export const idOf = (place: number): string => `answer-${place + 1}`
+/** Returns the id of an answer's first control. `index` counts from 0. */
+export const idOf = (index: number): string => `answer-${index + 1}`
 
 /**
  * Prepares a text written by the administrator for screen readers. If the text has a translation, returns the
@@ -14,7 +14,7 @@ export function spoken(text: string): string {
 }
 
 /** Runs `change`, then scrolls so that the element keeps its position in the window. */
-export function keepInPlace(element: Element, change: () => void): void {
+export function preserveScroll(element: Element, change: () => void): void {
   const { top } = element.getBoundingClientRect()
   change()
   scrollBy(0, element.getBoundingClientRect().top - top)

@@ -5,19 +5,19 @@
  */
 import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
-import { button, element, foreign } from '../../parts/element.ts'
+import { button, element, userText } from '../../parts/element.ts'
 import { background } from '../screens/parts.ts'
-import { type Asking, type Kind, rowsOf } from './kind.ts'
-import { idOf, keepInPlace, spoken } from './place.ts'
+import { type QuestionContext, type QuestionRenderer, rowsOf } from './kind.ts'
+import { idOf, preserveScroll, spoken } from './place.ts'
 
 /** How long to wait between scroll steps while the voter drags an answer at the edge of the window. */
 const SCROLL_MS = 150
 
 /** Returns the question type in which voters rank the answers. */
-export function rankingKind(texts: () => Texts): Kind {
+export function rankingKind(texts: () => Texts): QuestionRenderer {
   return {
     hint: () => texts().rank,
-    controls: (asking) => rowsOf(asking, (answer, place) => row(asking, answer, place, texts())),
+    controls: (context) => rowsOf(context, (answer, index) => row(context, answer, index, texts())),
     below: () => [
       element(
         'section',
@@ -27,32 +27,32 @@ export function rankingKind(texts: () => Texts): Kind {
       ),
       background(texts().rankingsPublic),
     ],
-    show: (asking, root) => show(asking, root, texts()),
+    show: (context, root) => show(context, root, texts()),
     words: ({ answers }, choice) => {
       const others = answers.length - choice.answers.length
       return element(
         'div',
         {},
-        element('ol', {}, ...choice.answers.map((place) => element('li', {}, foreign(answers[place]!)))),
+        element('ol', {}, ...choice.answers.map((index) => element('li', {}, userText(answers[index]!)))),
         others > 0 && element('p', { class: 'quiet' }, texts().unranked({ count: others })),
       )
     },
-    numbers: ({ answers }, choice) => answers.map((_, place) => choice.answers.indexOf(place) + 1),
+    numbers: ({ answers }, choice) => answers.map((_, index) => choice.answers.indexOf(index) + 1),
   }
 }
 
 /** Draws an answer with a checkbox and a place for its rank. */
-function row(asking: Asking, answer: string, place: number, texts: Texts): HTMLElement {
+function row(context: QuestionContext, answer: string, index: number, texts: Texts): HTMLElement {
   const choose = (): void => {
-    const others = asking.choice().answers.filter((one) => one !== place)
-    const answers = input.checked ? [...others, place] : others
-    asking.choose({ answers, isBlank: false }, announcement(asking.question, answers, place, texts))
+    const others = context.choice().answers.filter((one) => one !== index)
+    const answers = input.checked ? [...others, index] : others
+    context.choose({ answers, isBlank: false }, announcement(context.question, answers, index, texts))
   }
   const input = element('input', {
-    id: idOf(place),
+    id: idOf(index),
     type: 'checkbox',
     name: 'answer',
-    value: place,
+    value: index,
     onchange: choose,
   })
   return element(
@@ -61,24 +61,24 @@ function row(asking: Asking, answer: string, place: number, texts: Texts): HTMLE
     input,
     element('span', { class: 'rank' }),
     ' ',
-    foreign(answer),
+    userText(answer),
   )
 }
 
 /** Returns the text that tells screen reader users an answer's new rank. */
-function announcement({ answers }: Question, order: readonly number[], place: number, texts: Texts): string {
-  const rank = order.indexOf(place) + 1
+function announcement({ answers }: Question, order: readonly number[], index: number, texts: Texts): string {
+  const rank = order.indexOf(index) + 1
   const position = rank === 0 ? texts.takenOut : texts.ranked({ place: rank, all: order.length })
-  return `${spoken(answers[place]!)}: ${position}`
+  return `${spoken(answers[index]!)}: ${position}`
 }
 
 /**
  * Updates the ranks and the ordered list. Existing rows are reused, because a row may have the focus or the
  * voter may be dragging it.
  */
-function show(asking: Asking, root: ParentNode, texts: Texts): void {
-  const { answers: order } = asking.choice()
-  const numberOf = (place: number): string => (order.includes(place) ? String(order.indexOf(place) + 1) : '')
+function show(context: QuestionContext, root: ParentNode, texts: Texts): void {
+  const { answers: order } = context.choice()
+  const numberOf = (index: number): string => (order.includes(index) ? String(order.indexOf(index) + 1) : '')
   for (const input of root.querySelectorAll<HTMLInputElement>('.ranked input'))
     input.nextElementSibling!.textContent = numberOf(Number(input.value))
   const list = root.querySelector<HTMLElement>('#order ol')!
@@ -86,7 +86,7 @@ function show(asking: Asking, root: ParentNode, texts: Texts): void {
   for (const item of itemsOf(list)) if (!order.includes(placeOf(item))) item.remove()
   const existing = itemsOf(list).map(placeOf)
   list.append(
-    ...order.filter((place) => !existing.includes(place)).map((place) => orderItem(asking, place, texts)),
+    ...order.filter((index) => !existing.includes(index)).map((index) => orderItem(context, index, texts)),
   )
   for (const [i, item] of itemsOf(list).entries()) {
     item.querySelector('.rank')!.textContent = String(i + 1)
@@ -101,20 +101,20 @@ const itemsOf = (list: Element): readonly HTMLElement[] => [...list.querySelecto
 const placeOf = (item: HTMLElement): number => Number(item.dataset.answer)
 
 /** Draws a row of the ordered list: the rank, which is also the drag handle, the answer, and two buttons. */
-function orderItem(asking: Asking, place: number, texts: Texts): HTMLElement {
-  const answer = asking.question.answers[place]!
+function orderItem(context: QuestionContext, index: number, texts: Texts): HTMLElement {
+  const answer = context.question.answers[index]!
   const arrow = (sign: string, direction: 'up' | 'down', steps: -1 | 1): HTMLElement =>
-    button(sign, () => move(asking, item, steps, texts), {
-      id: `${direction}-${place + 1}`,
+    button(sign, () => move(context, item, steps, texts), {
+      id: `${direction}-${index + 1}`,
       class: 'secondary arrow',
       'aria-label': `${texts[direction]}: ${spoken(answer)}`,
     })
   const item = element(
     'li',
-    { 'data-answer': place },
-    element('span', { class: 'rank', onpointerdown: (event) => drag(asking, item, event, texts) }),
+    { 'data-answer': index },
+    element('span', { class: 'rank', onpointerdown: (event) => drag(context, item, event, texts) }),
     ' ',
-    foreign(answer),
+    userText(answer),
     element('span', {}, arrow('↑', 'up', -1), ' ', arrow('↓', 'down', 1)),
   )
   return item
@@ -124,24 +124,24 @@ function orderItem(asking: Asking, place: number, texts: Texts): HTMLElement {
  * Swaps an answer with its neighbour. Only the neighbour's element is moved, because moving the answer's
  * element would take the focus from it.
  */
-function move(asking: Asking, item: HTMLElement, steps: -1 | 1, texts: Texts): void {
+function move(context: QuestionContext, item: HTMLElement, steps: -1 | 1, texts: Texts): void {
   const pass = (): void => {
     if (steps < 0) item.after(...present(item.previousElementSibling))
     else item.before(...present(item.nextElementSibling))
   }
-  keepInPlace(item, pass)
-  keepOrder(asking, item, texts)
+  preserveScroll(item, pass)
+  keepOrder(context, item, texts)
 }
 
 const present = (element: Element | null): readonly Element[] => (element === null ? [] : [element])
 
-function keepOrder(asking: Asking, item: HTMLElement, texts: Texts): void {
+function keepOrder(context: QuestionContext, item: HTMLElement, texts: Texts): void {
   const answers = itemsOf(item.parentElement!).map(placeOf)
-  asking.choose({ answers, isBlank: false }, announcement(asking.question, answers, placeOf(item), texts))
+  context.choose({ answers, isBlank: false }, announcement(context.question, answers, placeOf(item), texts))
 }
 
 /** Makes a dragged answer follow the pointer until the voter releases it. */
-function drag(asking: Asking, item: HTMLElement, event: PointerEvent, texts: Texts): void {
+function drag(context: QuestionContext, item: HTMLElement, event: PointerEvent, texts: Texts): void {
   if (event.button !== 0) return
   event.preventDefault()
   const handle = event.currentTarget as HTMLElement
@@ -160,7 +160,7 @@ function drag(asking: Asking, item: HTMLElement, event: PointerEvent, texts: Tex
       item.after(next)
     for (let next = item.nextElementSibling; next && clientY > middleOf(next); next = item.nextElementSibling)
       item.before(next)
-    if (itemsOf(item.parentElement!).indexOf(item) !== before) keepOrder(asking, item, texts)
+    if (itemsOf(item.parentElement!).indexOf(item) !== before) keepOrder(context, item, texts)
     if (timeStamp - scrolledAt < SCROLL_MS) return
     scrolledAt = timeStamp
     item.scrollIntoView({ block: 'nearest' })

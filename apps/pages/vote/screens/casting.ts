@@ -3,15 +3,15 @@
  * in `done.ts`.
  */
 import type { Election } from '../../../../client/pages.ts'
-import { button, type Child, element } from '../../parts/element.ts'
-import type { Screen } from '../../parts/frame.ts'
+import { button, type ElementChild, element } from '../../parts/element.ts'
+import type { PageScreen } from '../../parts/frame.ts'
 import { codeOf, errorDetails, errorText } from '../../parts/problem.ts'
 import { castNow } from '../casting.ts'
-import { forgetBallot, type Visit } from '../visit.ts'
+import { forgetBallot, type VoterSession } from '../visit.ts'
 import { actions, lead, paragraph, reasonLine } from './parts.ts'
 
 /** Shows the progress of casting the ballot, or why casting failed. */
-export function castingScreen(visit: Visit): Screen {
+export function castingScreen(visit: VoterSession): PageScreen {
   const texts = visit.texts()
   const { casting } = visit.memory
   if (casting === undefined || casting.kind === 'under-way') {
@@ -58,7 +58,7 @@ export function castingScreen(visit: Visit): Screen {
 }
 
 /** Forgets the refused ballot, and says that the other one counts. In a meeting, the overview says so. */
-function keepOther(visit: Visit): unknown {
+function keepOther(visit: VoterSession): unknown {
   if (visit.guide !== undefined) return visit.restart()
   forgetBallot(visit.memory)
   visit.memory.choices = []
@@ -71,7 +71,7 @@ export function isFinal(error: unknown): boolean {
 }
 
 /** Explains a refusal. `election` was read after it. */
-export function whyRefused(visit: Visit, error: unknown, election: Election | undefined): readonly Child[] {
+export function whyRefused(visit: VoterSession, error: unknown, election: Election | undefined): readonly ElementChild[] {
   if (codeOf(error) !== 'not-open') return [lead(errorText(error, visit.common()))]
   const { cancelled, cancelledHelp, refusedClosed, refusedPaper } = visit.texts()
   if (election?.cancelled !== undefined)
@@ -80,7 +80,7 @@ export function whyRefused(visit: Visit, error: unknown, election: Election | un
 }
 
 /** Returns the screen that is shown after a reload, while the page looks for a sent ballot. */
-export function lookingScreen({ texts }: Visit): Screen {
+export function lookingScreen({ texts }: VoterSession): PageScreen {
   const { looking, checking } = texts()
   return { title: looking, body: [element('p', { class: 'waiting lead' }, checking)] }
 }

@@ -3,12 +3,12 @@
  * used to vote.
  */
 import { isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
-import { type Attributes, button, type Child, element, form } from '../../parts/element.ts'
-import type { Screen } from '../../parts/frame.ts'
-import { codeOf, errorText, MISTAKES } from '../../parts/problem.ts'
+import { type ElementAttributes, button, type ElementChild, element, form } from '../../parts/element.ts'
+import type { PageScreen } from '../../parts/frame.ts'
+import { codeOf, errorText, ERROR_SUMMARY_ID } from '../../parts/problem.ts'
 import { typoIn, typoText } from '../typing.ts'
-import { electionOf, emptyMemory, forgetBallot, isOneBallot, type Visit } from '../visit.ts'
-import { askCustody } from './custody.ts'
+import { electionOf, emptyMemory, forgetBallot, isOneBallot, type VoterSession } from '../visit.ts'
+import { fetchCustody } from './custody.ts'
 import { actions, folded, formActions, formScreen, lead, paragraph } from './parts.ts'
 
 const FIELD = 'code'
@@ -17,7 +17,7 @@ const FIELD = 'code'
 const CODE_FORM = /(X{5}-X{6}-X{5}-X{6})/
 
 /** Marks up a hint, so that its sample of a voting code stays on one line and reads from left to right. */
-function hintOf(text: string): readonly Child[] {
+function hintOf(text: string): readonly ElementChild[] {
   return text
     .split(CODE_FORM)
     .map((part) => (CODE_FORM.test(part) ? element('span', { class: 'form', dir: 'ltr' }, part) : part))
@@ -28,7 +28,7 @@ function hintOf(text: string): readonly Child[] {
  * and autocorrection. If the label is the screen's heading, only the summary above it shows the mistake.
  */
 export function codeField(
-  visit: Visit,
+  visit: VoterSession,
   label: HTMLElement,
   hint: string,
   mistake?: string,
@@ -46,7 +46,7 @@ export function codeField(
     autocomplete: 'off',
     autocorrect: 'off',
     spellcheck: 'false',
-    'aria-describedby': mistake === undefined ? 'code-hint' : `code-hint ${MISTAKES}`,
+    'aria-describedby': mistake === undefined ? 'code-hint' : `code-hint ${ERROR_SUMMARY_ID}`,
     'aria-invalid': mistake !== undefined && 'true',
     oninput: () => {
       memory.typed = field.value
@@ -67,12 +67,12 @@ export function codeField(
 }
 
 /** Returns the label of the field for the voting code. */
-export function codeLabel({ texts }: Visit, attributes: Attributes = {}): HTMLElement {
+export function codeLabel({ texts }: VoterSession, attributes: ElementAttributes = {}): HTMLElement {
   return element('label', { for: FIELD, ...attributes }, texts().code)
 }
 
 /** Asks for the voting code, and looks it up before the first question. */
-export function codeScreen(visit: Visit, mistake?: () => string): Screen {
+export function codeScreen(visit: VoterSession, mistake?: () => string): PageScreen {
   const { texts, memory } = visit
   const { code, codeHint, codeFromLink, checkingCode } = texts()
   const hint = memory.isFromLink && mistake === undefined ? codeFromLink : codeHint
@@ -88,13 +88,13 @@ export function codeScreen(visit: Visit, mistake?: () => string): Screen {
 }
 
 /** Offers the field for a key file, if voters may have keys and this device has none. */
-function keyFileOffer({ enrolment }: Visit): readonly Child[] {
+function keyFileOffer({ enrolment }: VoterSession): readonly ElementChild[] {
   const voting = enrolment?.voting()
   return voting === undefined || voting.code !== undefined ? [] : [voting.more]
 }
 
 /** Looks up a voting code and goes to the first question. If the code is refused, shows the reason. */
-export async function admit(visit: Visit, typed: string): Promise<void> {
+export async function admit(visit: VoterSession, typed: string): Promise<void> {
   // Reset `visit.memory` if the voting code has changed, so that the new code does not inherit the previous
   // code's choices and ballot.
   if (typed !== visit.memory.typed) visit.memory = { ...emptyMemory(), typed }
@@ -128,7 +128,7 @@ export async function admit(visit: Visit, typed: string): Promise<void> {
       visit.memory = emptyMemory()
       return visit.go({ name: 'done' })
     }
-    askCustody(visit)
+    fetchCustody(visit)
     memory.isAdmitted = !isStruckOff && (tracker === undefined || !isOneBallot(visit))
     memory.isInterrupted = false
     memory.standing = isStruckOff ? 'struck-off' : tracker === undefined ? undefined : 'voted'
@@ -141,7 +141,7 @@ export async function admit(visit: Visit, typed: string): Promise<void> {
 }
 
 /** Refuses a code that is not on the roll. Looks for an exchange first, which would explain the refusal. */
-async function refuseUnknown(visit: Visit, isGone: () => boolean): Promise<void> {
+async function refuseUnknown(visit: VoterSession, isGone: () => boolean): Promise<void> {
   const election = electionOf(visit)
   visit.exchangeHints = [election.uuid]
   const enrolment = visit.enrolment ?? (await visit.enrolments?.open(election).catch(() => undefined))
@@ -151,7 +151,7 @@ async function refuseUnknown(visit: Visit, isGone: () => boolean): Promise<void>
 }
 
 /** Says that somebody has already voted with this code, on paper or online. */
-export function standingScreen(visit: Visit): Screen {
+export function alreadyVotedScreen(visit: VoterSession): PageScreen {
   const { texts, memory } = visit
   const all = texts()
   if (memory.standing === 'struck-off')

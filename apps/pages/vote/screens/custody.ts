@@ -5,13 +5,13 @@
 import type { CustodyLines } from '../../../../client/custody/index.ts'
 import { joinSentences } from '../../../../client/format/index.ts'
 import { takesBallots } from '../../../../core/ledger/record/status.ts'
-import { type Child, element } from '../../parts/element.ts'
+import { type ElementChild, element } from '../../parts/element.ts'
 import { arrangeNotices, notice } from '../../parts/notices.ts'
-import { electionOf, type Visit, type VotersClient } from '../visit.ts'
+import { electionOf, type VoterSession, type VotersClient } from '../visit.ts'
 import { paragraph } from './parts.ts'
 
 /** Asks the network who can decrypt, unless the page already has the answer or is waiting for it. */
-export function askCustody(visit: Visit): void {
+export function fetchCustody(visit: VoterSession): void {
   const { memory } = visit
   memory.custody ??= loadCustody(visit)
   memory.custody.catch(() => {
@@ -20,11 +20,11 @@ export function askCustody(visit: Visit): void {
 }
 
 /** Asks at once if the network began with one validator, so that the first screen has that warning, too. */
-export function warnIfAlone(visit: Visit, voter: VotersClient): void {
-  if (voter.hasBegunAlone === true && visit.election !== undefined) askCustody(visit)
+export function warnIfAlone(visit: VoterSession, voter: VotersClient): void {
+  if (voter.hasBegunAlone === true && visit.election !== undefined) fetchCustody(visit)
 }
 
-async function loadCustody(visit: Visit): Promise<() => CustodyLines> {
+async function loadCustody(visit: VoterSession): Promise<() => CustodyLines> {
   const { uuid } = electionOf(visit)
   const voter = await visit.voter()
   if (voter.custody === undefined) return () => ({ dangers: [], facts: [] })
@@ -33,21 +33,21 @@ async function loadCustody(visit: Visit): Promise<() => CustodyLines> {
 }
 
 /** Returns a place for the warning that one party could read the ballots. The network's answer fills it. */
-export function custodyWarning(papers: readonly Visit[]): HTMLElement {
-  const place = element('div')
+export function custodyWarning(papers: readonly VoterSession[]): HTMLElement {
+  const container = element('div')
   void allLinesOf(papers).then(({ dangers }) => {
     if (dangers.length === 0) return
-    place.append(notice('act', joinSentences(dangers)))
-    if (place.isConnected) arrangeNotices()
+    container.append(notice('act', joinSentences(dangers)))
+    if (container.isConnected) arrangeNotices()
   })
-  return place
+  return container
 }
 
 /** Draws "Rules and security of this vote", folded. The frame adds the screen's own background. */
 export function rulesAndSecurity(
-  visit: Visit,
-  papers: readonly Visit[] = [visit],
-  rules: readonly Child[] = rulesOf(visit),
+  visit: VoterSession,
+  papers: readonly VoterSession[] = [visit],
+  rules: readonly ElementChild[] = rulesOf(visit),
 ): HTMLElement {
   const custody = element('div')
   const ontoggle = async (): Promise<void> => {
@@ -64,7 +64,7 @@ export function rulesAndSecurity(
 }
 
 /** Draws an election's changes of plans, its quorum, and whether voters can vote again. */
-export function rulesOf(visit: Visit): readonly Child[] {
+export function rulesOf(visit: VoterSession): readonly ElementChild[] {
   const { againUntilEnd, secret } = visit.texts()
   const election = electionOf(visit)
   return [
@@ -75,14 +75,14 @@ export function rulesOf(visit: Visit): readonly Child[] {
 }
 
 /** Returns the lines of all papers, each line once. */
-async function allLinesOf(papers: readonly Visit[]): Promise<CustodyLines> {
+async function allLinesOf(papers: readonly VoterSession[]): Promise<CustodyLines> {
   const all = await Promise.all(papers.map(linesOf))
   const once = (kind: keyof CustodyLines): readonly string[] => [...new Set(all.flatMap((one) => one[kind]))]
   return { dangers: once('dangers'), facts: once('facts') }
 }
 
-function linesOf(visit: Visit): Promise<CustodyLines> {
-  askCustody(visit)
+function linesOf(visit: VoterSession): Promise<CustodyLines> {
+  fetchCustody(visit)
   return visit.memory.custody!.then(
     (lines) => lines(),
     () => ({ dangers: [visit.texts().custodyUnknown], facts: [] }),

@@ -5,29 +5,29 @@
  * not compared the check numbers.
  */
 import { isUnderWay, takesBallots } from '../../../../core/ledger/record/status.ts'
-import { button, element, foreign } from '../../parts/element.ts'
+import { button, element, userText } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
-import type { Screen } from '../../parts/frame.ts'
+import type { PageScreen } from '../../parts/frame.ts'
 import { errorText } from '../../parts/problem.ts'
-import type { Arrival } from '../receipts.ts'
-import { electionOf, isOneBallot, removeReceipt, type Step, type Visit } from '../visit.ts'
+import type { ArrivedBallot } from '../receipts.ts'
+import { electionOf, isOneBallot, removeReceipt, type VoteStep, type VoterSession } from '../visit.ts'
 import { actions, folded, paragraph, reasonLine } from './parts.ts'
-import { type Verdict, verdictOf } from './receipt.ts'
+import { type ReceiptState, receiptStateOf } from './receipt.ts'
 
 /** The network's answer about the ballot. Neither field is set until the answer arrives. */
 interface Finding {
-  readonly verdict?: Verdict
+  readonly verdict?: ReceiptState
   readonly error?: unknown
 }
 
 /**
  * Caches the network's answer while the voter stays on the screen. Returning to the screen creates a new
- * `Step`, so the network is asked again.
+ * `VoteStep`, so the network is asked again.
  */
-const findings = new WeakMap<Step, Finding>()
+const findings = new WeakMap<VoteStep, Finding>()
 
 /** Says whether the ballot counts, and offers the receipt. */
-export function doneScreen(visit: Visit, arrival: Arrival): Screen {
+export function doneScreen(visit: VoterSession, arrival: ArrivedBallot): PageScreen {
   const texts = visit.texts()
   const election = electionOf(visit)
   const { name } = election
@@ -58,7 +58,7 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
       verdict !== undefined && element('h2', {}, texts.receipt),
       isDone && element('p', { class: 'unprinted' }, texts.receiptWhy),
       facts([
-        [texts.election, foreign(name)],
+        [texts.election, userText(name)],
         [texts.arrived, visit.time(arrival.time)],
         [texts.tracker, element('span', { class: 'exact', dir: 'ltr', translate: 'no' }, arrival.tracker)],
       ]),
@@ -89,7 +89,7 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
  * Returns whether the ballot counts, as far as the page knows. Asks the network once, unless the ballot has
  * just arrived.
  */
-function findingOf(visit: Visit, arrival: Arrival): Finding {
+function findingOf(visit: VoterSession, arrival: ArrivedBallot): Finding {
   const { step, memory } = visit
   const known = findings.get(step)
   if (known !== undefined) return known
@@ -104,12 +104,12 @@ function findingOf(visit: Visit, arrival: Arrival): Finding {
   return first
 }
 
-async function ask(visit: Visit, { receipt, tracker }: Arrival): Promise<Finding> {
+async function ask(visit: VoterSession, { receipt, tracker }: ArrivedBallot): Promise<Finding> {
   const election = electionOf(visit).uuid
   try {
     const voter = await visit.voter()
     const standing = receipt === undefined ? voter.find({ election, tracker }) : voter.check(receipt)
-    return { verdict: verdictOf(await standing) }
+    return { verdict: receiptStateOf(await standing) }
   } catch (error) {
     return { error }
   }
@@ -120,7 +120,7 @@ function pageAddress(): string {
   return location.origin + location.pathname
 }
 
-function remove(visit: Visit): void {
+function remove(visit: VoterSession): void {
   removeReceipt(visit, electionOf(visit).uuid)
   visit.replace({ name: 'start' })
   visit.frame.say(visit.texts().removed)

@@ -1,7 +1,7 @@
 /** Warns a voter shortly before voting closes. */
 
 import { notice } from '../../parts/notices.ts'
-import { electionOf, networkTime, type Visit } from '../visit.ts'
+import { electionOf, networkTime, type VoterSession } from '../visit.ts'
 
 /**
  * How long before the close of voting the page starts to show the warning. This leaves enough time to finish
@@ -10,7 +10,7 @@ import { electionOf, networkTime, type Visit } from '../visit.ts'
 const SOON_MS = 30 * 60_000
 
 /** Returns the warning if voting closes soon. */
-export function endsSoon(visit: Visit): HTMLElement | undefined {
+export function endsSoon(visit: VoterSession): HTMLElement | undefined {
   const { closesAt, series } = electionOf(visit)
   // The chair closes a motion by hand, so its planned closing would mislead.
   if (series?.kind === 'meeting' || closesAt - networkTime(visit) > SOON_MS) return undefined

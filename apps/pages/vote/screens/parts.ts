@@ -1,24 +1,24 @@
 /** Small elements that several screens use. */
-import { button, type Child, element, foreign } from '../../parts/element.ts'
-import type { Screen } from '../../parts/frame.ts'
+import { button, type ElementChild, element, userText } from '../../parts/element.ts'
+import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
-import { MISTAKES, type Mistake, mistakeSummary } from '../../parts/problem.ts'
-import type { Visit } from '../visit.ts'
+import { ERROR_SUMMARY_ID, type FieldError, errorSummary } from '../../parts/problem.ts'
+import type { VoterSession } from '../visit.ts'
 
-export const paragraph = (...content: readonly Child[]): HTMLElement => element('p', {}, ...content)
+export const paragraph = (...content: readonly ElementChild[]): HTMLElement => element('p', {}, ...content)
 export const lead = (text: string): HTMLElement => element('p', { class: 'lead' }, text)
 export const strong = (text: string): HTMLElement => paragraph(element('strong', {}, text))
-export const folded = (summary: string, ...content: readonly Child[]): HTMLElement =>
+export const folded = (summary: string, ...content: readonly ElementChild[]): HTMLElement =>
   element('details', { class: 'unprinted' }, element('summary', {}, summary), ...content)
 /** Draws paragraphs for "Rules and security of this vote". */
-export const background = (...lines: readonly Child[]): HTMLElement =>
+export const background = (...lines: readonly ElementChild[]): HTMLElement =>
   notice('background', ...lines.map((line) => line && paragraph(line)))
-export const actions = (...content: readonly Child[]): HTMLElement =>
+export const actions = (...content: readonly ElementChild[]): HTMLElement =>
   element('div', { class: 'actions' }, ...content)
 
 /** Shows the reason for a change as the text of its author. */
-export function reasonLine({ texts }: Visit, reason: string | undefined): Child {
-  return reason !== undefined && paragraph(texts().reason, ' ', foreign(reason))
+export function reasonLine({ texts }: VoterSession, reason: string | undefined): ElementChild {
+  return reason !== undefined && paragraph(texts().reason, ' ', userText(reason))
 }
 
 /** Returns the address of the observers' page, for one election if its id is given. */
@@ -27,19 +27,19 @@ export function resultsOf(uuid?: string): string {
 }
 
 /** Draws the buttons of a form: one submits it, and one leads back. */
-export function formActions({ texts }: Visit, submit: string = texts().next): HTMLElement {
+export function formActions({ texts }: VoterSession, submit: string = texts().next): HTMLElement {
   const back = button(texts().back, () => history.back(), { class: 'plain' })
   return actions(element('button', {}, submit), back)
 }
 
 /** Returns the screen of a form. If there is a mistake, the title says so, and its summary gets the focus. */
 export function formScreen(
-  visit: Visit,
+  visit: VoterSession,
   title: string,
-  mistake: Mistake | undefined,
-  body: readonly Child[],
-): Screen {
+  mistake: FieldError | undefined,
+  body: readonly ElementChild[],
+): PageScreen {
   if (mistake === undefined) return { title, body }
-  const summary = mistakeSummary(visit.texts().mistakes, mistake)
-  return { title: visit.common().errorTitle({ title }), body: [summary, ...body], focus: MISTAKES }
+  const summary = errorSummary(visit.texts().mistakes, mistake)
+  return { title: visit.common().errorTitle({ title }), body: [summary, ...body], focus: ERROR_SUMMARY_ID }
 }

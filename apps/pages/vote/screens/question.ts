@@ -5,30 +5,30 @@
 
 import type { Question } from '../../../../client/pages.ts'
 import { rangeValues } from '../../../locales/index.ts'
-import { button, element, foreign, form } from '../../parts/element.ts'
-import type { Screen } from '../../parts/frame.ts'
+import { button, element, userText, form } from '../../parts/element.ts'
+import type { PageScreen } from '../../parts/frame.ts'
 import { linked } from '../../parts/prose.ts'
-import { type Choice, excessOf, isSingle, isSkipped, NO_CHOICE } from '../choices.ts'
-import { type Asking, type Kind, rowsOf } from '../kinds/kind.ts'
-import { electionOf, forgetBallot, type Say, type Step, type Visit } from '../visit.ts'
+import { type VoterChoice, excessOf, isSingle, isSkipped, NO_CHOICE } from '../choices.ts'
+import { type QuestionContext, type QuestionRenderer, rowsOf } from '../kinds/kind.ts'
+import { electionOf, forgetBallot, type TextPicker, type VoteStep, type VoterSession } from '../visit.ts'
 import { rulesAndSecurity } from './custody.ts'
 import { endsSoon } from './ending.ts'
 import { formActions, formScreen, strong } from './parts.ts'
 
-type QuestionStep = Extract<Step, { readonly name: 'question' }>
+type QuestionStep = Extract<VoteStep, { readonly name: 'question' }>
 
 /** The special answer index that stands for the blank vote. */
 const BLANK = -1
-const idOf = (place: number): string => (place === BLANK ? 'answer-blank' : `answer-${place + 1}`)
+const idOf = (index: number): string => (index === BLANK ? 'answer-blank' : `answer-${index + 1}`)
 
 /** An error message, and the id of the control that the voter must correct. */
 interface Mistake {
-  readonly say: Say
+  readonly say: TextPicker
   readonly field: string
 }
 
 /** Draws a question. An error message is shown only after the voter has tried to continue. */
-export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mistake): Screen {
+export function questionScreen(visit: VoterSession, step: QuestionStep, mistake?: Mistake): PageScreen {
   const texts = visit.texts()
   const { questions } = electionOf(visit)
   const question = questions[step.place]!
@@ -42,12 +42,12 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
   )
   const wrong = mistake?.say(texts)
   const kind = visit.kinds?.of(question)
-  const asking = askingOf(visit, step, mistake !== undefined)
+  const context = askingOf(visit, step, mistake !== undefined)
   const clear = button(texts.clear, () => takeBack(visit, step), { id: 'clear', class: 'plain' })
   const task = kind?.hint(question) ?? visit.rules?.task(step.place) ?? texts.range(rangeValues(min, max))
-  const answerRow = (answer: string, place: number): HTMLElement => {
-    const cost = visit.rules?.cost(step.place, place)
-    return row(visit, step, place, cost ? element('span', {}, foreign(answer), cost) : foreign(answer))
+  const answerRow = (answer: string, index: number): HTMLElement => {
+    const cost = visit.rules?.cost(step.place, index)
+    return row(visit, step, index, cost ? element('span', {}, userText(answer), cost) : userText(answer))
   }
   const fieldset = element(
     'fieldset',
@@ -57,7 +57,7 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
     ...(visit.appearance?.notes(step.place) ?? []),
     visit.notices?.withdrawals(step.place),
     wrong !== undefined && element('p', { id: 'mistake', class: 'mistake' }, wrong),
-    ...(kind?.controls?.(asking) ?? rowsOf(asking, answerRow)),
+    ...(kind?.controls?.(context) ?? rowsOf(context, answerRow)),
     ...(blank
       ? [element('p', { class: 'or' }, texts.or), row(visit, step, BLANK, element('span', {}, texts.blank))]
       : []),
@@ -66,7 +66,7 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
     () => next(visit, step),
     fieldset,
     visit.rules?.sum(step.place, NO_CHOICE) !== undefined && element('p', { id: 'sum' }),
-    ...(kind?.below?.(asking) ?? []),
+    ...(kind?.below?.(context) ?? []),
     kind !== undefined || isSingle(question) ? clear : element('p', { id: 'count', class: 'quiet' }),
     formActions(visit),
     visit.rules?.counting(step.place),
@@ -80,25 +80,25 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
   return formScreen(visit, title, { text: wrong, field: mistake.field }, [fields])
 }
 
-function row(visit: Visit, step: QuestionStep, place: number, text: HTMLElement): HTMLElement {
+function row(visit: VoterSession, step: QuestionStep, index: number, text: HTMLElement): HTMLElement {
   const type = isSingle(electionOf(visit).questions[step.place]!) ? 'radio' : 'checkbox'
   const input = element('input', {
-    id: idOf(place),
+    id: idOf(index),
     type,
     name: 'answer',
-    value: place,
-    onchange: () => choose(visit, step, place, input.checked),
+    value: index,
+    onchange: () => choose(visit, step, index, input.checked),
   })
   return element('label', { class: 'choice' }, input, text)
 }
 
 /** Returns the question in the form that `kinds/` uses. */
-function askingOf(visit: Visit, step: QuestionStep, isRefused = false): Asking {
+function askingOf(visit: VoterSession, step: QuestionStep, isRefused = false): QuestionContext {
   return {
     question: electionOf(visit).questions[step.place]!,
     isRefused,
     order: orderFor(visit, step),
-    withProfile: (place, row) => visit.appearance?.withProfile(step.place, place, row) ?? row,
+    withProfile: (index, row) => visit.appearance?.withProfile(step.place, index, row) ?? row,
     choice: () => choiceFor(visit, step),
     choose: (choice, announcement) => {
       const wasBlank = choiceFor(visit, step).isBlank
@@ -108,22 +108,22 @@ function askingOf(visit: Visit, step: QuestionStep, isRefused = false): Asking {
   }
 }
 
-function orderFor(visit: Visit, { place }: QuestionStep): readonly number[] {
-  return visit.appearance?.order(place) ?? [...electionOf(visit).questions[place]!.answers.keys()]
+function orderFor(visit: VoterSession, { place: index }: QuestionStep): readonly number[] {
+  return visit.appearance?.order(index) ?? [...electionOf(visit).questions[index]!.answers.keys()]
 }
 
-function choiceFor({ memory }: Visit, { place }: QuestionStep): Choice {
-  return memory.choices[place] ?? NO_CHOICE
+function choiceFor({ memory }: VoterSession, { place: index }: QuestionStep): VoterChoice {
+  return memory.choices[index] ?? NO_CHOICE
 }
 
 /**
  * Stores and shows a choice. Announces any side effects to screen readers, such as the new number of chosen
  * answers.
  */
-function choose(visit: Visit, step: QuestionStep, place: number, isChosen: boolean): void {
+function choose(visit: VoterSession, step: QuestionStep, index: number, isChosen: boolean): void {
   const question = electionOf(visit).questions[step.place]!
   const before = choiceFor(visit, step)
-  const after = chosen(question, before, place, isChosen)
+  const after = chosen(question, before, index, isChosen)
   keep(visit, step, after)
   const texts = visit.texts()
   if (isSingle(question)) return
@@ -135,16 +135,16 @@ function choose(visit: Visit, step: QuestionStep, place: number, isChosen: boole
 }
 
 /** Returns the choice after an answer was ticked or unticked. A blank vote excludes all answers. */
-function chosen(question: Question, { answers }: Choice, place: number, isChosen: boolean): Choice {
-  if (place === BLANK) return { answers: [], isBlank: isChosen }
-  const others = isSingle(question) ? [] : answers.filter((one) => one !== place)
-  return { answers: isChosen ? [...others, place].sort((a, b) => a - b) : others, isBlank: false }
+function chosen(question: Question, { answers }: VoterChoice, index: number, isChosen: boolean): VoterChoice {
+  if (index === BLANK) return { answers: [], isBlank: isChosen }
+  const others = isSingle(question) ? [] : answers.filter((one) => one !== index)
+  return { answers: isChosen ? [...others, index].sort((a, b) => a - b) : others, isBlank: false }
 }
 
-function keep(visit: Visit, step: QuestionStep, choice: Choice): void {
+function keep(visit: VoterSession, step: QuestionStep, choice: VoterChoice): void {
   const { memory } = visit
-  memory.choices = electionOf(visit).questions.map((_, place) =>
-    place === step.place ? choice : (memory.choices[place] ?? NO_CHOICE),
+  memory.choices = electionOf(visit).questions.map((_, index) =>
+    index === step.place ? choice : (memory.choices[index] ?? NO_CHOICE),
   )
   // Discard the prepared ballot, which was encrypted for the previous choices.
   forgetBallot(memory)
@@ -152,12 +152,12 @@ function keep(visit: Visit, step: QuestionStep, choice: Choice): void {
 }
 
 /** Updates the controls to show the stored choice. */
-function show(visit: Visit, step: QuestionStep, root: ParentNode): void {
+function show(visit: VoterSession, step: QuestionStep, root: ParentNode): void {
   const question = electionOf(visit).questions[step.place]!
   const choice = choiceFor(visit, step)
   for (const input of root.querySelectorAll<HTMLInputElement>('input[name=answer]')) {
-    const place = Number(input.value)
-    input.checked = place === BLANK ? choice.isBlank : choice.answers.includes(place)
+    const index = Number(input.value)
+    input.checked = index === BLANK ? choice.isBlank : choice.answers.includes(index)
   }
   const clear = root.querySelector<HTMLElement>('#clear')
   if (clear !== null) clear.hidden = isSkipped(choice)
@@ -168,18 +168,18 @@ function show(visit: Visit, step: QuestionStep, root: ParentNode): void {
   visit.kinds?.of(question)?.show?.(askingOf(visit, step), root)
 }
 
-function countText(visit: Visit, { max }: Question, { answers }: Choice): string {
+function countText(visit: VoterSession, { max }: Question, { answers }: VoterChoice): string {
   return visit.texts().chosen({ count: answers.length, max })
 }
 
-function takeBack(visit: Visit, step: QuestionStep): void {
+function takeBack(visit: VoterSession, step: QuestionStep): void {
   keep(visit, step, NO_CHOICE)
   // The button that cleared the choice is hidden now, so move the focus to the first answer.
   document.getElementById(idOf(orderFor(visit, step)[0]!))?.focus()
   visit.frame.say(visit.texts().cleared)
 }
 
-function next(visit: Visit, step: QuestionStep): void {
+function next(visit: VoterSession, step: QuestionStep): void {
   const { questions } = electionOf(visit)
   const question = questions[step.place]!
   const choice = choiceFor(visit, step)
@@ -187,9 +187,9 @@ function next(visit: Visit, step: QuestionStep): void {
   if (excess !== undefined) {
     const { min, max } = question
     const order = orderFor(visit, step)
-    const mistake = (): ReturnType<NonNullable<Kind['mistake']>> | undefined =>
+    const mistake = (): ReturnType<NonNullable<QuestionRenderer['mistake']>> | undefined =>
       visit.kinds?.of(question)?.mistake?.(order, choice)
-    const say: Say = (texts) =>
+    const say: TextPicker = (texts) =>
       mistake()?.text ??
       (excess.kind === 'too-few' ? texts.tooFew({ min }) : texts.tooMany({ max, chosen: excess.chosen }))
     visit.frame.show(() => questionScreen(visit, step, { say, field: mistake()?.field ?? idOf(order[0]!) }))

@@ -6,24 +6,24 @@
 import type { Translations } from '../../../../client/index.ts'
 import type { Standing } from '../../../../client/pages.ts'
 import { isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
-import { button, type Child, element, foreign, form } from '../../parts/element.ts'
-import type { Screen } from '../../parts/frame.ts'
+import { button, type ElementChild, element, userText, form } from '../../parts/element.ts'
+import type { PageScreen } from '../../parts/frame.ts'
 import { allTranslations, setTranslations } from '../../parts/original.ts'
 import { errorText } from '../../parts/problem.ts'
 import { searchVotes } from '../search.ts'
 import { typoIn, typoText } from '../typing.ts'
-import { isOneBallot, type Say, type Visit } from '../visit.ts'
+import { isOneBallot, type TextPicker, type VoterSession } from '../visit.ts'
 import { admit, codeField, codeLabel } from './code.ts'
 import { actions, formScreen, lead, paragraph, strong } from './parts.ts'
 
 /** An error message, and the field that it belongs to. */
 interface Wrong {
   readonly field: 'receipt-text' | 'code'
-  readonly say: Say
+  readonly say: TextPicker
 }
 
 /** Asks for a receipt or for the voting code. */
-export function receiptScreen(visit: Visit, wrong?: Wrong): Screen {
+export function receiptScreen(visit: VoterSession, wrong?: Wrong): PageScreen {
   const { election, memory } = visit
   const texts = visit.texts()
   const text = wrong?.say(texts)
@@ -31,7 +31,7 @@ export function receiptScreen(visit: Visit, wrong?: Wrong): Screen {
     ? undefined
     : visit.ownBallots.of(election?.uuid ?? '', visit.owner)?.arrived?.receipt
   const mistakeAt = (field: Wrong['field']): string | undefined => (wrong?.field === field ? text : undefined)
-  const part = (label: string, act: () => unknown, ...content: readonly Child[]): HTMLElement => {
+  const part = (label: string, act: () => unknown, ...content: readonly ElementChild[]): HTMLElement => {
     const progress = element('p', { class: 'waiting', hidden: true }, texts.checking)
     const check = (): unknown => {
       progress.hidden = false
@@ -80,8 +80,8 @@ export function receiptScreen(visit: Visit, wrong?: Wrong): Screen {
   return formScreen(visit, texts.check, wrong && { text: wrong.say(texts), field: wrong.field }, body)
 }
 
-async function checkReceipt(visit: Visit, text: string): Promise<void> {
-  const refuse = (say: Say): void =>
+async function checkReceipt(visit: VoterSession, text: string): Promise<void> {
+  const refuse = (say: TextPicker): void =>
     visit.frame.show(() => receiptScreen(visit, { field: 'receipt-text', say }))
   if (text.trim() === '') return refuse((texts) => texts.giveReceipt)
   const { step } = visit
@@ -94,7 +94,7 @@ async function checkReceipt(visit: Visit, text: string): Promise<void> {
       for (const receipt of receipts) {
         const standing = await voter.check(receipt)
         const { name } = await voter.election(standing.election)
-        checked.push({ name, translations: allTranslations(), kind: verdictOf(standing) })
+        checked.push({ name, translations: allTranslations(), kind: receiptStateOf(standing) })
         setTranslations(shown)
       }
       if (visit.step === step) visit.frame.show(() => answers(visit, checked))
@@ -108,14 +108,14 @@ async function checkReceipt(visit: Visit, text: string): Promise<void> {
           return found.isOnBoard ? found : undefined
         })
       : await voter.check(receipts[0]!)
-    if (visit.step === step) visit.frame.show(() => answer(visit, verdictOf(standing)))
+    if (visit.step === step) visit.frame.show(() => answer(visit, receiptStateOf(standing)))
   } catch (error) {
     if (visit.step === step) refuse(() => errorText(error, visit.common()))
   }
 }
 
-async function checkCode(visit: Visit, credential: string): Promise<void> {
-  const refuse = (say: Say): void => visit.frame.show(() => receiptScreen(visit, { field: 'code', say }))
+async function checkCode(visit: VoterSession, credential: string): Promise<void> {
+  const refuse = (say: TextPicker): void => visit.frame.show(() => receiptScreen(visit, { field: 'code', say }))
   const typo = typoIn(credential)
   if (typo !== undefined) return refuse((texts) => typoText(texts, typo))
   // The overview of a series shows the ballots of all its papers.
@@ -138,7 +138,7 @@ async function checkCode(visit: Visit, credential: string): Promise<void> {
 }
 
 /** The state of a ballot. Each value is also the name of the text that the page shows for that state. */
-export type Verdict =
+export type ReceiptState =
   | 'counts'
   | 'replaced'
   | 'struckOffBallot'
@@ -148,7 +148,7 @@ export type Verdict =
   | 'sealed'
 
 /** Returns whether a ballot counts, or why it does not, according to the network's certified answer. */
-export function verdictOf(standing: Standing | undefined): Verdict {
+export function receiptStateOf(standing: Standing | undefined): ReceiptState {
   if (isVoid(standing)) return 'cancelled'
   if (standing?.whyInvalid !== undefined) return 'revoked'
   if (standing?.isStruckOff === true) return 'struckOffBallot'
@@ -160,17 +160,17 @@ export function verdictOf(standing: Standing | undefined): Verdict {
 interface CheckedPaper {
   readonly name: string
   readonly translations: Translations
-  readonly kind: Verdict
+  readonly kind: ReceiptState
 }
 
 /** Shows a verdict for each receipt of a file. */
-function answers(visit: Visit, checked: readonly CheckedPaper[]): Screen {
+function answers(visit: VoterSession, checked: readonly CheckedPaper[]): PageScreen {
   const texts = visit.texts()
   const section = ({ name, translations, kind }: CheckedPaper): HTMLElement =>
     element(
       'section',
       { class: 'paper' },
-      element('h2', {}, foreign(name, { translations })),
+      element('h2', {}, userText(name, { translations })),
       strong(texts[kind]),
       kind !== 'counts' && paragraph(texts[`${kind}Help`]),
       kind === 'replaced' && paragraph(texts.replacedWrong),
@@ -188,9 +188,9 @@ function answers(visit: Visit, checked: readonly CheckedPaper[]): Screen {
   }
 }
 
-type Answer = Verdict | 'noBallot' | 'codeCounts'
+type Answer = ReceiptState | 'noBallot' | 'codeCounts'
 
-function answer(visit: Visit, kind: Answer): Screen {
+function answer(visit: VoterSession, kind: Answer): PageScreen {
   const texts = visit.texts()
   const { election } = visit
   const canReplace = !isOneBallot(visit) && (kind === 'replaced' || kind === 'codeCounts')

@@ -5,14 +5,14 @@
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { Election, ListedElection } from '../../../../client/pages.ts'
 import { statusOf, takesBallots } from '../../../../core/ledger/record/status.ts'
-import { button, type Child, element, foreign } from '../../parts/element.ts'
-import type { Screen } from '../../parts/frame.ts'
+import { button, type ElementChild, element, userText } from '../../parts/element.ts'
+import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { errorDetails, errorText } from '../../parts/problem.ts'
 import { prose } from '../../parts/prose.ts'
 import { type OwnBallot, UNKNOWN_OWNER } from '../receipts.ts'
 import { plainCode } from '../typing.ts'
-import { askForOtherCode, electionOf, emptyMemory, isOneBallot, ownBallot, type Visit } from '../visit.ts'
+import { promptOtherCode, electionOf, emptyMemory, isOneBallot, ownBallot, type VoterSession } from '../visit.ts'
 import { admit } from './code.ts'
 import { rulesAndSecurity } from './custody.ts'
 import { actions, lead, paragraph, reasonLine, resultsOf, strong } from './parts.ts'
@@ -21,7 +21,7 @@ import { actions, lead, paragraph, reasonLine, resultsOf, strong } from './parts
  * Returns the screen that is shown while the client loads. It already asks for the letter, unless the site
  * has enrolment servers, because voters who log in have no letter.
  */
-export function openingScreen({ texts, enrolments }: Visit): Screen {
+export function openingScreen({ texts, enrolments }: VoterSession): PageScreen {
   const { title, needLetter, opening } = texts()
   return {
     title,
@@ -30,7 +30,7 @@ export function openingScreen({ texts, enrolments }: Visit): Screen {
 }
 
 /** Shows an error that occurred before the voter could begin. */
-export function failureScreen({ texts, common, begin }: Visit, error: unknown, again: () => unknown): Screen {
+export function failureScreen({ texts, common, begin }: VoterSession, error: unknown, again: () => unknown): PageScreen {
   return {
     title: texts().failed,
     body: [
@@ -45,7 +45,7 @@ export function failureScreen({ texts, common, begin }: Visit, error: unknown, a
 }
 
 /** Lets the voter choose among several elections, or says that there is none. */
-export function listScreen(visit: Visit): Screen {
+export function listScreen(visit: VoterSession): PageScreen {
   const { elections, texts } = visit
   const open = (uuid: string): Promise<void> => {
     // Duplicate the history entry. The election's start screen replaces the copy, so that Back leads to the
@@ -71,11 +71,11 @@ export function listScreen(visit: Visit): Screen {
 }
 
 /** Shows the start screen of one election, in any status. */
-export function startScreen(visit: Visit): Screen {
+export function startScreen(visit: VoterSession): PageScreen {
   const election = electionOf(visit)
   const { name, description } = election
   const about = description !== '' && prose(description)
-  const heading = element('h1', {}, foreign(name))
+  const heading = element('h1', {}, userText(name))
   const { enrolment, notices } = visit
   const isEnrolling = !hasOtherLink(visit)
   const state =
@@ -96,7 +96,7 @@ export function startScreen(visit: Visit): Screen {
   }
 }
 
-function stateOf(visit: Visit, election: Election): readonly Child[] {
+function stateOf(visit: VoterSession, election: Election): readonly ElementChild[] {
   const texts = visit.texts()
   const { uuid, opensAt, closesAt, cancelled } = election
   const more = (text: string): HTMLElement =>
@@ -140,7 +140,7 @@ function stateOf(visit: Visit, election: Election): readonly Child[] {
 }
 
 /** Leads to the current elections. A reload does not, because the tab keeps its election. */
-function otherVote(visit: Visit): HTMLElement {
+function otherVote(visit: VoterSession): HTMLElement {
   const leave = (): Promise<void> => {
     visit.memory = emptyMemory()
     visit.owner = undefined
@@ -150,7 +150,7 @@ function otherVote(visit: Visit): HTMLElement {
   return paragraph(button(visit.texts().otherVote, leave, { class: 'plain' }))
 }
 
-function openState(visit: Visit, until: string): readonly Child[] {
+function openState(visit: VoterSession, until: string): readonly ElementChild[] {
   const texts = visit.texts()
   const { need, code, more } = (hasOtherLink(visit) ? undefined : visit.enrolment?.voting()) ?? {}
   // Show stored ballots as the voter's own only if the link from a letter identifies the voter. Otherwise
@@ -180,7 +180,7 @@ function openState(visit: Visit, until: string): readonly Child[] {
           class: hasVoted && 'secondary',
         }),
       (hasVoted || code !== undefined) &&
-        button(texts.otherCode, () => askForOtherCode(visit), { class: 'plain' }),
+        button(texts.otherCode, () => promptOtherCode(visit), { class: 'plain' }),
     ),
     need === undefined && !hasOtherLink(visit) && !hasVoted && paragraph(texts.needLetter),
     more,
@@ -188,7 +188,7 @@ function openState(visit: Visit, until: string): readonly Child[] {
 }
 
 /** Whether the voter's link contains a voting code that differs from the key stored on this device. */
-function hasOtherLink({ election, enrolment, memory }: Visit): boolean {
+function hasOtherLink({ election, enrolment, memory }: VoterSession): boolean {
   if (!takesBallots(election) || !memory.isFromLink) return false
   const key = enrolment?.voting().code
   return key !== undefined && plainCode(key) !== plainCode(memory.typed)
@@ -198,7 +198,7 @@ function hasOtherLink({ election, enrolment, memory }: Visit): boolean {
  * Offers to use the key on this device instead of the link's code. Anybody can make a link, so a link must
  * not hide the stored key.
  */
-function keyInstead(visit: Visit): HTMLElement {
+function keyInstead(visit: VoterSession): HTMLElement {
   const { otherLink, useKey } = visit.texts()
   const forgetLink = (): Promise<void> => {
     visit.memory = emptyMemory()
@@ -209,7 +209,7 @@ function keyInstead(visit: Visit): HTMLElement {
 }
 
 /** Shows the state of the ballots that this voter cast on this device. */
-function ownPanels({ texts, digits }: Visit, { sent, arrived }: OwnBallot): readonly Child[] {
+function ownPanels({ texts, digits }: VoterSession, { sent, arrived }: OwnBallot): readonly ElementChild[] {
   const { notArrived, notArrivedHelp, votedHere } = texts()
   return [
     sent !== undefined && notice('act', element('h2', {}, notArrived), paragraph(notArrivedHelp)),
@@ -219,7 +219,7 @@ function ownPanels({ texts, digits }: Visit, { sent, arrived }: OwnBallot): read
 }
 
 /** Shows the state of ballots on this device that may belong to another voter. */
-function unclaimedPanels(visit: Visit): readonly Child[] {
+function unclaimedPanels(visit: VoterSession): readonly ElementChild[] {
   const { notArrivedHere, somebodyVoted, thatWasMe } = visit.texts()
   const { uuid } = electionOf(visit)
   const { ownBallots, owner } = visit
@@ -235,7 +235,7 @@ function unclaimedPanels(visit: Visit): readonly Child[] {
   ]
 }
 
-export function otherLinks(visit: Visit): HTMLElement {
+export function otherLinks(visit: VoterSession): HTMLElement {
   const { texts } = visit
   return element(
     'ul',

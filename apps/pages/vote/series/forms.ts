@@ -3,20 +3,20 @@
  * of the visit, so the ordinary screens draw it as they draw a single election.
  */
 import type { OwnPaper } from '../../../../client/pages.ts'
-import { button, element, foreign } from '../../parts/element.ts'
-import type { Draw, Screen } from '../../parts/frame.ts'
+import { button, element, userText } from '../../parts/element.ts'
+import type { DrawScreen, PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { prose } from '../../parts/prose.ts'
 import { firstUnfinished } from '../choices.ts'
 import { loadScripts } from '../reading.ts'
-import { askCustody } from '../screens/custody.ts'
+import { fetchCustody } from '../screens/custody.ts'
 import { paragraph } from '../screens/parts.ts'
-import { emptyMemory, type Step, type Visit } from '../visit.ts'
+import { emptyMemory, type VoteStep, type VoterSession } from '../visit.ts'
 import { PLAIN, translateAs } from './parts.ts'
-import type { PaperForm, Turn, Way } from './state.ts'
+import type { PaperForm, VoterProgress, SeriesContext } from './state.ts'
 
 /** Shows the first question of the `wanted` papers. Asks for the voting code first if it is forgotten. */
-export async function fillIn(way: Way, turn: Turn, wanted: (paper: OwnPaper) => boolean): Promise<void> {
+export async function fillIn(way: SeriesContext, turn: VoterProgress, wanted: (paper: OwnPaper) => boolean): Promise<void> {
   const { visit } = way
   const { step } = visit
   const { code, papers = [] } = turn
@@ -32,8 +32,8 @@ export async function fillIn(way: Way, turn: Turn, wanted: (paper: OwnPaper) => 
 }
 
 async function openForm(
-  way: Way,
-  turn: Turn,
+  way: SeriesContext,
+  turn: VoterProgress,
   { election, status }: OwnPaper,
   typed: string,
 ): Promise<PaperForm> {
@@ -43,7 +43,7 @@ async function openForm(
   // The choices stay if the voter has only gone back to an earlier screen.
   const { choices = [], orders } = formOf(turn, election.uuid)?.view.memory ?? {}
   const standing = status.tracker === undefined ? undefined : 'voted'
-  const view: Visit = {
+  const view: VoterSession = {
     ...shared,
     election,
     memory: {
@@ -64,30 +64,30 @@ async function openForm(
   }
   const form: PaperForm = { election, view, isSkipped: false }
   await loadScripts(view, voter, election)
-  askCustody(view)
+  fetchCustody(view)
   return form
 }
 
 /** Returns the forms whose ballots have not arrived. */
-export function remainingForms({ forms }: Turn): readonly PaperForm[] {
+export function remainingForms({ forms }: VoterProgress): readonly PaperForm[] {
   return forms.filter(({ outcome }) => outcome?.kind !== 'arrived')
 }
 
-export function formOf(turn: Turn, uuid: string | undefined): PaperForm | undefined {
+export function formOf(turn: VoterProgress, uuid: string | undefined): PaperForm | undefined {
   return remainingForms(turn).find(({ election }) => election.uuid === uuid)
 }
 
-export function questionOf({ election }: PaperForm, place = 0): Step {
-  return { name: 'question', place, paper: election.uuid }
+export function questionOf({ election }: PaperForm, index = 0): VoteStep {
+  return { name: 'question', place: index, paper: election.uuid }
 }
 
-function stepAfter({ forms, isReviewed }: Turn, form: PaperForm): Step {
+function stepAfter({ forms, isReviewed }: VoterProgress, form: PaperForm): VoteStep {
   const next = isReviewed ? undefined : forms[forms.indexOf(form) + 1]
   return next === undefined ? { name: 'check' } : questionOf(next)
 }
 
 /** Returns a question or the review if the page has the data for it, or else another step. */
-export function possibleStep({ visit, turn }: Way, step: Step): Step | undefined {
+export function possibleStep({ visit, turn }: SeriesContext, step: VoteStep): VoteStep | undefined {
   if (step.name !== 'question' && step.name !== 'check') return undefined
   if (turn === undefined || !visit.memory.isAdmitted) return { name: 'done' }
   if (step.name === 'question' && formOf(turn, step.paper) !== undefined) return step
@@ -99,7 +99,7 @@ export function possibleStep({ visit, turn }: Way, step: Step): Step | undefined
 }
 
 /** Draws an ordinary screen for a ballot paper. Adds the paper's name, and a way to skip it. */
-export function onPaper({ visit, texts }: Way, turn: Turn, form: PaperForm, draw: Draw): Screen {
+export function onPaper({ visit, texts }: SeriesContext, turn: VoterProgress, form: PaperForm, draw: DrawScreen): PageScreen {
   const { step } = visit
   const { forms } = turn
   const { election, view } = form
@@ -122,7 +122,7 @@ export function onPaper({ visit, texts }: Way, turn: Turn, form: PaperForm, draw
         { class: 'paper' },
         number && element('span', { class: 'place' }, number),
         ' ',
-        element('strong', {}, foreign(name)),
+        element('strong', {}, userText(name)),
       ),
       again && notice('act', again),
       isFirst && isNew && description !== '' && prose(description),

@@ -6,11 +6,11 @@
 import type { Election, OwnPaper } from '../../../../client/pages.ts'
 import { isDraft } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-series.ts'
-import type { Screen } from '../../parts/frame.ts'
+import type { PageScreen } from '../../parts/frame.ts'
 import { castNow } from '../casting.ts'
 import { addCount, addDigits } from '../reading.ts'
 import { questionScreen } from '../screens/question.ts'
-import { emptyMemory, type Guide, type Say, type Step, type Visit } from '../visit.ts'
+import { emptyMemory, type SeriesGuide, type TextPicker, type VoteStep, type VoterSession } from '../visit.ts'
 import { fillIn, formOf, onPaper, possibleStep } from './forms.ts'
 import { follow, steer } from './meeting.ts'
 import { overviewScreen } from './overview.ts'
@@ -23,11 +23,11 @@ import {
   canVote,
   isDue,
   isPending,
-  newTurn,
+  newProgress,
   ownCounts,
   type SeriesClient,
-  type Turn,
-  type Way,
+  type VoterProgress,
+  type SeriesContext,
 } from './state.ts'
 import { forgetCode, leave, markArrived, refresh } from './steps.ts'
 
@@ -35,11 +35,11 @@ import { forgetCode, leave, markArrived, refresh } from './steps.ts'
 export const IDLE_MS: number = 5 * 60_000
 
 /** Starts the way through the series `id`, whose first member is `first`. */
-export async function startGuide(visit: Visit, id: string, first: Election): Promise<Guide> {
+export async function startGuide(visit: VoterSession, id: string, first: Election): Promise<SeriesGuide> {
   const voter = (await visit.voter()) as SeriesClient
   const texts = await visit.addTexts(TEXTS, loadTexts)
   const { name, kind } = first.series!
-  const way: Way = { visit, voter, texts, id, name, first, isMeeting: kind === 'meeting' }
+  const way: SeriesContext = { visit, voter, texts, id, name, first, isMeeting: kind === 'meeting' }
   return {
     id,
     admit: (code, isGone) => admit(way, code, isGone),
@@ -76,7 +76,7 @@ export async function startGuide(visit: Visit, id: string, first: Election): Pro
   }
 }
 
-function draw(way: Way, step: Step, ordinary: () => Screen): Screen {
+function draw(way: SeriesContext, step: VoteStep, ordinary: () => PageScreen): PageScreen {
   const { visit, turn } = way
   const elections = turn?.papers?.map(({ election }) => election) ?? []
   if (!way.isMeeting && turn !== undefined) translateAs([...elections, way.first])
@@ -90,13 +90,13 @@ function draw(way: Way, step: Step, ordinary: () => Screen): Screen {
   return onPaper(way, turn, form, () => questionScreen(form.view, step))
 }
 
-function stop(way: Way): void {
+function stop(way: SeriesContext): void {
   way.turn?.ending.abort()
   way.turn = undefined
 }
 
 /** Looks up a voting code and shows its first question or its overview, or returns why it is refused. */
-async function admit(way: Way, code: string, isGone: () => boolean): Promise<Say | undefined> {
+async function admit(way: SeriesContext, code: string, isGone: () => boolean): Promise<TextPicker | undefined> {
   const { visit, voter, isMeeting } = way
   const letter = { series: way.id, credential: code }
   const member = isMeeting ? await voter.ballotOf({ election: way.first.uuid, credential: code }) : undefined
@@ -119,7 +119,7 @@ async function admit(way: Way, code: string, isGone: () => boolean): Promise<Say
   await Promise.all([addCount(visit, elections), addDigits(visit, elections)])
   if (isGone()) return undefined
   for (const { status } of papers) visit.digits?.claim(status, owner)
-  const turn: Turn = { ...newTurn(code), ...found, forms }
+  const turn: VoterProgress = { ...newProgress(code), ...found, forms }
   way.turn = turn
   const hasNews = papers.some((paper) => isNews(way, paper, wanted !== undefined))
   if (visit.step.name === 'code' && !hasNews && papers.some(wanted ?? isDue)) {
@@ -134,7 +134,7 @@ async function admit(way: Way, code: string, isGone: () => boolean): Promise<Say
 }
 
 /** Whether the voter must see a paper's status before any question. `knowsOwn` excepts own ballots. */
-function isNews(way: Way, paper: OwnPaper, knowsOwn: boolean): boolean {
+function isNews(way: SeriesContext, paper: OwnPaper, knowsOwn: boolean): boolean {
   const { tracker, isOnRoll, isStruckOff } = paper.status
   if (!isOnRoll || isStruckOff || isPending(way, paper)) return true
   return tracker !== undefined && !(knowsOwn && ownCounts(way, paper))

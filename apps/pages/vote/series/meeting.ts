@@ -4,11 +4,11 @@ import { hasResult, takesBallots } from '../../../../core/ledger/record/status.t
 import { notice } from '../../parts/notices.ts'
 import { codeOf, errorText } from '../../parts/problem.ts'
 import { addCount } from '../reading.ts'
-import { nextMotion, type Turn, type VerdictOf, type Way } from './state.ts'
+import { nextMotion, type VoterProgress, type VerdictOf, type SeriesContext } from './state.ts'
 import { enter, forgetCode, leave, refresh } from './steps.ts'
 
 /** Follows the meeting until it ends or the page forgets the voting code. */
-export async function follow(way: Way, turn: Turn, credential: string): Promise<void> {
+export async function follow(way: SeriesContext, turn: VoterProgress, credential: string): Promise<void> {
   const { signal } = turn.ending
   const verdicts = way.voter.verdicts(way.visit)
   verdicts.catch(() => undefined)
@@ -39,13 +39,13 @@ export async function follow(way: Way, turn: Turn, credential: string): Promise<
 }
 
 /** Keeps the status of a ballot that has arrived since the client read the motion. */
-function withArrival(motion: OwnPaper, { papers }: Turn): OwnPaper {
+function withArrival(motion: OwnPaper, { papers }: VoterProgress): OwnPaper {
   const own = papers?.find(({ election }) => election.uuid === motion.election.uuid)?.status
   return own !== undefined && own.time > motion.status.time ? { ...motion, status: own } : motion
 }
 
 /** Leaves a motion that has closed and goes to one that has opened, but never while a ballot is being sent. */
-export function steer(way: Way, turn: Turn): void {
+export function steer(way: SeriesContext, turn: VoterProgress): void {
   const { visit } = way
   const { casting } = visit.memory
   if (casting?.kind === 'under-way') return
@@ -58,8 +58,8 @@ export function steer(way: Way, turn: Turn): void {
 }
 
 async function addVerdict(
-  way: Way,
-  turn: Turn,
+  way: SeriesContext,
+  turn: VoterProgress,
   { election }: OwnPaper,
   verdicts: Promise<VerdictOf>,
 ): Promise<void> {

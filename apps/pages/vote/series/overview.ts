@@ -2,9 +2,9 @@
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { OwnPaper } from '../../../../client/pages.ts'
 import { hasResult, isUpcoming, isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
-import { button, type Child, element, foreign } from '../../parts/element.ts'
+import { button, type ElementChild, element, userText } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
-import type { Screen } from '../../parts/frame.ts'
+import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { errorText } from '../../parts/problem.ts'
 import { actions, folded, lead, paragraph, reasonLine, resultsOf, strong } from '../screens/parts.ts'
@@ -19,13 +19,13 @@ import {
   mayArrive,
   ownCounts,
   storedBallot,
-  type Turn,
-  type Way,
+  type VoterProgress,
+  type SeriesContext,
 } from './state.ts'
 import { enter, forgetCode, refresh } from './steps.ts'
 
 /** Lists the ballot papers or motions. It is green only if a ballot from this device counts on each paper. */
-export function overviewScreen(way: Way, turn: Turn): Screen {
+export function overviewScreen(way: SeriesContext, turn: VoterProgress): PageScreen {
   const { visit, isMeeting } = way
   const [common, texts] = [visit.texts(), way.texts()]
   const { papers = [], code, unready, trouble } = turn
@@ -48,7 +48,7 @@ export function overviewScreen(way: Way, turn: Turn): Screen {
     title: isMeeting ? way.name : heading,
     body: [
       isMeeting
-        ? element('h1', {}, foreign(way.name))
+        ? element('h1', {}, userText(way.name))
         : element(
             'div',
             { class: isDone && 'done' },
@@ -78,7 +78,7 @@ export function overviewScreen(way: Way, turn: Turn): Screen {
   }
 }
 
-function receiptActions(way: Way, { papers = [] }: Turn, isMain: boolean): HTMLElement {
+function receiptActions(way: SeriesContext, { papers = [] }: VoterProgress, isMain: boolean): HTMLElement {
   const { saveReceipt, receiptFile, print } = way.visit.texts()
   const receipts = papers.flatMap(({ election }) => storedBallot(way, election)?.arrived?.receipt ?? [])
   const save = (): void =>
@@ -89,13 +89,13 @@ function receiptActions(way: Way, { papers = [] }: Turn, isMain: boolean): HTMLE
   )
 }
 
-function meetingState({ texts }: Way, { code, isOver }: Turn): readonly Child[] {
+function meetingState({ texts }: SeriesContext, { code, isOver }: VoterProgress): readonly ElementChild[] {
   if (isOver) return [lead(texts().meetingOver)]
   return [code === undefined ? lead(texts().left) : element('p', { class: 'waiting' }, texts().following)]
 }
 
 /** Says what is left to do, and offers to do it. */
-function papersState(way: Way, turn: Turn): readonly Child[] {
+function papersState(way: SeriesContext, turn: VoterProgress): readonly ElementChild[] {
   const texts = way.texts()
   const { papers = [] } = turn
   const count = papers.filter(isDue).length
@@ -112,14 +112,14 @@ function papersState(way: Way, turn: Turn): readonly Child[] {
   ]
 }
 
-function vote(way: Way, turn: Turn, wanted: (paper: OwnPaper) => boolean): Promise<void> {
+function vote(way: SeriesContext, turn: VoterProgress, wanted: (paper: OwnPaper) => boolean): Promise<void> {
   return fillIn(way, turn, wanted).catch((error: unknown) => {
     turn.trouble = error
     refresh(way, turn)
   })
 }
 
-function paperList(way: Way, turn: Turn, allCount: boolean): readonly Child[] {
+function paperList(way: SeriesContext, turn: VoterProgress, allCount: boolean): readonly ElementChild[] {
   const { papers = [] } = turn
   const texts = way.visit.texts()
   const { shared, own } = splitShared(papers.map((paper) => electionLines(way, paper)))
@@ -141,7 +141,7 @@ function paperList(way: Way, turn: Turn, allCount: boolean): readonly Child[] {
 }
 
 /** Puts the motion that was opened last at the top, and those that were never opened at the end. */
-function motionList(way: Way, turn: Turn): readonly Child[] {
+function motionList(way: SeriesContext, turn: VoterProgress): readonly ElementChild[] {
   const opening = ({ election }: OwnPaper): number => (election.awaitsOpening ? 0 : election.opensAt)
   const motions = [...(turn.papers ?? [])].sort((a, b) => opening(b) - opening(a))
   return motions.map((motion) => {
@@ -160,18 +160,18 @@ function motionList(way: Way, turn: Turn): readonly Child[] {
 }
 
 /** The result opens in another tab, because leaving this page would lose the voting code. */
-function resultLink({ visit }: Way, id: string): HTMLElement {
+function resultLink({ visit }: SeriesContext, id: string): HTMLElement {
   const link = element('a', { href: resultsOf(id), target: '_blank' }, visit.texts().toResult)
   return element('ul', { class: 'links' }, element('li', {}, link))
 }
 
-function trackerLine(way: Way, { election }: OwnPaper): Child {
+function trackerLine(way: SeriesContext, { election }: OwnPaper): ElementChild {
   const tracker = storedBallot(way, election)?.arrived?.tracker
   const number = element('span', { class: 'exact', dir: 'ltr', translate: 'no' }, tracker)
   return tracker && paragraph(element('span', { class: 'place' }, way.visit.texts().tracker), ' ', number)
 }
 
-function statusLines(way: Way, turn: Turn, paper: OwnPaper): readonly Child[] {
+function statusLines(way: SeriesContext, turn: VoterProgress, paper: OwnPaper): readonly ElementChild[] {
   const [common, texts] = [way.visit.texts(), way.texts()]
   const { election, status } = paper
   if (isVoid(election)) return []
@@ -192,7 +192,7 @@ function statusLines(way: Way, turn: Turn, paper: OwnPaper): readonly Child[] {
   return [pending, strong(arrived ? common.replaced : common.codeCounts), paragraph(texts.notFromHere)]
 }
 
-function electionLines({ visit, isMeeting }: Way, paper: OwnPaper): readonly Child[] {
+function electionLines({ visit, isMeeting }: SeriesContext, paper: OwnPaper): readonly ElementChild[] {
   const texts = visit.texts()
   const { election } = paper
   const { cancelled, opensAt, closesAt } = election
@@ -216,7 +216,7 @@ function electionLines({ visit, isMeeting }: Way, paper: OwnPaper): readonly Chi
   )
 }
 
-function sharedDevice(way: Way, turn: Turn, hasReceipts: boolean): HTMLElement {
+function sharedDevice(way: SeriesContext, turn: VoterProgress, hasReceipts: boolean): HTMLElement {
   const { visit } = way
   const { shared, linkStays, sharedHelp } = visit.texts()
   const remove = (): Promise<void> => {

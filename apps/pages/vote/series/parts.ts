@@ -2,7 +2,7 @@
 import type { Translations } from '../../../../client/index.ts'
 import type { Election } from '../../../../client/pages.ts'
 import type { Companion } from '../../../../core/election/rules/index.ts'
-import { type Child, element, foreign, present } from '../../parts/element.ts'
+import { type ElementChild, element, userText, present } from '../../parts/element.ts'
 import { setTranslations } from '../../parts/original.ts'
 
 export const PLAIN = { class: 'plain' } as const
@@ -17,8 +17,8 @@ export function translateAs(elections: readonly (Election & Companion)[]): void 
 }
 
 /** Draws a section under the name of a ballot paper or motion. */
-export function paperSection({ uuid, name }: Election, ...content: readonly Child[]): HTMLElement {
-  const heading = element('h2', { id: `name-${uuid}` }, foreign(name))
+export function paperSection({ uuid, name }: Election, ...content: readonly ElementChild[]): HTMLElement {
+  const heading = element('h2', { id: `name-${uuid}` }, userText(name))
   return element('section', { id: `paper-${uuid}`, class: 'paper' }, heading, ...content)
 }
 
@@ -28,9 +28,9 @@ export function ofPaper(id: string, { uuid }: Election): Readonly<Record<string,
 }
 
 /** Separates the lines that all papers have from each paper's own lines. */
-export function splitShared(papers: readonly (readonly Child[])[]): {
-  readonly shared: readonly Child[]
-  readonly own: readonly (readonly Child[])[]
+export function splitShared(papers: readonly (readonly ElementChild[])[]): {
+  readonly shared: readonly ElementChild[]
+  readonly own: readonly (readonly ElementChild[])[]
 } {
   const all = papers.map(present)
   const textOf = (line: Node | string): string | null => (typeof line === 'string' ? line : line.textContent)
@@ -45,11 +45,11 @@ export function splitShared(papers: readonly (readonly Child[])[]): {
 /** Draws the shared lines once, and the others under the names of their papers. */
 export function sharedFirst(
   elections: readonly Election[],
-  lines: readonly (readonly Child[])[],
-): readonly Child[] {
+  lines: readonly (readonly ElementChild[])[],
+): readonly ElementChild[] {
   const { shared, own } = splitShared(lines)
   const named = own.flatMap((some, index) =>
-    some.length === 0 ? [] : [element('h3', {}, foreign(elections[index]!.name)), ...some],
+    some.length === 0 ? [] : [element('h3', {}, userText(elections[index]!.name)), ...some],
   )
   return [...shared, ...named]
 }

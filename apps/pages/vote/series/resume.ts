@@ -1,18 +1,18 @@
 /** Finishes a voter's ballot papers after a reload, and restores their overview. Needs no voting code. */
 import type { OwnPaper } from '../../../../client/pages.ts'
 import { addCount, addDigits, findSent } from '../reading.ts'
-import type { Step } from '../visit.ts'
-import { newTurn, storedBallot, type Way } from './state.ts'
+import type { VoteStep } from '../visit.ts'
+import { newProgress, storedBallot, type SeriesContext } from './state.ts'
 
 /** Resends the stored ballots of these papers. Returns whether there were any. */
-export async function sendStored({ visit, voter }: Way, uuids: readonly string[]): Promise<boolean> {
+export async function sendStored({ visit, voter }: SeriesContext, uuids: readonly string[]): Promise<boolean> {
   const pending = uuids.filter((uuid) => visit.ownBallots.of(uuid, visit.owner)?.sent !== undefined)
   await Promise.all(pending.map((uuid) => findSent(visit, voter, uuid)))
   return pending.length > 0
 }
 
 /** See `Guide.resume`. It shows no overview unless the tab or a link says whose ballots these are. */
-export async function resume(way: Way, step: Step): Promise<boolean> {
+export async function resume(way: SeriesContext, step: VoteStep): Promise<boolean> {
   const { visit } = way
   const { papers: uuids, unready = 0 } = visit.ownBallots.of(way.id, visit.owner) ?? {}
   if (uuids === undefined) return false
@@ -21,12 +21,12 @@ export async function resume(way: Way, step: Step): Promise<boolean> {
   const papers = await Promise.all(uuids.map((uuid) => storedPaper(way, uuid)))
   const elections = papers.map(({ election }) => election)
   await Promise.all([addCount(visit, elections), addDigits(visit, elections)])
-  way.turn = { ...newTurn(undefined), papers, unready, isRestored: true }
+  way.turn = { ...newProgress(undefined), papers, unready, isRestored: true }
   return true
 }
 
 /** Reads a paper or its corrected copy, and the certified status of this device's ballot in it. */
-async function storedPaper(way: Way, uuid: string): Promise<OwnPaper> {
+async function storedPaper(way: SeriesContext, uuid: string): Promise<OwnPaper> {
   const { voter } = way
   const election = await voter.election(uuid)
   const { successor, phase, height, time } = election

@@ -1,6 +1,6 @@
 /** The one review of all ballot papers, with the button that casts them. */
-import { button, type Child, element } from '../../parts/element.ts'
-import type { Screen } from '../../parts/frame.ts'
+import { button, type ElementChild, element } from '../../parts/element.ts'
+import type { PageScreen } from '../../parts/frame.ts'
 import { deviceTest, effectLines, reviewedChoices, secrecyLines } from '../screens/check.ts'
 import { custodyWarning, rulesAndSecurity, rulesOf } from '../screens/custody.ts'
 import { endsSoon } from '../screens/ending.ts'
@@ -8,11 +8,11 @@ import { actions, paragraph } from '../screens/parts.ts'
 import { questionOf, remainingForms } from './forms.ts'
 import { ofPaper, paperSection, sharedFirst, splitShared, translateAs } from './parts.ts'
 import { castForms } from './sending.ts'
-import { type PaperForm, storedBallot, type Turn, type Way } from './state.ts'
+import { type PaperForm, storedBallot, type VoterProgress, type SeriesContext } from './state.ts'
 import { leave } from './steps.ts'
 
 /** Shows the choices on all papers. A sentence that is true of all of them stands once, above the button. */
-export function reviewScreen(way: Way, turn: Turn): Screen {
+export function reviewScreen(way: SeriesContext, turn: VoterProgress): PageScreen {
   const { visit } = way
   const texts = way.texts()
   const forms = remainingForms(turn)
@@ -50,7 +50,7 @@ export function reviewScreen(way: Way, turn: Turn): Screen {
   }
 }
 
-function skippedLines(way: Way, form: PaperForm): readonly Child[] {
+function skippedLines(way: SeriesContext, form: PaperForm): readonly ElementChild[] {
   const { election, view } = form
   const texts = way.texts()
   return [

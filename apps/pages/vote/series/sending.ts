@@ -1,17 +1,17 @@
 /** Casts the ballots of several papers at once. If only some arrive, says which, and sends the rest again. */
-import { button, type Child, element } from '../../parts/element.ts'
-import type { Screen } from '../../parts/frame.ts'
+import { button, type ElementChild, element } from '../../parts/element.ts'
+import type { PageScreen } from '../../parts/frame.ts'
 import { codeOf, errorDetails } from '../../parts/problem.ts'
 import { castTogether } from '../casting.ts'
 import { castingScreen, isFinal, whyRefused } from '../screens/casting.ts'
 import { actions, paragraph, strong } from '../screens/parts.ts'
 import { emptyMemory } from '../visit.ts'
 import { ofPaper, PLAIN, paperSection } from './parts.ts'
-import type { PaperForm, Turn, Way } from './state.ts'
+import type { PaperForm, VoterProgress, SeriesContext } from './state.ts'
 import { forgetCode, leave, markArrived } from './steps.ts'
 
 /** Casts the ballots of `forms`. Goes to the overview once all of the voter's ballots have arrived. */
-export async function castForms(way: Way, turn: Turn, forms: readonly PaperForm[]): Promise<void> {
+export async function castForms(way: SeriesContext, turn: VoterProgress, forms: readonly PaperForm[]): Promise<void> {
   const { visit } = way
   const { memory, owner } = visit
   if (memory.casting?.kind === 'under-way' || forms.length === 0) return
@@ -39,11 +39,11 @@ export async function castForms(way: Way, turn: Turn, forms: readonly PaperForm[
 }
 
 /** Sends the ballots again for which another attempt can succeed. */
-export function castRest(way: Way, turn: Turn): Promise<void> {
+export function castRest(way: SeriesContext, turn: VoterProgress): Promise<void> {
   return castForms(way, turn, filledForms(turn).filter(canRetry))
 }
 
-function filledForms({ forms }: Turn): readonly PaperForm[] {
+function filledForms({ forms }: VoterProgress): readonly PaperForm[] {
   return forms.filter(({ isSkipped }) => !isSkipped)
 }
 
@@ -54,7 +54,7 @@ function canRetry({ outcome }: PaperForm): boolean {
 }
 
 /** Shows the progress of the ballots, or which of them have not arrived. */
-export function sendingScreen(way: Way, turn: Turn): Screen {
+export function sendingScreen(way: SeriesContext, turn: VoterProgress): PageScreen {
   const { visit } = way
   const [common, texts] = [visit.texts(), way.texts()]
   const { casting } = visit.memory
@@ -85,14 +85,14 @@ export function sendingScreen(way: Way, turn: Turn): Screen {
   }
 }
 
-function outcomeList(way: Way, turn: Turn): HTMLElement {
+function outcomeList(way: SeriesContext, turn: VoterProgress): HTMLElement {
   const sections = filledForms(turn).map((form) =>
     paperSection(form.election, ...outcomeLines(way, turn, form)),
   )
   return element('div', { id: 'outcomes', class: 'papers' }, ...sections)
 }
 
-function outcomeLines(way: Way, turn: Turn, form: PaperForm): readonly Child[] {
+function outcomeLines(way: SeriesContext, turn: VoterProgress, form: PaperForm): readonly ElementChild[] {
   const { outcome, view, election } = form
   const texts = view.texts()
   if (outcome === undefined) return [paragraph(way.texts().onItsWay)]

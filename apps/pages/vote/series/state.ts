@@ -2,22 +2,22 @@
 import type { Election, OwnPaper, Voter } from '../../../../client/pages.ts'
 import { takesBallots } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/vote-series.ts'
-import type { Child } from '../../parts/element.ts'
+import type { ElementChild } from '../../parts/element.ts'
 import type { OwnBallot } from '../receipts.ts'
-import type { CastOutcome, Visit, VotersClient } from '../visit.ts'
+import type { CastOutcome, VoterSession, VotersClient } from '../visit.ts'
 
 /** Recounts a tallied election. Resolves to a function that draws its verdict in the page's language. */
-export type VerdictOf = (election: Election) => Promise<() => readonly Child[]>
+export type VerdictOf = (election: Election) => Promise<() => readonly ElementChild[]>
 
 /** The methods of the client that a series needs. */
 export type SeriesClient = VotersClient &
   Pick<Voter, 'papers' | 'followMeeting'> & {
-    verdicts(visit: Visit): Promise<VerdictOf>
+    verdicts(visit: VoterSession): Promise<VerdictOf>
     joinReceipts(receipts: readonly string[]): string
   }
 
-export interface Way {
-  readonly visit: Visit
+export interface SeriesContext {
+  readonly visit: VoterSession
   readonly voter: SeriesClient
   readonly texts: () => Texts
   readonly id: string
@@ -26,21 +26,21 @@ export interface Way {
   readonly first: Election
   readonly isMeeting: boolean
   /** Set once a voting code is accepted. */
-  turn?: Turn | undefined
+  turn?: VoterProgress | undefined
 }
 
 /** A ballot paper that the voter is filling in. */
 export interface PaperForm {
   readonly election: Election
   /** The visit as the ordinary screens see it for this paper, with the paper's own rules and choices. */
-  readonly view: Visit
+  readonly view: VoterSession
   isSkipped: boolean
   /** How the latest attempt to cast its ballot has ended. */
   outcome?: CastOutcome | undefined
 }
 
 /** All that belongs to one voter. The next voter on this device gets a new turn. */
-export interface Turn {
+export interface VoterProgress {
   /** The voting code. It is only in memory, and is forgotten as soon as the voter has finished. */
   code: string | undefined
   /** Aborted when the code is forgotten. */
@@ -58,7 +58,7 @@ export interface Turn {
   readonly isRestored?: boolean
   /** The motions to which the page has led the voter. */
   readonly passed: Set<string>
-  readonly verdicts: Map<string, () => readonly Child[]>
+  readonly verdicts: Map<string, () => readonly ElementChild[]>
   /** The error that keeps the screen from being up to date. */
   trouble?: unknown
   /** Whether the meeting has ended. */
@@ -82,28 +82,28 @@ export function canChange(paper: OwnPaper): boolean {
 }
 
 /** Returns what this device has stored about the voter's ballots in an election. */
-export function storedBallot({ visit }: Way, { uuid }: Election): OwnBallot | undefined {
+export function storedBallot({ visit }: SeriesContext, { uuid }: Election): OwnBallot | undefined {
   return visit.ownBallots.of(uuid, visit.owner)
 }
 
 /** Whether the last ballot that this device has sent for a paper is the one that counts. */
-export function ownCounts(way: Way, { election, status }: OwnPaper): boolean {
+export function ownCounts(way: SeriesContext, { election, status }: OwnPaper): boolean {
   const own = storedBallot(way, election)
   return status.tracker !== undefined && status.tracker === (own?.sent ?? own?.arrived?.tracker)
 }
 
 /** Whether this device has sent a ballot for a paper, and that ballot has not arrived. */
-export function isPending(way: Way, paper: OwnPaper): boolean {
+export function isPending(way: SeriesContext, paper: OwnPaper): boolean {
   return storedBallot(way, paper.election)?.sent !== undefined && !ownCounts(way, paper)
 }
 
 /** Whether a ballot that this device has sent can still arrive. */
-export function mayArrive(way: Way, paper: OwnPaper): boolean {
+export function mayArrive(way: SeriesContext, paper: OwnPaper): boolean {
   const own = storedBallot(way, paper.election)
   return isPending(way, paper) && canVote(paper) && own?.sent !== own?.lost
 }
 
-export function newTurn(code: string | undefined): Turn {
+export function newProgress(code: string | undefined): VoterProgress {
   return {
     code,
     ending: new AbortController(),
@@ -114,6 +114,6 @@ export function newTurn(code: string | undefined): Turn {
   }
 }
 
-export function nextMotion({ papers, passed }: Turn): OwnPaper | undefined {
+export function nextMotion({ papers, passed }: VoterProgress): OwnPaper | undefined {
   return papers?.find((paper) => isDue(paper) && !passed.has(paper.election.uuid))
 }

@@ -1,13 +1,13 @@
 /** Moves a voter between the overview of a series and its ballot papers or motions. */
 import type { OwnPaper } from '../../../../client/pages.ts'
 import { readElection } from '../reading.ts'
-import type { Arrival } from '../receipts.ts'
-import { askCustody } from '../screens/custody.ts'
+import type { ArrivedBallot } from '../receipts.ts'
+import { fetchCustody } from '../screens/custody.ts'
 import { emptyMemory } from '../visit.ts'
-import type { Turn, Way } from './state.ts'
+import type { VoterProgress, SeriesContext } from './state.ts'
 
 /** Shows the first question of a motion, or says that a ballot of the voting code has arrived. */
-export async function enter(way: Way, turn: Turn, { election: { uuid }, status }: OwnPaper): Promise<void> {
+export async function enter(way: SeriesContext, turn: VoterProgress, { election: { uuid }, status }: OwnPaper): Promise<void> {
   const { visit, voter } = way
   const { step } = visit
   if (turn.code === undefined) return visit.go({ name: 'code' })
@@ -21,25 +21,25 @@ export async function enter(way: Way, turn: Turn, { election: { uuid }, status }
   turn.passed.add(uuid)
   visit.election = election
   visit.memory = { ...emptyMemory(), typed: turn.code, isAdmitted: true, standing, replaces: status.tracker }
-  askCustody(visit)
+  fetchCustody(visit)
   visit.go(standing === undefined ? { name: 'question', place: 0 } : { name: 'standing' })
 }
 
 /** Notes that a ballot has arrived and counts. */
-export function markArrived(turn: Turn, uuid: string, { tracker, time }: Arrival): void {
+export function markArrived(turn: VoterProgress, uuid: string, { tracker, time }: ArrivedBallot): void {
   turn.papers &&= turn.papers.map(({ election, status }) => {
     return { election, status: election.uuid === uuid ? { ...status, tracker, time } : status }
   })
 }
 
 /** Forgets the voter's choices, and shows the overview. */
-export function leave(way: Way, turn: Turn): void {
+export function leave(way: SeriesContext, turn: VoterProgress): void {
   way.visit.memory = emptyMemory()
   turn.forms = []
   way.visit.replace({ name: 'done' })
 }
 
-export function forgetCode(way: Way, turn: Turn): void {
+export function forgetCode(way: SeriesContext, turn: VoterProgress): void {
   if (way.visit.memory.typed === turn.code) way.visit.memory = emptyMemory()
   turn.code = undefined
   turn.forms = []
@@ -47,6 +47,6 @@ export function forgetCode(way: Way, turn: Turn): void {
 }
 
 /** Redraws the overview if the voter is looking at it. */
-export function refresh(way: Way, turn: Turn): void {
+export function refresh(way: SeriesContext, turn: VoterProgress): void {
   if (way.turn === turn && way.visit.step.name === 'done') way.visit.frame.redraw()
 }

@@ -4,13 +4,13 @@ import { recordBehind, recordFigures } from '../../../../client/index.ts'
 import type { Voter } from '../../../../client/pages.ts'
 import { decide, ENGLISH_VERDICTS, type QuestionView, resultView } from '../../../../client/verdict/index.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
-import { type Child, element, foreign, isolated } from '../../parts/element.ts'
+import { type ElementChild, element, userText, isolated } from '../../parts/element.ts'
 import { paragraph } from '../screens/parts.ts'
-import type { Visit } from '../visit.ts'
+import type { VoterSession } from '../visit.ts'
 import type { VerdictOf } from './state.ts'
 
 /** Loads the texts of verdicts in the page's language. */
-export async function loadVerdicts(visit: Visit, voter: Pick<Voter, 'result'>): Promise<VerdictOf> {
+export async function loadVerdicts(visit: VoterSession, voter: Pick<Voter, 'result'>): Promise<VerdictOf> {
   const texts = await visit.addTexts(ENGLISH_VERDICTS, loadVerdictTexts)
   return async (election) => {
     // Throws unless the certified result follows from the partial decryptions.
@@ -36,10 +36,10 @@ function linesOf(
   { question, headline, reasons, table }: QuestionView,
   name: string,
   total: number,
-): readonly Child[] {
-  const rows = table?.rows.map((row) => element('li', {}, foreign(row.name), ': ', row.cells[total]))
+): readonly ElementChild[] {
+  const rows = table?.rows.map((row) => element('li', {}, userText(row.name), ': ', row.cells[total]))
   return [
-    question !== name && paragraph(foreign(question)),
+    question !== name && paragraph(userText(question)),
     headline.length > 0 && element('p', { class: 'lead' }, element('strong', {}, joinSentences(headline))),
     reasons.length > 0 && paragraph(joinSentences(reasons)),
     rows && element('ul', {}, ...rows),

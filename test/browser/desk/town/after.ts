@@ -3,13 +3,13 @@
 import assert from 'node:assert/strict'
 import { verifyDeclaration } from '../../../../apps/office/output/report/declaration.ts'
 import { reloadUntil } from '../../../rehearsals/steps.ts'
-import { type Scene, scan } from '../scene.ts'
+import { type TownScene, scan } from '../scene.ts'
 import { TELEPHONE } from '../screens.ts'
 import { choose, opened, resume } from './clicks.ts'
 import { COUNTED, LOTS, MISSPELT, VOTES } from './millbrook.ts'
 
 /** Each registrar types the counting sheets once. */
-export async function countPaper({ pat, sam }: Scene): Promise<void> {
+export async function countPaper({ pat, sam }: TownScene): Promise<void> {
   for (const clerk of [pat, sam]) {
     const { page } = clerk
     await resume(clerk, 'Count the paper ballots')
@@ -26,7 +26,7 @@ export async function countPaper({ pat, sam }: Scene): Promise<void> {
   }
 }
 
-export async function release({ pat, sam }: Scene): Promise<void> {
+export async function release({ pat, sam }: TownScene): Promise<void> {
   for (const clerk of [sam, pat]) {
     await resume(clerk, 'Release the count')
     await clerk.page.getByRole('heading', { level: 1, name: 'Release the count' }).waitFor()
@@ -34,13 +34,13 @@ export async function release({ pat, sam }: Scene): Promise<void> {
   }
 }
 
-export async function deleteCodes({ pat }: Scene): Promise<void> {
+export async function deleteCodes({ pat }: TownScene): Promise<void> {
   await resume(pat, 'Delete the voting codes')
   await pat.clickWithKey(/^Delete /)
 }
 
 /** Pat recounts and records both lots. Both registrars declare. */
-export async function declare({ pat, sam }: Scene): Promise<void> {
+export async function declare({ pat, sam }: TownScene): Promise<void> {
   await pat.click('Check the provisional result')
   await pat.click(/^Recount all/)
   await pat.sees(/result of these ballots is right/)
@@ -55,7 +55,7 @@ export async function declare({ pat, sam }: Scene): Promise<void> {
 }
 
 /** Prints the declaration and opens the report. Both must have the votes that people have cast. */
-export async function print({ pat, town, screens }: Scene): Promise<void> {
+export async function print({ pat, town, screens }: TownScene): Promise<void> {
   await reloadUntil(pat, 'Open the declaration')
   const sheet = await opened(pat, 'Open the declaration')
   const file = await (await sheet.request.get(sheet.url())).text()
@@ -74,7 +74,7 @@ export async function print({ pat, town, screens }: Scene): Promise<void> {
 }
 
 /** An observer sees all winners on a telephone without scrolling. */
-export async function observe(scene: Scene, id: string): Promise<void> {
+export async function observe(scene: TownScene, id: string): Promise<void> {
   const page = await scan(scene, `${scene.town.pages[0]}results.html#${id}`)
   for (const name of [...LOTS, 'Rosa Quill']) {
     const { y, height } = (await page.getByText(name).filter({ visible: true }).first().boundingBox())!

@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict'
 import { openMailOffice } from '../../../rehearsals/mail-office.ts'
 import { codesIn, openHandover, saved, saveHandover, setUpMail } from '../../../rehearsals/steps.ts'
-import { answerOnPaper, type Clerk, continueTo, dayIn, importList, typeTime } from '../clerk.ts'
-import { NAME, type Scene } from '../scene.ts'
+import { answerOnPaper, type BrowserClerk, continueTo, dayIn, importList, typeTime } from '../clerk.ts'
+import { NAME, type TownScene } from '../scene.ts'
 import { choose, opened, resume, tick } from './clicks.ts'
 import { EMAILS, MISSPELT, PAPERS, VOSS, VOTERS } from './millbrook.ts'
 
 /** Writes and publishes the four ballot papers, and returns the id of the vote. */
-export async function publish({ pat }: Scene, list: string): Promise<string> {
+export async function publish({ pat }: TownScene, list: string): Promise<string> {
   const { page } = pat
   await pat.click('New election')
   await pat.click('Put answers in order')
@@ -42,7 +42,7 @@ export async function publish({ pat }: Scene, list: string): Promise<string> {
 }
 
 /** Pat makes the codes, and Sam compares them with a list of his own. */
-export async function signRoll({ pat, sam }: Scene, list: string): Promise<void> {
+export async function signRoll({ pat, sam }: TownScene, list: string): Promise<void> {
   await pat.sign(/publish the list$/)
   const file = await saveHandover(pat)
   await resume(sam, NAME)
@@ -52,14 +52,14 @@ export async function signRoll({ pat, sam }: Scene, list: string): Promise<void>
   await sam.sign(/^Sign the list$/)
 }
 
-export const backUp = ({ pat }: Scene): Promise<string> => saved(pat, 'Save the backup')
+export const backUp = ({ pat }: TownScene): Promise<string> => saved(pat, 'Save the backup')
 
-export interface Letters {
+export interface PrintedLetters {
   readonly codes: readonly string[]
   readonly spares: readonly string[]
 }
 
-export async function printLetters({ pat }: Scene): Promise<Letters> {
+export async function printLetters({ pat }: TownScene): Promise<PrintedLetters> {
   const print = async (link: string): Promise<readonly string[]> => {
     const tab = await opened(pat, link)
     return codesIn(tab).finally(() => tab.close())
@@ -73,7 +73,7 @@ export async function printLetters({ pat }: Scene): Promise<Letters> {
 }
 
 /** Sets up the mail server, announces the letters, and calls the voter whose e-mail is refused. */
-export async function sendMail({ pat }: Scene): Promise<void> {
+export async function sendMail({ pat }: TownScene): Promise<void> {
   const mails = await openMailOffice()
   try {
     await pat.click('Send e-mails to the voters')
@@ -89,7 +89,7 @@ export async function sendMail({ pat }: Scene): Promise<void> {
 }
 
 /** Corrects a candidate's name, and returns the file that Pat sends to Sam. */
-export async function correctTypo({ pat, sam }: Scene): Promise<string> {
+export async function correctTypo({ pat, sam }: TownScene): Promise<string> {
   const task = 'Next: Finish the correction'
   await pat.click('Correct a mistake: Mayor')
   await pat.type(/^Answer 1$/, VOSS)
@@ -110,7 +110,7 @@ export async function correctTypo({ pat, sam }: Scene): Promise<string> {
   return file
 }
 
-async function seesOneChange(clerk: Clerk): Promise<void> {
+async function seesOneChange(clerk: BrowserClerk): Promise<void> {
   await clerk.sees(MISSPELT)
   const changes = await clerk.page.locator(':is(del, ins):visible').allInnerTexts()
   assert.deepEqual(changes, [MISSPELT, VOSS])

@@ -6,20 +6,20 @@
 import type { Locator, Page } from 'playwright-core'
 import { until } from '../../../e2e/processes.ts'
 import { untilFresh } from '../../../rehearsals/steps.ts'
-import type { Clerk } from '../clerk.ts'
+import type { BrowserClerk } from '../clerk.ts'
 
-export async function tick(clerk: Clerk, box: Locator): Promise<void> {
+export async function tick(clerk: BrowserClerk, box: Locator): Promise<void> {
   clerk.effort.clicks++
   await box.check()
 }
 
-export async function choose(clerk: Clerk, list: Locator, label: string): Promise<void> {
+export async function choose(clerk: BrowserClerk, list: Locator, label: string): Promise<void> {
   clerk.effort.clicks++
   await list.selectOption({ label })
 }
 
 /** Reloads the page after other people have acted, until it offers a task. Then clicks on that. */
-export async function resume(clerk: Clerk, task: string | RegExp): Promise<void> {
+export async function resume(clerk: BrowserClerk, task: string | RegExp): Promise<void> {
   const { page } = clerk
   const offer = page.getByRole('link', { name: task }).or(page.getByRole('button', { name: task }))
   await until(`the page offers ${task}`, async () => {
@@ -32,7 +32,7 @@ export async function resume(clerk: Clerk, task: string | RegExp): Promise<void>
 }
 
 /** Follows a link that opens another tab. */
-export async function opened(clerk: Clerk, link: string | RegExp): Promise<Page> {
+export async function opened(clerk: BrowserClerk, link: string | RegExp): Promise<Page> {
   const [tab] = await Promise.all([clerk.page.waitForEvent('popup'), clerk.click(link)])
   await tab.waitForLoadState()
   return tab

@@ -4,18 +4,18 @@ import { readFileSync } from 'node:fs'
 import { idText } from '../../../../apps/office/text.ts'
 import { letterLink, splitReceipts } from '../../../../client/index.ts'
 import { saveHandover, strikeFromFile, strikeTicked } from '../../../rehearsals/steps.ts'
-import { atTasks, type Clerk, PASSPHRASE } from '../clerk.ts'
-import { leaveAt, press, type Scene, scan } from '../scene.ts'
+import { atTasks, type BrowserClerk, PASSPHRASE } from '../clerk.ts'
+import { leaveAt, press, type TownScene, scan } from '../scene.ts'
 import { TELEPHONE } from '../screens.ts'
 import { resume } from './clicks.ts'
-import { type Choices, ON_PAPER, streetOf, VOTERS } from './millbrook.ts'
+import { type MillbrookChoices, ON_PAPER, streetOf, VOTERS } from './millbrook.ts'
 
 /** Votes on a telephone by a letter's link. Returns the number of screens, without the wait for the network. */
 export async function vote(
-  scene: Scene,
+  scene: TownScene,
   id: string,
   code: string,
-  [, mayor, ward, referendum]: Choices,
+  [, mayor, ward, referendum]: MillbrookChoices,
 ): Promise<number> {
   const page = await scan(scene, letterLink(scene.town.pages[0]!, id, code))
   const start = (await page.getByRole('button', { name: 'Start' }).boundingBox())!
@@ -36,7 +36,7 @@ export async function vote(
 }
 
 /** Gives the first voter a spare letter. */
-export async function replaceCode({ pat, sam }: Scene): Promise<void> {
+export async function replaceCode({ pat, sam }: TownScene): Promise<void> {
   await pat.click('All tasks of this election')
   await resume(pat, 'Replace a code')
   await pat.type('Name of the voter', VOTERS[0]!)
@@ -49,7 +49,7 @@ export async function replaceCode({ pat, sam }: Scene): Promise<void> {
 }
 
 /** Deletes a clerk's whole folder, and restores it from the keys and one file. */
-export async function loseDesk(scene: Scene, clerk: Clerk, file: string): Promise<void> {
+export async function loseDesk(scene: TownScene, clerk: BrowserClerk, file: string): Promise<void> {
   const keys = await scene.replaceDesk(clerk)
   await clerk.click('Restore a lost desk')
   await clerk.page.getByLabel('Your backup, or another').setInputFiles(file)
@@ -65,7 +65,7 @@ export async function loseDesk(scene: Scene, clerk: Clerk, file: string): Promis
 }
 
 /** Strikes off the voters on paper. Pat tells the two John Smiths apart by their addresses. */
-export async function strikeOff({ pat, sam }: Scene): Promise<void> {
+export async function strikeOff({ pat, sam }: TownScene): Promise<void> {
   await resume(pat, 'Strike off voters')
   for (const [i, voter] of ON_PAPER.entries()) {
     await pat.type('Name of the voter', VOTERS[voter]!)

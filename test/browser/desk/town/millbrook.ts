@@ -59,10 +59,10 @@ export function aRegister(): Uint8Array {
   return anXlsx([{ name: 'Register', rows: [['Electoral register'], [], headings.split(','), ...rows] }])
 }
 
-export type Choices = readonly [voter: number, mayor: readonly string[], ward: string, referendum: string]
+export type MillbrookChoices = readonly [voter: number, mayor: readonly string[], ward: string, referendum: string]
 
 /** The first voter has lost her letter. The second one also votes on paper, so this ballot must not count. */
-export const ONLINE: readonly Choices[] = [
+export const ONLINE: readonly MillbrookChoices[] = [
   [0, [VOSS], 'Ida Frost', 'Yes'],
   [1, [VOSS], 'Una Pike', 'No'],
   [2, [HADDAD, CHEN], 'Ida Frost', 'Yes'],

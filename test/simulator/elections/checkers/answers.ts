@@ -1,10 +1,10 @@
 /** Status, metrics and the API answer, whatever the chain contains. */
-import type { CreateChecker, Final } from '../types.ts'
+import type { CreateElectionChecker, Final } from '../types.ts'
 
 /** Maximum elections whose own addresses are asked. */
 const MAX_ASKED = 6
 
-export const answers: CreateChecker = ({ ask, fail }) => {
+export const answers: CreateElectionChecker = ({ ask, fail }) => {
   const demand = async (addresses: readonly string[]): Promise<void> => {
     for (const address of addresses) {
       const { status, body } = await ask(address).catch((error: unknown) => ({

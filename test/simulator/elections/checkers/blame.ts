@@ -1,8 +1,8 @@
 /** No record names an honest trustee as being at fault. */
-import type { CreateChecker } from '../types.ts'
+import type { CreateElectionChecker } from '../types.ts'
 import { trusteeAt, trusteeOwning } from './chain.ts'
 
-export const blame: CreateChecker = ({ truth, fail }) => ({
+export const blame: CreateElectionChecker = ({ truth, fail }) => ({
   block: ({ elections }) => {
     for (const election of elections) {
       const { draft, mixing } = election.record

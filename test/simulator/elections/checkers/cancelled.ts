@@ -2,10 +2,10 @@
  * A cancelled election stays abandoned. No honest trustee decrypts it, before or after the cancellation. Only
  * in protocol version 6 can registrars void a result, and only one with uncertain ballots.
  */
-import type { CreateChecker } from '../types.ts'
+import type { CreateElectionChecker } from '../types.ts'
 import { byMinutes } from './proceedings.ts'
 
-export const cancelled: CreateChecker = byMinutes((minutes, proceedings) => {
+export const cancelled: CreateElectionChecker = byMinutes((minutes, proceedings) => {
   let isCounted = false
   let canBeVoided = false
   const fault = (): string | undefined =>

@@ -4,11 +4,11 @@
  * decrypt too few ballots without their operators.
  */
 import type { PlanChange } from '../../../../core/ledger/index.ts'
-import type { CreateChecker } from '../types.ts'
+import type { CreateElectionChecker } from '../types.ts'
 import type { Minutes } from './minutes.ts'
 import { byMinutes } from './proceedings.ts'
 
-export const closing: CreateChecker = byMinutes((minutes, proceedings) => {
+export const closing: CreateElectionChecker = byMinutes((minutes, proceedings) => {
   let isCounted = false
   return {
     transaction: ({ kind }) =>

@@ -4,7 +4,7 @@
  */
 import type { Provisions } from '../../../../core/election/rules/index.ts'
 import type { ElectionRecord, PlanChange } from '../../../../core/ledger/index.ts'
-import type { CreateChecker } from '../types.ts'
+import type { CreateElectionChecker } from '../types.ts'
 import { hex } from './chain.ts'
 import { textOf } from './minutes.ts'
 import { byMinutes } from './proceedings.ts'
@@ -20,7 +20,7 @@ const NEEDED: Readonly<Record<Exclude<PlanChange['kind'], 'cancel'>, keyof Provi
   withdraw: 'withdrawals',
 }
 
-export const consent: CreateChecker = byMinutes((minutes) => {
+export const consent: CreateElectionChecker = byMinutes((minutes) => {
   let withdrawer: string | undefined
   const withdrawalFault = ({ roll, administrator }: ElectionRecord): string | undefined => {
     if (withdrawer === undefined) return undefined

@@ -3,11 +3,11 @@
  * signed. A declaration needs a result, and totals if there is paper. Nothing changes after it.
  */
 import type { Act, ElectionRecord } from '../../../../core/ledger/index.ts'
-import type { CreateChecker } from '../types.ts'
+import type { CreateElectionChecker } from '../types.ts'
 import { type Minutes, textOf } from './minutes.ts'
 import { byMinutes } from './proceedings.ts'
 
-export const declaration: CreateChecker = byMinutes((minutes) => {
+export const declaration: CreateElectionChecker = byMinutes((minutes) => {
   let declared: string | undefined
   return {
     transaction: (transaction) => {

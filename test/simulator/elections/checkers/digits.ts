@@ -2,13 +2,13 @@
  * Honest trustees answer only for a ballot that counts. Its device shows the digits of the voter's letter if
  * the ballot has the voter's answers, and never otherwise.
  */
-import type { CreateChecker, Glance } from '../types.ts'
+import type { CreateElectionChecker, Glance } from '../types.ts'
 import { hex } from './chain.ts'
 import type { Minutes } from './minutes.ts'
-import { Proceedings } from './proceedings.ts'
+import { MinutedProceedings } from './proceedings.ts'
 
-export const digits: CreateChecker = ({ truth, fail }) => {
-  const proceedings = new Proceedings(truth)
+export const digits: CreateElectionChecker = ({ truth, fail }) => {
+  const proceedings = new MinutedProceedings(truth)
   /** The answers that voters have found confirmed, by election and credential. */
   const confirmed = new Map<string, string>()
   return {

@@ -1,11 +1,11 @@
 /** The record has the true number and weight of the people who may vote, and each of them can vote. */
-import type { CreateChecker } from '../types.ts'
+import type { CreateElectionChecker } from '../types.ts'
 import { hex } from './chain.ts'
 import { byMinutes } from './proceedings.ts'
 
 const DENIALS = ['not-open', 'unknown-credential', 'spare-unused', 'revoked', 'struck-off', 'already-voted']
 
-export const eligible: CreateChecker = byMinutes((minutes) => ({
+export const eligible: CreateElectionChecker = byMinutes((minutes) => ({
   record: ({ roll, course }) => {
     if (roll === undefined) return undefined
     const { voters, totalWeight } = course?.eligible ?? roll

@@ -3,13 +3,13 @@
  * and no honest one. From protocol version 5 on, the result is declared, and a count that cannot finish
  * fails.
  */
-import type { CreateChecker } from '../types.ts'
+import type { CreateElectionChecker } from '../types.ts'
 import { electionIn } from './chain.ts'
 import type { Minutes } from './minutes.ts'
-import { Proceedings } from './proceedings.ts'
+import { MinutedProceedings } from './proceedings.ts'
 
-export const ending: CreateChecker = ({ truth, ask, fail }) => {
-  const proceedings = new Proceedings(truth)
+export const ending: CreateElectionChecker = ({ truth, ask, fail }) => {
+  const proceedings = new MinutedProceedings(truth)
   return {
     block: (final) => proceedings.add(final),
     end: async (last) => {

@@ -2,10 +2,10 @@
  * Every honest voter is on the roll, and the voter's last ballot is the last one on the board under that
  * credential.
  */
-import type { CreateChecker } from '../types.ts'
+import type { CreateElectionChecker } from '../types.ts'
 import { Boards, electionIn, hex } from './chain.ts'
 
-export const inclusion: CreateChecker = ({ truth, fail }) => {
+export const inclusion: CreateElectionChecker = ({ truth, fail }) => {
   const boards = new Boards()
   return {
     block: (final) => boards.add(final),

@@ -1,5 +1,5 @@
 /** The checkers of an election under attack, by name. */
-import type { CreateChecker } from '../types.ts'
+import type { CreateElectionChecker } from '../types.ts'
 import { answers } from './answers.ts'
 import { blame } from './blame.ts'
 import { cancelled } from './cancelled.ts'
@@ -19,7 +19,7 @@ import { result } from './result.ts'
 import { secrecy } from './secrecy.ts'
 import { together } from './together.ts'
 
-export const CHECKERS: Readonly<Record<string, CreateChecker>> = {
+export const CHECKERS: Readonly<Record<string, CreateElectionChecker>> = {
   answers,
   once,
   limits,

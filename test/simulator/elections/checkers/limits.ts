@@ -3,7 +3,7 @@
  */
 import { createHash } from 'node:crypto'
 import type { PaperTotals, Transaction } from '../../../../core/ledger/index.ts'
-import type { CreateChecker, Final, Truth } from '../types.ts'
+import type { CreateElectionChecker, Final, Truth } from '../types.ts'
 import { SAFE_VERSION } from '../world/cast.ts'
 import { electionIn, hex } from './chain.ts'
 
@@ -14,7 +14,7 @@ const MAX_BALLOTS_A_MINUTE = 6
 const MAX_ROLLS = 1 + 8
 const MAX_LIVE_OF_ADMINISTRATOR = 3072
 
-export const limits: CreateChecker = ({ truth, fail }) => {
+export const limits: CreateElectionChecker = ({ truth, fail }) => {
   const counts = new Map<string, number>()
   const count = (what: string, most: number): void => {
     counts.set(what, (counts.get(what) ?? 0) + 1)

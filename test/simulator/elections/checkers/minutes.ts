@@ -12,7 +12,7 @@ import type {
   Phase,
   PlanChange,
 } from '../../../../core/ledger/index.ts'
-import type { Contest, Plan } from '../types.ts'
+import type { SimulatedContest, ElectionRunPlan } from '../types.ts'
 import { WAITING_MS } from '../world/cast.ts'
 import { hex } from './chain.ts'
 
@@ -21,7 +21,7 @@ const STANDSTILL_MS = 15_000
 const NOTICE_MS = 1000
 const CHANGES = ['cancel', 'open', 'close', 'move', 'replace', 'proxy', 'add', 'remove', 'withdraw']
 
-export interface Voter {
+export interface MinutedVoter {
   readonly name: string
   readonly weight: bigint
   /** The registrars that have struck off any of the voter's credentials. */
@@ -33,7 +33,7 @@ export interface Voter {
 }
 
 /** A registrar's signature under a request, or its retraction. */
-export interface Signature {
+export interface MinutedSignature {
   /** The same for all signatures under one request. */
   readonly request: string
   readonly registrar: string
@@ -51,13 +51,13 @@ interface Asked {
 }
 
 export class Minutes {
-  readonly contest: Contest
+  readonly contest: SimulatedContest
   readonly provisions: Provisions
   /** Whether the election is drafted under protocol version 5 or later, and under 6. */
   readonly hasEnding: boolean
   readonly isReconciled: boolean
   /** The voter of each credential that is or was valid. */
-  readonly holders: Map<string, Voter> = new Map()
+  readonly holders: Map<string, MinutedVoter> = new Map()
   /** The changes that enough registrars have signed, or the administrator's withdrawal of the draft. */
   readonly made: PlanChange[] = []
   opening: number
@@ -83,7 +83,7 @@ export class Minutes {
   #revision = 0
   readonly #requests = new Map<string, Asked>()
 
-  constructor(contest: Contest, { hasEndings, isReconciled }: Plan) {
+  constructor(contest: SimulatedContest, { hasEndings, isReconciled }: ElectionRunPlan) {
     this.contest = contest
     this.provisions = contest.provisions
     this.hasEnding = hasEndings
@@ -110,17 +110,17 @@ export class Minutes {
     return this.stalledMs >= STANDSTILL_MS
   }
 
-  get eligible(): readonly Voter[] {
+  get eligible(): readonly MinutedVoter[] {
     return [...new Set(this.holders.values())].filter(({ credential }) => credential !== undefined)
   }
 
   /** The voters whose electronic ballots count. */
-  get counting(): readonly Voter[] {
+  get counting(): readonly MinutedVoter[] {
     return this.eligible.filter((voter) => voter.ballot !== undefined && !this.#isOnPaper(voter))
   }
 
   /** The voters whose ballots are in the tally. Too few are not, once the count has begun. */
-  get inTally(): readonly Voter[] {
+  get inTally(): readonly MinutedVoter[] {
     return this.isReconciled && this.isFixed && this.isBelowMinimum ? [] : this.counting
   }
 
@@ -134,12 +134,12 @@ export class Minutes {
     return this.isBelowMinimum || (this.totals?.ballots ?? this.onPaper.length) !== this.onPaper.length
   }
 
-  get onPaper(): readonly Voter[] {
+  get onPaper(): readonly MinutedVoter[] {
     return this.eligible.filter((voter) => this.#isOnPaper(voter))
   }
 
   /** The voters whose strike has signatures, but too few. No run is so long that they lapse. */
-  get halfStruck(): readonly Voter[] {
+  get halfStruck(): readonly MinutedVoter[] {
     return this.eligible.filter((voter) => voter.strikers.size > 0 && !this.#isOnPaper(voter))
   }
 
@@ -230,7 +230,7 @@ export class Minutes {
   /**
    * Notes a signature or retraction. Returns whether the request now has enough signatures in this election.
    */
-  sign({ kind }: Act, { request, registrar, expiresAt, isRetraction }: Signature): boolean {
+  sign({ kind }: Act, { request, registrar, expiresAt, isRetraction }: MinutedSignature): boolean {
     const fresh = {
       kind,
       expiresAt,
@@ -263,7 +263,7 @@ export class Minutes {
     if (act.kind === 'declare') this.declaration = act
   }
 
-  #isOnPaper({ strikers }: Voter): boolean {
+  #isOnPaper({ strikers }: MinutedVoter): boolean {
     return strikers.size >= this.contest.draft.registrarThreshold
   }
 

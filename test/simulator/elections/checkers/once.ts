@@ -1,8 +1,8 @@
 /** No transaction is in the chain twice, so a stranger gains nothing by sending one again. */
-import type { CreateChecker } from '../types.ts'
+import type { CreateElectionChecker } from '../types.ts'
 import { SAFE_VERSION } from '../world/cast.ts'
 
-export const once: CreateChecker = ({ fail }) => {
+export const once: CreateElectionChecker = ({ fail }) => {
   const heights = new Map<string, number>()
   return {
     block: ({ height, version, transactions }) => {

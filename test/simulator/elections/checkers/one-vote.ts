@@ -1,11 +1,11 @@
 /** No order of replacing, striking and voting gives a person a second vote, or a heavier one. */
 import type { PlanChange } from '../../../../core/ledger/index.ts'
-import type { CreateChecker } from '../types.ts'
+import type { CreateElectionChecker } from '../types.ts'
 import { hex } from './chain.ts'
 import type { Minutes } from './minutes.ts'
 import { byMinutes } from './proceedings.ts'
 
-export const oneVote: CreateChecker = byMinutes((minutes) => ({
+export const oneVote: CreateElectionChecker = byMinutes((minutes) => ({
   transaction: (transaction) => {
     if (transaction.kind !== 'ballot') return undefined
     const { credential } = transaction.ballot

@@ -8,12 +8,12 @@ import type {
   RequestPart,
   Transaction,
 } from '../../../../core/ledger/index.ts'
-import type { CreateChecker, Final, Plan, Truth } from '../types.ts'
+import type { CreateElectionChecker, Final, ElectionRunPlan, Truth } from '../types.ts'
 import { ballotIdIn, electionIn, hex } from './chain.ts'
-import { isChange, Minutes, type Signature, textOf } from './minutes.ts'
+import { isChange, Minutes, type MinutedSignature, textOf } from './minutes.ts'
 
 /** An act that enough registrars have signed in all elections that its request names. */
-export interface Made {
+export interface MinutedAct {
   readonly act: Act
   /** Whether the figures have changed since the first signature. */
   readonly isOutdated: boolean
@@ -23,10 +23,10 @@ interface Observer {
   /** Sees the minutes at the time of a block, before its transactions. */
   begin(minutes: Minutes): void
   /** Sees each of an election's transactions, and the act that it completes, before the minutes have them. */
-  before(minutes: Minutes, transaction: Transaction, made: Made | undefined): void
+  before(minutes: Minutes, transaction: Transaction, made: MinutedAct | undefined): void
 }
 
-export class Proceedings {
+export class MinutedProceedings {
   readonly all: readonly Minutes[]
 
   constructor({ contests, plan }: Truth) {
@@ -85,7 +85,7 @@ export class Proceedings {
   #enterSignature(
     transaction: Transaction,
     parts: readonly RequestPart[],
-    signature: Signature,
+    signature: MinutedSignature,
     observer: Observer | undefined,
   ): void {
     const named = parts.flatMap(({ uuid, act }) => {
@@ -120,7 +120,7 @@ interface Rules {
   /** Judges a change of plans, before the minutes have it. */
   change?(change: PlanChange): string | undefined
   /** Judges any act that is made, before the minutes have it. */
-  made?(made: Made): string | undefined
+  made?(made: MinutedAct): string | undefined
   /** Judges the record after a block. */
   record?(record: ElectionRecord, final: Final): string | undefined
   /** Judges that an honest trustee shuffles or decrypts. */
@@ -131,12 +131,12 @@ interface Rules {
 
 /** Makes a checker that applies rules to each election, in the runs whose plan has this feature. */
 export function byMinutes(
-  rulesFor: (minutes: Minutes, proceedings: Proceedings) => Rules,
-  feature: keyof Plan = 'changesPlans',
-): CreateChecker {
+  rulesFor: (minutes: Minutes, proceedings: MinutedProceedings) => Rules,
+  feature: keyof ElectionRunPlan = 'changesPlans',
+): CreateElectionChecker {
   return ({ truth, fail }) => {
     if (!truth.plan[feature]) return {}
-    const proceedings = new Proceedings(truth)
+    const proceedings = new MinutedProceedings(truth)
     const rules = new Map(proceedings.all.map((minutes) => [minutes, rulesFor(minutes, proceedings)]))
     const judge = (minutes: Minutes | undefined, faultBy: (rules: Rules) => string | undefined): void => {
       const fault = minutes && faultBy(rules.get(minutes)!)

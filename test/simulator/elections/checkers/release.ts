@@ -4,14 +4,14 @@
  * runs. No count has fewer ballots than the draft's minimum, and the record admits strikes that a deadline
  * cut off. With `reconcile`, the release follows the paper totals, and no deadline replaces it.
  */
-import type { CreateChecker } from '../types.ts'
+import type { CreateElectionChecker } from '../types.ts'
 import type { Minutes } from './minutes.ts'
-import { byMinutes, type Proceedings } from './proceedings.ts'
+import { byMinutes, type MinutedProceedings } from './proceedings.ts'
 
 /** The number of docs/specification/life.md, written down again. */
 const DEFAULT_RELEASE_MS = 86_400_000
 
-export const release: CreateChecker = byMinutes((minutes, proceedings) => {
+export const release: CreateElectionChecker = byMinutes((minutes, proceedings) => {
   const { releaseMs = DEFAULT_RELEASE_MS, closing } = minutes.provisions
   let wait: { deadline: number; calmAt: number } | undefined
   /** How the election stood at the beginning of the block, which is when a count begins. */
@@ -57,7 +57,7 @@ export const release: CreateChecker = byMinutes((minutes, proceedings) => {
 }, 'hasEndings')
 
 /** Counts the strikes that are half signed, or that a copy lacks of its original. */
-function missingStrikes(minutes: Minutes, proceedings: Proceedings): number {
+function missingStrikes(minutes: Minutes, proceedings: MinutedProceedings): number {
   const original = proceedings.of(minutes.contest.original?.draft.uuid)
   return Math.max(minutes.halfStruck.length, (original?.onPaper.length ?? 0) - minutes.onPaper.length)
 }
@@ -65,7 +65,7 @@ function missingStrikes(minutes: Minutes, proceedings: Proceedings): number {
 /** Of the requests, it knows only cancellations, because these are possible in every closed election. */
 function reasonToWait(
   minutes: Minutes,
-  proceedings: Proceedings,
+  proceedings: MinutedProceedings,
   calmAt: number,
   releaseMs: number,
 ): string | undefined {

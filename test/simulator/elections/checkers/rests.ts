@@ -1,10 +1,10 @@
 /** A rest lasts at most ten minutes, ends ten minutes before a closing, and is not recorded as a standstill. */
-import type { CreateChecker } from '../types.ts'
+import type { CreateElectionChecker } from '../types.ts'
 
 /** The number of docs/specification/blocks.md, written down again. */
 const REST_MS = 600_000
 
-export const rests: CreateChecker = ({ fail }) => {
+export const rests: CreateElectionChecker = ({ fail }) => {
   let before = 0
   return {
     block: ({ time, followsRest, elections }) => {

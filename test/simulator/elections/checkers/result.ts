@@ -4,15 +4,15 @@
  * never changes.
  */
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import type { Answers, Ask, Contest, CreateChecker, Truth } from '../types.ts'
+import type { AnswerRows, HttpGet, SimulatedContest, CreateElectionChecker, Truth } from '../types.ts'
 import { Boards, electionIn, hex } from './chain.ts'
-import { Proceedings } from './proceedings.ts'
+import { MinutedProceedings } from './proceedings.ts'
 
-export const result: CreateChecker = ({ truth, ask, fail }) => {
+export const result: CreateElectionChecker = ({ truth, ask, fail }) => {
   const boards = new Boards()
-  const proceedings = new Proceedings(truth)
-  const hadPaper = new Set<Contest>()
-  const judged = new Map<Contest, ElectionRecord>()
+  const proceedings = new MinutedProceedings(truth)
+  const hadPaper = new Set<SimulatedContest>()
+  const judged = new Map<SimulatedContest, ElectionRecord>()
   return {
     block: async (final) => {
       boards.add(final)
@@ -42,7 +42,7 @@ export const result: CreateChecker = ({ truth, ask, fail }) => {
 }
 
 function rollFault(
-  { people, spares = [] }: Contest,
+  { people, spares = [] }: SimulatedContest,
   record: ElectionRecord,
   boards: Boards,
 ): string | undefined {
@@ -55,14 +55,14 @@ function rollFault(
 }
 
 function countFault(
-  contest: Contest,
+  contest: SimulatedContest,
   record: ElectionRecord,
   ids: Iterable<string>,
   truth: Truth,
   boards: Boards,
 ): string | undefined {
   if (record.phase !== 'tallied') return undefined
-  const votes: { readonly answers: Answers; readonly weight: bigint }[] = []
+  const votes: { readonly answers: AnswerRows; readonly weight: bigint }[] = []
   for (const id of ids) {
     const cast = truth.ballots.get(id)
     if (cast === undefined) return `no voter has made the ballot ${id}`
@@ -86,7 +86,7 @@ function countFault(
     : `the result is ${published.join(' ')}, and the count in the clear is ${clear.join(' ')}`
 }
 
-async function paperShown({ draft }: Contest, ask: Ask): Promise<string | undefined> {
+async function paperShown({ draft }: SimulatedContest, ask: HttpGet): Promise<string | undefined> {
   const { body } = await ask(`/api/elections/${draft.uuid}/result.json`)
   const answers: readonly { readonly paper?: number }[] = JSON.parse(body).questions[0].answers
   return answers[0]?.paper === undefined ? undefined : answers.map(({ paper }) => paper).join()

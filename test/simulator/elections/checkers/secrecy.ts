@@ -5,10 +5,10 @@
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import type { ElectionRecord, Transaction } from '../../../../core/ledger/index.ts'
-import type { CreateChecker, Final, TrusteeAct, Truth } from '../types.ts'
+import type { CreateElectionChecker, Final, TrusteeAct, Truth } from '../types.ts'
 import { electionIn, hex } from './chain.ts'
 
-export const secrecy: CreateChecker = ({ truth, fail }) => {
+export const secrecy: CreateElectionChecker = ({ truth, fail }) => {
   const honestShuffles = new Set<string>()
   const decrypted = new Map<string, string>()
   let last: Final | undefined

@@ -3,12 +3,12 @@
  * block. The electorates of a poll, and their copies, have the same withdrawals and the same declaration.
  */
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import type { CreateChecker } from '../types.ts'
+import type { CreateElectionChecker } from '../types.ts'
 import { electionIn } from './chain.ts'
 import { textOf } from './minutes.ts'
 import { byMinutes } from './proceedings.ts'
 
-export const together: CreateChecker = byMinutes(
+export const together: CreateElectionChecker = byMinutes(
   (minutes, proceedings) => ({
     record: (record, final) => {
       const members = proceedings.membersWith(minutes)

@@ -7,15 +7,15 @@ import * as ledger from '../../../../core/ledger/index.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
 import { createDice } from '../../dice.ts'
 import type { Dice } from '../../types.ts'
-import type { Contest, Person } from '../types.ts'
+import type { SimulatedContest, SimulatedPerson } from '../types.ts'
 import { answersTo, totalsOf } from '../world/contests.ts'
-import type { World } from '../world/world.ts'
+import type { ElectionWorld } from '../world/world.ts'
 import { signedRequest, signedStrike } from './requests.ts'
 import { aBallotOf } from './voters.ts'
 
-export interface Stage {
-  readonly world: World
-  readonly contest: Contest
+export interface ActStage {
+  readonly world: ElectionWorld
+  readonly contest: SimulatedContest
   readonly dice: Dice
 }
 
@@ -28,32 +28,32 @@ const WANTED: readonly ChangeKind[] = [
   ...(['proxy', 'add', 'add', 'remove', 'move', 'move', 'close', 'withdraw', 'open'] as const),
 ]
 
-export function recordOn({ world, contest }: Stage): ledger.ElectionRecord {
+export function recordOn({ world, contest }: ActStage): ledger.ElectionRecord {
   return world.record(contest.draft.uuid)!
 }
 
 /** Returns all codes on the roll. */
-export function codesOf({ people, spares = [] }: Contest): readonly Person[] {
+export function codesOf({ people, spares = [] }: SimulatedContest): readonly SimulatedPerson[] {
   return [...people, ...spares]
 }
 
-function unusedSpares(stage: Stage): readonly Person[] {
+function unusedSpares(stage: ActStage): readonly SimulatedPerson[] {
   const { spares = [] } = stage.contest
   return spares.filter(({ credential }) => ledger.issueOf(recordOn(stage), credential) === undefined)
 }
 
-export function validCodes(stage: Stage): readonly Person[] {
+export function validCodes(stage: ActStage): readonly SimulatedPerson[] {
   const unused = unusedSpares(stage)
   return codesOf(stage.contest).filter(
     (code) => !unused.includes(code) && ledger.revocationOf(recordOn(stage), code.credential) === undefined,
   )
 }
 
-function usually({ contest, dice }: Stage, codes: readonly Person[]): Uint8Array {
+function usually({ contest, dice }: ActStage, codes: readonly SimulatedPerson[]): Uint8Array {
   return dice.pick(codes.length === 0 || dice.chance(MISTAKE_CHANCE) ? codesOf(contest) : codes).credential
 }
 
-function anAct(stage: Stage, kind: ChangeKind): ledger.Act {
+function anAct(stage: ActStage, kind: ChangeKind): ledger.Act {
   const { world, contest, dice } = stage
   const [credential, spare] = [usually(stage, validCodes(stage)), usually(stage, unusedSpares(stage))]
   switch (kind) {
@@ -83,7 +83,7 @@ function anAct(stage: Stage, kind: ChangeKind): ledger.Act {
 }
 
 /** Returns a request for the stage's election, or at times for all members of its poll or series. */
-export function aRequest(stage: Stage, kind: ChangeKind = stage.dice.pick(WANTED)): ledger.Request {
+export function aRequest(stage: ActStage, kind: ChangeKind = stage.dice.pick(WANTED)): ledger.Request {
   const { world, contest, dice } = stage
   const expiresAt = world.clock.now() + dice.pick([3000, 600_000, 600_000])
   const terms = { reason: 'The board has decided so', expiresAt }
@@ -99,7 +99,7 @@ export function aRequest(stage: Stage, kind: ChangeKind = stage.dice.pick(WANTED
   return { parts: parts.sort((one, other) => (one.uuid < other.uuid ? -1 : 1)), ...terms }
 }
 
-function membersOn(world: World): readonly Contest[] {
+function membersOn(world: ElectionWorld): readonly SimulatedContest[] {
   return world.contests.filter(({ draft, part }) => {
     const record = world.record(draft.uuid)
     return record !== undefined && !ledger.isVoid(record) && part !== 'roster'
@@ -108,7 +108,7 @@ function membersOn(world: World): readonly Contest[] {
 
 /** Signs a request in the form that the stage's election takes. */
 export function aSignature(
-  { world, contest: { draft } }: Stage,
+  { world, contest: { draft } }: ActStage,
   name: string,
   request: ledger.Request,
   isRetraction = false,
@@ -120,15 +120,15 @@ export function aSignature(
   return world.sign(name, { kind: 'change', ...body })
 }
 
-export function aDraftWithdrawal({ world, contest: { draft } }: Stage, name: string): ledger.Transaction {
+export function aDraftWithdrawal({ world, contest: { draft } }: ActStage, name: string): ledger.Transaction {
   const [administrator, reason] = [keyOf(name), 'A name is misspelt']
   return world.sign(name, { kind: 'draftWithdrawal', uuid: draft.uuid, administrator, reason })
 }
 
 /** Returns a strike of any credential that the holder of a code has had, and at times another. */
-export function aStrike(stage: Stage, name: string, code: Person, isRetraction = false): ledger.Transaction {
+export function aStrike(stage: ActStage, name: string, code: SimulatedPerson, isRetraction = false): ledger.Transaction {
   const { world, contest, dice } = stage
-  const firstOf = (one: Person): string => ledger.firstCredential(recordOn(stage), one.credential).join()
+  const firstOf = (one: SimulatedPerson): string => ledger.firstCredential(recordOn(stage), one.credential).join()
   const { credential } = dice.pick(codesOf(contest).filter((one) => firstOf(one) === firstOf(code)))
   const other = dice.chance(MISTAKE_CHANCE) ? dice.pick(codesOf(contest)).credential : credential
   const list = [...new Set([credential, other])]
@@ -136,7 +136,7 @@ export function aStrike(stage: Stage, name: string, code: Person, isRetraction =
 }
 
 /** Returns a new ballot with a code. Its answers depend only on its number, so that runs can share it. */
-export function aNewBallot({ world, contest: { draft } }: Stage, code: Person): ledger.Transaction {
+export function aNewBallot({ world, contest: { draft } }: ActStage, code: SimulatedPerson): ledger.Transaction {
   const number = [...world.ballots.values()].filter(({ person }) => person === code).length
   return aBallotOf(world, draft.uuid, code, answersTo(draft, createDice(`${code.name} ${number}`)), number)
 }

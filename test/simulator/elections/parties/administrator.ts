@@ -13,15 +13,15 @@ import {
 import { aDraft, keyOf } from '../../../support/ledger/ledger-builders.ts'
 import { heldBy } from '../../../support/trustees/material.ts'
 import type { Dice } from '../../types.ts'
-import type { Contest, Step } from '../types.ts'
+import type { SimulatedContest, PartyStep } from '../types.ts'
 import { ADMINISTRATOR, CEREMONY_MS, TRUSTEES } from '../world/cast.ts'
 import { exchangesIn, withRules } from '../world/contests.ts'
-import type { World } from '../world/world.ts'
+import type { ElectionWorld } from '../world/world.ts'
 
 const MAX_SIDE_DRAFTS = 3
 const SIDE_DRAFT_MS = 60_000
 
-export function startAdministrator(world: World, dice: Dice): Step {
+export function startAdministrator(world: ElectionWorld, dice: Dice): PartyStep {
   for (const contest of world.contests)
     for (const draft of [...exchangesIn(contest), contest.draft])
       world.start(async () => {
@@ -39,7 +39,7 @@ export function startAdministrator(world: World, dice: Dice): Step {
   }
 }
 
-function isLater({ original, part }: Contest): boolean {
+function isLater({ original, part }: SimulatedContest): boolean {
   return original !== undefined || part === 'motion'
 }
 
@@ -47,7 +47,7 @@ function isLater({ original, part }: Contest): boolean {
  * Whether it is time to draft an election: a copy once its original is void, and a motion once the roster is
  * there or the motion before it has opened. Both need time for their ceremony.
  */
-export function isDue(world: World, contest: Contest): boolean {
+export function isDue(world: ElectionWorld, contest: SimulatedContest): boolean {
   if (!isLater(contest)) return true
   if (world.clock.now() + CEREMONY_MS > contest.draft.opensAt) return false
   const earlier = contest.original ?? world.contests[world.contests.indexOf(contest) - 1]!
@@ -57,13 +57,13 @@ export function isDue(world: World, contest: Contest): boolean {
 }
 
 /** Returns the elections that are drafted, or about to be. */
-export function heldContests(world: World): readonly Contest[] {
+export function heldContests(world: ElectionWorld): readonly SimulatedContest[] {
   return world.contests.filter((one) => world.record(one.draft.uuid) !== undefined || isDue(world, one))
 }
 
 /** Returns a draft in which no person wants to vote. An honest trustee makes its key. */
 export function aSideDraft(
-  world: World,
+  world: ElectionWorld,
   number: number,
   changes: Partial<ElectionDraft> = {},
 ): ElectionDraft {
@@ -81,6 +81,6 @@ export function sideUuid(number: number): string {
   return base58Digits(BigInt(number), 14)
 }
 
-export function signedDraft(world: World, draft: AccompaniedDraft): Transaction {
+export function signedDraft(world: ElectionWorld, draft: AccompaniedDraft): Transaction {
   return world.sign(ADMINISTRATOR, draftBody(draft, keyOf(ADMINISTRATOR)))
 }

@@ -12,9 +12,9 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { choose } from '../../dice.ts'
 import type { Dice } from '../../types.ts'
-import type { Person } from '../types.ts'
+import type { SimulatedPerson } from '../types.ts'
 import { ADMINISTRATOR, REGISTRARS } from '../world/cast.ts'
-import type { World } from '../world/world.ts'
+import type { ElectionWorld } from '../world/world.ts'
 import * as acts from './acts.ts'
 import { signedStrike } from './requests.ts'
 
@@ -23,13 +23,13 @@ const MAX_HOLDS = 2
 /** How often the chair of a meeting asks the registrars to open a motion. */
 const MOTION_ATTEMPTS = 3
 
-export function startChanges(world: World, dice: Dice): undefined {
+export function startChanges(world: ElectionWorld, dice: Dice): undefined {
   if (!world.plan.changesPlans) return
   for (const [i, contest] of world.contests.entries())
     world.start(() => live({ world, contest, dice: dice.fork(`${i}`) }))
 }
 
-async function live(stage: acts.Stage): Promise<void> {
+async function live(stage: acts.ActStage): Promise<void> {
   const { world, contest, dice } = stage
   const phase = (): string | undefined => world.record(contest.draft.uuid)?.phase
   await world.until(() => phase() !== undefined)
@@ -69,7 +69,7 @@ async function live(stage: acts.Stage): Promise<void> {
 const ON_HOLD: readonly acts.ChangeKind[] = ['move', 'move', 'move', 'move', 'close', 'cancel']
 const WHEN_CLOSED: readonly acts.ChangeKind[] = [...ON_HOLD, 'release', 'totals', 'replace', 'withdraw']
 
-async function openByHand(stage: acts.Stage): Promise<void> {
+async function openByHand(stage: acts.ActStage): Promise<void> {
   const { world, contest } = stage
   const isMotion = contest.part === 'motion'
   await world.until(() =>
@@ -83,13 +83,13 @@ async function openByHand(stage: acts.Stage): Promise<void> {
 }
 
 /** All registrars cancel an election, because it needs a corrected copy. */
-function cancel(stage: acts.Stage): void {
+function cancel(stage: acts.ActStage): void {
   const asked = acts.aRequest(stage, 'cancel')
   for (const name of REGISTRARS) sendSoon(stage, name, () => acts.aSignature(stage, name, asked))
 }
 
 /** All registrars strike off so many voters. */
-function strikeFirst(stage: acts.Stage, count: number): void {
+function strikeFirst(stage: acts.ActStage, count: number): void {
   const { world, contest } = stage
   const voters = contest.people.slice(0, count).map(({ credential }) => credential)
   for (const name of count === 0 ? [] : REGISTRARS)
@@ -97,7 +97,7 @@ function strikeFirst(stage: acts.Stage, count: number): void {
 }
 
 /** Performs random acts for some blocks. */
-async function act(stage: acts.Stage, blocks: number): Promise<void> {
+async function act(stage: acts.ActStage, blocks: number): Promise<void> {
   const { world, contest, dice } = stage
   for (let i = 0; i < blocks; i++) {
     if (dice.chance(0.7)) request(stage, dice.chance(0.04) ? 'cancel' : undefined)
@@ -111,7 +111,7 @@ async function act(stage: acts.Stage, blocks: number): Promise<void> {
 }
 
 /** Some registrars strike off a voter. They may retract that, or take it back once it is made. */
-function strike(stage: acts.Stage, code: Person): void {
+function strike(stage: acts.ActStage, code: SimulatedPerson): void {
   const { world, dice } = stage
   for (const name of someRegistrars(dice)) {
     sendSoon(stage, name, () => acts.aStrike(stage, name, code))
@@ -129,7 +129,7 @@ function someRegistrars(dice: Dice): readonly string[] {
   return choose(dice, REGISTRARS, dice.pick([1, 2, 2, 2, 3]))
 }
 
-function request(stage: acts.Stage, kind: acts.ChangeKind | undefined): void {
+function request(stage: acts.ActStage, kind: acts.ChangeKind | undefined): void {
   const asked = acts.aRequest(stage, kind)
   if (stage.dice.chance(0.3)) {
     // One registrar asks for the same change in other words. That request stays behind.
@@ -142,13 +142,13 @@ function request(stage: acts.Stage, kind: acts.ChangeKind | undefined): void {
   }
 }
 
-function vote(stage: acts.Stage, code: Person): void {
+function vote(stage: acts.ActStage, code: SimulatedPerson): void {
   if (acts.recordOn(stage).electionHash !== undefined)
     sendSoon(stage, code.name, () => acts.aNewBallot(stage, code))
 }
 
 /** Sends a transaction once, usually after `leastBlocks`, so that acts overtake each other. */
-function sendSoon({ world, dice }: acts.Stage, by: string, make: () => Transaction, leastBlocks = 0): void {
+function sendSoon({ world, dice }: acts.ActStage, by: string, make: () => Transaction, leastBlocks = 0): void {
   const height = world.height + leastBlocks + dice.pick([0, 0, 0, 1, 2])
   world.start(async () => {
     await world.until(() => world.height >= height)

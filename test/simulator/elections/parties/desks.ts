@@ -4,8 +4,8 @@
  */
 import { generateKeyPairSync } from 'node:crypto'
 import { type JWK, SignJWT } from 'jose'
-import { Book } from '../../../../apps/enrolment/entries/book.ts'
-import type { Terms } from '../../../../apps/enrolment/entries/terms.ts'
+import { EntryStore } from '../../../../apps/enrolment/entries/book.ts'
+import type { EnrolmentTerms } from '../../../../apps/enrolment/entries/terms.ts'
 import { writeEvidence } from '../../../../apps/enrolment/evidence/file.ts'
 import { makeRolls } from '../../../../apps/enrolment/rolls/roll.ts'
 import { readVoters } from '../../../../apps/office/reading/voters/voters-in.ts'
@@ -23,12 +23,12 @@ import { anyBallotJson } from '../../../../core/election/internal.ts'
 import { preparedElection } from '../../../../core/ledger/index.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
 import { privateKeyOf, seededRandom } from '../../../support/basics/parties.ts'
-import { aDeskKey } from '../../../support/enrolment/enrolment-desk.ts'
-import type { Contest, Enrolment } from '../types.ts'
+import { anEnrolmentSigner } from '../../../support/enrolment/enrolment-desk.ts'
+import type { SimulatedContest, SimulatedEnrolment } from '../types.ts'
 import { ABSTAINER, DESKS, REGISTRARS, VOTERS } from '../world/cast.ts'
 import { exchangesIn } from '../world/contests.ts'
-import { addressOf, atOffice, listOf, type Office } from '../world/office.ts'
-import type { World } from '../world/world.ts'
+import { addressOf, atOffice, listOf, type SimulatedOffice } from '../world/office.ts'
+import type { ElectionWorld } from '../world/world.ts'
 import { exchangeBallotOf } from './voters.ts'
 
 /** When honest voters log in, in seconds since 1970. Enrolment has times of its own. */
@@ -41,14 +41,14 @@ const PROVIDER = generateKeyPairSync('ec', { namedCurve: 'P-256' })
 export type Rolls = ReadonlyMap<string, RollFile>
 
 /** Returns the rolls that follow from the enrolment; undefined while the key of an exchange is missing. */
-export async function enrolledRolls(world: World, contest: Contest): Promise<Rolls | undefined> {
+export async function enrolledRolls(world: ElectionWorld, contest: SimulatedContest): Promise<Rolls | undefined> {
   const { draft, people } = contest
   const exchanges = exchangesIn(contest).map(({ uuid }) => {
     const prepared = world.election(uuid)
     return prepared && preparedElection(prepared.record, prepared.ceremony)
   })
   if (!exchanges.every((one) => one !== undefined)) return undefined
-  const terms: Terms = {
+  const terms: EnrolmentTerms = {
     network: toHex(world.site.networkId),
     election: draft.uuid,
     opensAt: 1000 * (LOG_IN_S - 1000),
@@ -59,9 +59,9 @@ export async function enrolledRolls(world: World, contest: Contest): Promise<Rol
     person: { email: 'email' },
     exchanges: exchanges.map(({ json }) => json),
   }
-  const entry: Enrolment['entry'] = (...given) => anEntry(world, terms, exchanges, ...given)
+  const entry: SimulatedEnrolment['entry'] = (...given) => anEntry(world, terms, exchanges, ...given)
   const entries = await Promise.all(people.map((person) => entry(person.name, person)))
-  const enrolment: Enrolment = { books: new Map(DESKS.map((desk) => [desk, entries])), entry }
+  const enrolment: SimulatedEnrolment = { books: new Map(DESKS.map((desk) => [desk, entries])), entry }
   for (const play of world.plays) await play.enrols?.(enrolment)
   const merge = (letters?: readonly RollEntry[]): Promise<Rolls | undefined> =>
     atOffice(world, (office) => merged(office, terms, enrolment.books, letters))
@@ -70,10 +70,10 @@ export async function enrolledRolls(world: World, contest: Contest): Promise<Rol
 }
 
 async function anEntry(
-  { site: { networkId } }: World,
-  { network, election: uuid }: Terms,
+  { site: { networkId } }: ElectionWorld,
+  { network, election: uuid }: EnrolmentTerms,
   exchanges: readonly AnyElection[],
-  ...[name, holder, claims = {}, inReserve]: Parameters<Enrolment['entry']>
+  ...[name, holder, claims = {}, inReserve]: Parameters<SimulatedEnrolment['entry']>
 ): Promise<Entry> {
   const random = seededRandom(`${holder.name} logs in as ${name}`)
   const held = (inReserve ? [holder, inReserve] : [holder]).map((person, i) => {
@@ -100,18 +100,18 @@ async function anEntry(
 }
 
 async function merged(
-  { prompter, path, write }: Office,
-  terms: Terms,
-  books: Enrolment['books'],
+  { prompter, path, write }: SimulatedOffice,
+  terms: EnrolmentTerms,
+  books: SimulatedEnrolment['books'],
   letters: readonly RollEntry[] | undefined,
 ): Promise<Rolls> {
   for (const [i, name] of DESKS.entries()) {
-    const { book } = await Book.open(memoryDatabase(), () => undefined)
+    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
     await book.keepKeys([PROVIDER.publicKey.export({ format: 'jwk' }) as JWK])
     for (const [place, entry] of books.get(name)!.entries())
       await book.enter({ entry, at: LOG_IN_S, nonce: entry.salt, place, isTold: false })
     const registrar = REGISTRARS[i]!
-    const key = aDeskKey(terms.network, terms.election, privateKeyOf(registrar), 2 * terms.closesAt)
+    const key = anEnrolmentSigner(terms.network, terms.election, privateKeyOf(registrar), 2 * terms.closesAt)
     await writeEvidence(path(name), { terms, electionName: 'The bridge', registrar }, book, key)
   }
   if (letters !== undefined) await writeRoll(path('letters'), letters, false)

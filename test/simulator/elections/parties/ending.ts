@@ -5,9 +5,9 @@
  */
 import * as ledger from '../../../../core/ledger/index.ts'
 import type { Dice } from '../../types.ts'
-import type { Contest, Step } from '../types.ts'
+import type { SimulatedContest, PartyStep } from '../types.ts'
 import { totalsOf } from '../world/contests.ts'
-import type { World } from '../world/world.ts'
+import type { ElectionWorld } from '../world/world.ts'
 import { heldContests } from './administrator.ts'
 import { registrarsInTurn } from './registrars.ts'
 import { requestFor, signedRequest } from './requests.ts'
@@ -15,7 +15,7 @@ import { requestFor, signedRequest } from './requests.ts'
 type Parts = readonly ledger.RequestPart[]
 
 interface Held {
-  readonly contest: Contest
+  readonly contest: SimulatedContest
   readonly record: ledger.ElectionRecord
 }
 
@@ -24,7 +24,7 @@ const RESEND_BLOCKS = 3
 /** How many blocks the registrars take for an act if plans change. The last lets a deadline pass. */
 const DELAYS: readonly number[] = [0, 2, 5, 14]
 
-export function startEnding(world: World, dice: Dice): Step | undefined {
+export function startEnding(world: ElectionWorld, dice: Dice): PartyStep | undefined {
   const { hasEndings, changesPlans } = world.plan
   if (!hasEndings) return undefined
   const delay = (): number => (changesPlans ? dice.pick(DELAYS) : dice.between(0, 1))
@@ -80,9 +80,9 @@ export function startEnding(world: World, dice: Dice): Step | undefined {
   }
 }
 
-function isPossible(world: World, parts: Parts): boolean {
+function isPossible(world: ElectionWorld, parts: Parts): boolean {
   const now = world.clock.now()
-  return parts.length > 0 && parts.every(({ uuid, act }) => !ledger.faultOfAct(world.record(uuid)!, act, now))
+  return parts.length > 0 && parts.every(({ uuid, act }) => !ledger.actError(world.record(uuid)!, act, now))
 }
 
 /** Counts the voters who are struck off, also by tickets that are not opened yet. */
@@ -108,7 +108,7 @@ function otherTotals({ contest: { draft, paper }, record }: Held): Parts {
 }
 
 /** Returns the release of the closed elections in which all known voters on paper are struck off. */
-function releaseOf(world: World, held: readonly Held[]): Parts {
+function releaseOf(world: ElectionWorld, held: readonly Held[]): Parts {
   return held
     .filter(
       ({ contest, record }) =>

@@ -2,10 +2,10 @@
 import { strict as assert } from 'node:assert'
 import { checkTransaction, type State, stateRoot } from '../../../../core/ledger/index.ts'
 import type { Dice } from '../../types.ts'
-import type { Step } from '../types.ts'
-import type { World } from '../world/world.ts'
+import type { PartyStep } from '../types.ts'
+import type { ElectionWorld } from '../world/world.ts'
 
-export function startOperator(world: World, dice: Dice): Step {
+export function startOperator(world: ElectionWorld, dice: Dice): PartyStep {
   const verdictsOf = (state: State): readonly boolean[] =>
     [...world.seen.values()].map(
       ({ transaction }) => checkTransaction(state, transaction, state.head.time).ok,

@@ -31,11 +31,11 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { keyOf, privateKeyOf } from '../../../support/basics/parties.ts'
 import type { Dice } from '../../types.ts'
-import type { Contest, Step } from '../types.ts'
+import type { SimulatedContest, PartyStep } from '../types.ts'
 import { ABSTAINER, REGISTRARS, VOTERS } from '../world/cast.ts'
 import { atOffice, listOf } from '../world/office.ts'
 import { NODE } from '../world/site.ts'
-import type { World } from '../world/world.ts'
+import type { ElectionWorld } from '../world/world.ts'
 import { enrolledRolls, type Rolls } from './desks.ts'
 import { signedStrike, signedTotals } from './requests.ts'
 
@@ -50,7 +50,7 @@ export function registrarsInTurn(dice: Dice): readonly string[] {
   return [...REGISTRARS.slice(first), ...REGISTRARS.slice(0, first)]
 }
 
-export function startRegistrars(world: World, dice: Dice): Step {
+export function startRegistrars(world: ElectionWorld, dice: Dice): PartyStep {
   const inTurn = registrarsInTurn(dice)
   /** How the registrars find the rolls that they do not know yet. All honest ones find the same. */
   const missing = new Set<() => Promise<Rolls | undefined>>()
@@ -77,13 +77,13 @@ export function startRegistrars(world: World, dice: Dice): Step {
   }
 }
 
-function needsRoll(world: World, uuid: string): boolean {
+function needsRoll(world: ElectionWorld, uuid: string): boolean {
   const record = world.record(uuid)
   return record?.phase === 'draft' && record.roll === undefined
 }
 
 /** Returns the rolls of the people: of their tickets, if there is an exchange. */
-async function firstRolls(world: World, contest: Contest): Promise<Rolls | undefined> {
+async function firstRolls(world: ElectionWorld, contest: SimulatedContest): Promise<Rolls | undefined> {
   const { draft, exchange, people, spares = [] } = contest
   if (world.plan.hasLogIn) return enrolledRolls(world, contest)
   if (exchange === undefined)
@@ -93,7 +93,7 @@ async function firstRolls(world: World, contest: Contest): Promise<Rolls | undef
 }
 
 /** Returns the roll that a faulty registrar has handed over, if `psephos roll check` finds no fault in it. */
-async function handedRoll(world: World): Promise<RollFile | undefined> {
+async function handedRoll(world: ElectionWorld): Promise<RollFile | undefined> {
   const { roll } = world.handedOver
   if (roll === undefined) return undefined
   const lines = roll.map(({ name, credential }) => `${name},${toHex(credential)}\n`)
@@ -118,7 +118,7 @@ export function rollOf(voters: readonly RollEntry[], spares: readonly RollEntry[
 }
 
 /** Computes the roll as `psephos roll exchange` does. */
-async function exchangedRoll(world: World, { draft, exchange }: Contest): Promise<Rolls | undefined> {
+async function exchangedRoll(world: ElectionWorld, { draft, exchange }: SimulatedContest): Promise<Rolls | undefined> {
   if (world.record(exchange!.uuid)?.phase !== 'tallied' || world.record(draft.uuid)?.phase !== 'draft')
     return undefined
   return atOffice(world, async ({ network, prompter, path, write }) => {
@@ -133,7 +133,7 @@ async function exchangedRoll(world: World, { draft, exchange }: Contest): Promis
 }
 
 async function bringRoll(
-  world: World,
+  world: ElectionWorld,
   name: string,
   turn: number,
   uuid: string,
@@ -162,7 +162,7 @@ async function bringRoll(
  * Returns the part of a client that `publishRoll` and `signRoll` use. It reads the state without proofs,
  * which saves time.
  */
-function clientFor(world: World, name: string): Client {
+function clientFor(world: ElectionWorld, name: string): Client {
   const read = (uuid: string) => ({
     ...world.election(uuid)!,
     height: world.height,
@@ -192,10 +192,10 @@ async function unlessRefused(work: Promise<unknown>): Promise<void> {
 }
 
 async function handlePaper(
-  world: World,
+  world: ElectionWorld,
   name: string,
   turn: number,
-  contest: Contest,
+  contest: SimulatedContest,
   isLate: boolean,
 ): Promise<void> {
   const { uuid } = contest.draft
@@ -219,7 +219,7 @@ async function handlePaper(
 /**
  * Returns the credentials in a faulty registrar's file of voters on paper, if the desk takes the file over.
  */
-function handedStrikes({ handedOver }: World, { draft, people }: Contest): readonly Uint8Array[] {
+function handedStrikes({ handedOver }: ElectionWorld, { draft, people }: SimulatedContest): readonly Uint8Array[] {
   const register = people.map(({ name, credential }) => ({ name, about: '', credential: toHex(credential) }))
   const { voters, contradicting } = checkLines(TEXTS, draft.uuid, handedOver.strikes ?? [], register)
   return contradicting.length > 0 ? [] : voters.map(({ credential }) => fromHex(credential)!)

@@ -1,7 +1,7 @@
 /** Signs the registrars' acts in the form that the run's elections take. */
 import * as ledger from '../../../../core/ledger/index.ts'
 import { GENESIS_TIME, keyOf } from '../../../support/ledger/ledger-builders.ts'
-import type { World } from '../world/world.ts'
+import type { ElectionWorld } from '../world/world.ts'
 
 /**
  * All registrars name this time, so that those who want the same sign the same request. No run reaches it.
@@ -9,7 +9,7 @@ import type { World } from '../world/world.ts'
 const EXPIRES_AT = GENESIS_TIME + 86_400_000
 
 /** Returns the request that a registrar signs for these acts. */
-export function requestFor(world: World, name: string, parts: readonly ledger.RequestPart[]): ledger.Request {
+export function requestFor(world: ElectionWorld, name: string, parts: readonly ledger.RequestPart[]): ledger.Request {
   const records = parts.map(({ uuid }) => world.record(uuid)!)
   const reason = parts.some(({ act }) => ledger.needsReason(act)) ? 'Too few voted online' : ''
   const wanted = { parts, reason, expiresAt: EXPIRES_AT }
@@ -17,7 +17,7 @@ export function requestFor(world: World, name: string, parts: readonly ledger.Re
 }
 
 export function signedRequest(
-  world: World,
+  world: ElectionWorld,
   name: string,
   request: ledger.Request,
   isRetraction = false,
@@ -27,7 +27,7 @@ export function signedRequest(
 
 /** Signs a list of voters on paper. Only elections of protocol version 5 take a retraction. */
 export function signedStrike(
-  world: World,
+  world: ElectionWorld,
   name: string,
   uuid: string,
   kind: ledger.Strike['kind'],
@@ -44,7 +44,7 @@ export function signedStrike(
 
 /** Signs paper totals. Before protocol version 5, `number` counts the registrar's statements from 1. */
 export function signedTotals(
-  world: World,
+  world: ElectionWorld,
   name: string,
   uuid: string,
   totals: ledger.PaperTotals,

@@ -1,6 +1,6 @@
 /**
  * The parties of an election with return codes. The printer sends its key, the trustees answer with the
- * product's `EnvelopeAnswers`, and the device of each ballot asks them after every block.
+ * product's `EnvelopeHandler`, and the device of each ballot asks them after every block.
  */
 import { toHex } from '../../../../core/base/index.ts'
 import { type Ballot, ballotId } from '../../../../core/election/index.ts'
@@ -8,17 +8,17 @@ import * as codes from '../../../../core/election/return-codes/index.ts'
 import { choiceElectionOf, returnKeyBody, type TransactionOf } from '../../../../core/ledger/index.ts'
 import { NetworkError } from '../../../../network/index.ts'
 import { SILENT } from '../../../../node/index.ts'
-import { EnvelopeAnswers } from '../../../../node/trustee/envelopes.ts'
+import { EnvelopeHandler } from '../../../../node/trustee/envelopes.ts'
 import { type SealJob, sealingWith } from '../../../../node/trustee/sealer.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import { RETURN_SECRET } from '../../../support/ledger/return-codes.ts'
 import { seedOf } from '../../../support/trustees/material.ts'
-import type { Cast, Glance, Step } from '../types.ts'
+import type { SimulatedCast, Glance, PartyStep } from '../types.ts'
 import { PRINTER, TRUSTEE_SETS } from '../world/cast.ts'
 import { remembering } from '../world/remembered.ts'
-import type { World } from '../world/world.ts'
+import type { ElectionWorld } from '../world/world.ts'
 
-export function startReturnCodes(world: World): Step | undefined {
+export function startReturnCodes(world: ElectionWorld): PartyStep | undefined {
   if (!world.plan.hasReturnCodes) return undefined
   for (const { draft } of world.contests) world.start(() => sendKey(world, draft.uuid))
   // A faulty trustee answers first, so that a device would use its answer.
@@ -38,12 +38,12 @@ export function startReturnCodes(world: World): Step | undefined {
 }
 
 /** Whether the printer can send its key now. */
-export function isKeyDue(world: World, uuid: string): boolean {
+export function isKeyDue(world: ElectionWorld, uuid: string): boolean {
   const election = world.election(uuid)
   return election?.record.phase === 'draft' && !!election.record.roll && election.ceremony.step === 'done'
 }
 
-async function sendKey(world: World, uuid: string): Promise<void> {
+async function sendKey(world: ElectionWorld, uuid: string): Promise<void> {
   await world.until(() => isKeyDue(world, uuid))
   // Another registrar has a block's time to be first.
   world.stayAwake()
@@ -58,14 +58,14 @@ async function sendKey(world: World, uuid: string): Promise<void> {
 }
 
 /** Returns a function that asks a trustee about a ballot's credential. A refusal gives undefined. */
-function startAnswering(world: World, name: string): (ballot: Ballot) => Promise<Uint8Array | undefined> {
+function startAnswering(world: ElectionWorld, name: string): (ballot: Ballot) => Promise<Uint8Array | undefined> {
   const { networkId, node, final } = world.site
   const honestly = sealingWith(seededRandom(`sealer of ${name}`))
   const seal = async (job: SealJob): Promise<Uint8Array> => {
     const trick = world.isFaulty(name) ? world.plays.find(({ seals }) => seals)?.seals : undefined
     return trick ? trick(job, honestly) : honestly(job)
   }
-  const answers = new EnvelopeAnswers(
+  const answers = new EnvelopeHandler(
     { networkId, seed: seedOf(name) },
     {
       chain: node.chain,
@@ -85,7 +85,7 @@ function startAnswering(world: World, name: string): (ballot: Ballot) => Promise
     })
 }
 
-function glanceAt(world: World, cast: Cast, answers: ReadonlyMap<string, Uint8Array>): Glance {
+function glanceAt(world: ElectionWorld, cast: SimulatedCast, answers: ReadonlyMap<string, Uint8Array>): Glance {
   const { networkId } = world.site
   const ballot = cast.ballot as Ballot
   const id = toHex(ballotId(ballot))
@@ -100,7 +100,7 @@ function glanceAt(world: World, cast: Cast, answers: ReadonlyMap<string, Uint8Ar
 }
 
 const printed = remembering(
-  (sheet: codes.Sheet): Glance['letter'] => {
+  (sheet: codes.DigitsContext): Glance['letter'] => {
     const digits = codes.digitsOf(RETURN_SECRET, sheet)
     return codes.linesOf(sheet.questions).map((line, i) => ({ ...line, digits: digits[i]! }))
   },
@@ -110,7 +110,7 @@ const printed = remembering(
 /** Opens the envelopes of the wanted answers, whatever the ballot encrypts. */
 const opened = remembering(
   (
-    asked: codes.Asked,
+    asked: codes.EnvelopeSubject,
     answers: readonly Uint8Array[],
     opening: Parameters<typeof codes.openEnvelopes>[2],
   ) => {

@@ -4,12 +4,12 @@ import { createClientBoard } from '../../../../apps/office/plans/trustee/client-
 import { createRecount, type ElectionWithCeremony } from '../../../../client/index.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import { decodeTransaction, type TransactionOf } from '../../../../core/ledger/index.ts'
-import type { Answerer } from '../../../../network/index.ts'
-import { Reviewer } from '../../../../node/chain/reviewer.ts'
+import type { HttpResponder } from '../../../../network/index.ts'
+import { CountReviewer } from '../../../../node/chain/reviewer.ts'
 import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../../node/index.ts'
 import { memoryScratch } from '../../../../node/scratch.ts'
-import type { Actor } from '../../../../node/trustee/acts.ts'
+import type { TrusteeIdentity } from '../../../../node/trustee/acts.ts'
 import { createChainBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
 import { shuffleCheck } from '../../../../node/trustee/mixer.ts'
 import { Trustee } from '../../../../node/trustee/trustee.ts'
@@ -17,13 +17,13 @@ import { privateKeyOf, seededRandom } from '../../../support/basics/parties.ts'
 import { createInlineMixer } from '../../../support/trustees/inline-mixer.ts'
 import { seedOf, trusteeNamed } from '../../../support/trustees/material.ts'
 import type { Dice } from '../../types.ts'
-import type { Step } from '../types.ts'
+import type { PartyStep } from '../types.ts'
 import { TRUSTEE_SETS, TRUSTEES, VALIDATORS } from '../world/cast.ts'
-import { NODE, type Site, transportTo } from '../world/site.ts'
+import { NODE, type SimulatedSite, transportTo } from '../world/site.ts'
 import { VERIFIER } from '../world/verifier.ts'
-import type { World } from '../world/world.ts'
+import type { ElectionWorld } from '../world/world.ts'
 
-export function startTrustees(world: World, dice: Dice): Step {
+export function startTrustees(world: ElectionWorld, dice: Dice): PartyStep {
   const { mandatory, members } = TRUSTEE_SETS[world.plan.trustees]
   const reviewers = world.plan.isReviewed ? VALIDATORS.map((name) => startReviewer(world, name)) : []
   const trustees = [...mandatory, ...members].map((name) => startTrustee(world, name, reviewers[0]))
@@ -36,11 +36,11 @@ export function startTrustees(world: World, dice: Dice): Step {
 }
 
 /** Runs the part of a validator's daemon that verifies the trustees' work and signs findings. */
-function startReviewer(world: World, name: string): Reviewer {
+function startReviewer(world: ElectionWorld, name: string): CountReviewer {
   const { node, final } = world.site
   const piece = async (id: Uint8Array): Promise<Uint8Array> =>
     (final.get(toHex(id))!.transaction as TransactionOf<'mixingPiece'>).content
-  return new Reviewer(privateKeyOf(name), {
+  return new CountReviewer(privateKeyOf(name), {
     clock: { ...world.clock, setTimer: () => ({ cancel: () => undefined }) },
     chain: node.chain,
     pool: { add: (bytes) => world.send(name, unwrap(decodeTransaction(bytes))) },
@@ -53,7 +53,7 @@ function startReviewer(world: World, name: string): Reviewer {
   })
 }
 
-function startTrustee(world: World, name: string, reviewer: Reviewer | undefined): Trustee {
+function startTrustee(world: ElectionWorld, name: string, reviewer: CountReviewer | undefined): Trustee {
   const isOutside = world.plan.hasOutsideTrustee && name === TRUSTEES[0]
   const own = isOutside ? clientBoard(world, name) : boardOf(world.site, reviewer)
   const present = (): TrusteeBoard => ({ ...own, ...world.madeUp.get(name) })
@@ -93,7 +93,7 @@ function startTrustee(world: World, name: string, reviewer: Reviewer | undefined
 }
 
 /** Returns the board of a trustee in the daemon of this node. */
-export function boardOf({ node: { chain, pool }, final }: Site, reviewer?: Reviewer): TrusteeBoard {
+export function boardOf({ node: { chain, pool }, final }: SimulatedSite, reviewer?: CountReviewer): TrusteeBoard {
   const ballots = {
     transaction: async (id: Uint8Array) => final.get(Buffer.from(id).toString('hex'))?.bytes,
     ballot: () => Promise.reject(new Error('a trustee loads no ballot')),
@@ -102,13 +102,13 @@ export function boardOf({ node: { chain, pool }, final }: Site, reviewer?: Revie
 }
 
 /** Returns what `node/trustee/acts.ts` needs to act for a trustee on this node. */
-export function actorOn(site: Site, name: string): Actor {
+export function actorOn(site: SimulatedSite, name: string): TrusteeIdentity {
   const { transaction } = boardOf(site)
   const random = seededRandom(`trick of ${name}`)
   return { networkId: site.networkId, seed: seedOf(name), random, transaction, pause: async () => undefined }
 }
 
-function clientBoard(world: World, name: string): TrusteeBoard {
+function clientBoard(world: ElectionWorld, name: string): TrusteeBoard {
   const { client, clock } = world
   const checkTally = recountFrom(world, world.site.answer)
   return createClientBoard(trusteeNamed(name).publicKey, {
@@ -120,7 +120,7 @@ function clientBoard(world: World, name: string): TrusteeBoard {
 }
 
 /** Returns the check of a trustee without a validator, which recounts the archive that a peer sends. */
-export function recountFrom({ site, client, clock }: World, answer: Answerer): TrusteeBoard['checkTally'] {
+export function recountFrom({ site, client, clock }: ElectionWorld, answer: HttpResponder): TrusteeBoard['checkTally'] {
   return createRecount({
     networkId: site.networkId,
     transport: transportTo(answer),

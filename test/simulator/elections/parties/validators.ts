@@ -3,7 +3,7 @@ import { atStep, governance, type Measure, motionStep, transactionId } from '../
 import { keyOf } from '../../../support/basics/parties.ts'
 import type { Dice } from '../../types.ts'
 import { VALIDATORS } from '../world/cast.ts'
-import type { World } from '../world/world.ts'
+import type { ElectionWorld } from '../world/world.ts'
 
 /**
  * Blocks between a motion and its effect: one each for motion and approvals, two of notice, and two to spare.
@@ -12,7 +12,7 @@ const LEAD_BLOCKS = 6
 /** About as many blocks as a run has, so that the upgrade falls into every phase. */
 const MAX_UPGRADE_HEIGHT = 20
 
-export function startValidators(world: World, dice: Dice): undefined {
+export function startValidators(world: ElectionWorld, dice: Dice): undefined {
   const { upgrades, version, losesValidator } = world.plan
   world.start(async () => {
     const from = upgrades ? dice.between(0, MAX_UPGRADE_HEIGHT) : 0
@@ -28,14 +28,14 @@ export function startValidators(world: World, dice: Dice): undefined {
   })
 }
 
-async function decide(world: World, measureFrom: (height: number) => Measure): Promise<void> {
+async function decide(world: ElectionWorld, measureFrom: (height: number) => Measure): Promise<void> {
   const { decisions } = governance(world.state)
   while (governance(world.state).decisions === decisions)
     await move(world, measureFrom(world.height + LEAD_BLOCKS), VALIDATORS)
 }
 
 /** The first of these validators makes a motion, and the others approve it. */
-async function move(world: World, measure: Measure, [mover, ...others]: readonly string[]): Promise<void> {
+async function move(world: ElectionWorld, measure: Measure, [mover, ...others]: readonly string[]): Promise<void> {
   const { decisions } = governance(world.state)
   const until = world.height + LEAD_BLOCKS
   const isOpen = (): boolean => world.height < until && governance(world.state).decisions === decisions

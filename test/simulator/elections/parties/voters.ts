@@ -9,20 +9,20 @@ import { electionOf, type Transaction } from '../../../../core/ledger/index.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import { named } from '../../../support/ledger/replacements.ts'
 import type { Dice } from '../../types.ts'
-import type { Answers, Contest, Person } from '../types.ts'
+import type { AnswerRows, SimulatedContest, SimulatedPerson } from '../types.ts'
 import { remembering } from '../world/remembered.ts'
-import type { World } from '../world/world.ts'
+import type { ElectionWorld } from '../world/world.ts'
 
 /** If the network rests, voters change their minds only after the first rest. */
 const REST_MS = 600_000
 
-export function startVoters(world: World, dice: Dice): undefined {
+export function startVoters(world: ElectionWorld, dice: Dice): undefined {
   for (const contest of world.contests)
     for (const person of contest.people)
       world.start(() => vote(world, contest, person, dice.fork(person.name)))
 }
 
-async function vote(world: World, { draft, exchange }: Contest, person: Person, dice: Dice): Promise<void> {
+async function vote(world: ElectionWorld, { draft, exchange }: SimulatedContest, person: SimulatedPerson, dice: Dice): Promise<void> {
   const isOpen = (uuid: string): boolean => world.record(uuid)?.phase === 'open'
   if (exchange !== undefined) {
     await world.until(() => isOpen(exchange.uuid))
@@ -43,12 +43,12 @@ async function vote(world: World, { draft, exchange }: Contest, person: Person, 
 }
 
 /** Returns the ballot in which a person hands in the credential. */
-export function exchangeBallotOf(exchange: AnyElection, { name, ticket, credential }: Person): AnyBallot {
+export function exchangeBallotOf(exchange: AnyElection, { name, ticket, credential }: SimulatedPerson): AnyBallot {
   return createExchangeBallot(exchange, ticket, credential, seededRandom(name))
 }
 
 const encrypted = remembering(
-  (election: AnyElection, { name, secret }: Person, answers: Answers, number: number) => {
+  (election: AnyElection, { name, secret }: SimulatedPerson, answers: AnswerRows, number: number) => {
     const { random, drawn } = recorded(seededRandom(`${name}, ballot ${number}, ${answers.join()}`))
     return { ballot: createAnyBallot(election, secret, answers, random), randomness: drawn() }
   },
@@ -60,10 +60,10 @@ const encrypted = remembering(
  * in it.
  */
 export function aBallotOf(
-  world: World,
+  world: ElectionWorld,
   uuid: string,
-  person: Person,
-  answers: Answers,
+  person: SimulatedPerson,
+  answers: AnswerRows,
   number: number,
 ): Transaction {
   const { ballot, randomness } = encrypted(electionOf(world.record(uuid)!)!, person, answers, number)

@@ -8,7 +8,7 @@ import {
 import { waitingRequest } from '../../../../core/ledger/requests/waiting.ts'
 import * as acts from '../parties/acts.ts'
 import type { Play } from '../types.ts'
-import type { Scene, Trick } from './trick.ts'
+import type { TrickScene, Trick } from './trick.ts'
 
 /** The setting of an election whose plans change. */
 export const CHANGING: NonNullable<Trick['needs']> = {
@@ -57,7 +57,7 @@ export const lateWithdrawal: Trick = {
     sending(scene, (stage) => (acts.recordOn(stage).roll ? [acts.aDraftWithdrawal(stage, scene.party)] : [])),
 }
 
-function loneActs(stage: acts.Stage, party: string): readonly Transaction[] {
+function loneActs(stage: acts.ActStage, party: string): readonly Transaction[] {
   const { world, dice, contest } = stage
   if (dice.chance(0.1)) return [acts.aDraftWithdrawal(stage, party)]
   if (dice.chance(0.2)) return [acts.aStrike(stage, party, dice.pick(acts.codesOf(contest)))]
@@ -84,7 +84,7 @@ function loneActs(stage: acts.Stage, party: string): readonly Transaction[] {
 }
 
 /** Returns a play that sends transactions for one of the elections before every second block, on average. */
-function sending(scene: Scene, make: (stage: acts.Stage) => readonly Transaction[]): Play {
+function sending(scene: TrickScene, make: (stage: acts.ActStage) => readonly Transaction[]): Play {
   const { world, party, dice, tried } = scene
   return {
     step: async () => {

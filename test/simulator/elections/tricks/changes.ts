@@ -10,7 +10,7 @@ import { identified, type Transaction, type TransactionOf } from '../../../../co
 import { seededRandom } from '../../../support/basics/parties.ts'
 import { ballotIdIn } from '../checkers/chain.ts'
 import type { Play } from '../types.ts'
-import type { Scene } from './trick.ts'
+import type { TrickScene } from './trick.ts'
 
 /** Returns the values that may replace a value; none if it is to stay. */
 export type Replacements = (value: unknown) => readonly unknown[]
@@ -24,7 +24,7 @@ const KINDS = /^(request\.(change|parts\.\d+\.act)\.)?kind$/
  * A party that sends changed transactions, before or in place of some of its own. A stranger changes those of
  * others.
  */
-export function changing(scene: Scene, replacements: Replacements): Play {
+export function changing(scene: TrickScene, replacements: Replacements): Play {
   const { world, party, dice } = scene
   return {
     sends: (transaction) => {
@@ -41,7 +41,7 @@ export function changing(scene: Scene, replacements: Replacements): Play {
   }
 }
 
-function changed(scene: Scene, original: Transaction, replacements: Replacements): readonly Transaction[] {
+function changed(scene: TrickScene, original: Transaction, replacements: Replacements): readonly Transaction[] {
   const { dice, tried } = scene
   const places = placesIn(original, []).filter(
     ({ path, value }) => !KINDS.test(path.join('.')) && replacements(value).length > 0,
@@ -81,7 +81,7 @@ function withValue(whole: unknown, [key, ...rest]: Path, value: unknown): unknow
  * Signs a changed transaction if the party has a key. A field that was the hash of another one follows the
  * change.
  */
-export function signedAgain(scene: Scene, original: Transaction, body: Transaction): Transaction {
+export function signedAgain(scene: TrickScene, original: Transaction, body: Transaction): Transaction {
   if (scene.party === 'stranger' || body.kind === 'evidence' || body.kind === 'mixingPiece') return body
   if (body.kind === 'ballot') return ballotSignedAgain(scene, original, body)
   const before = Object.entries(original).filter(([, value]) => value instanceof Uint8Array)
@@ -94,7 +94,7 @@ export function signedAgain(scene: Scene, original: Transaction, body: Transacti
 }
 
 function ballotSignedAgain(
-  { world, party }: Scene,
+  { world, party }: TrickScene,
   original: Transaction,
   changed: TransactionOf<'ballot'>,
 ): Transaction {

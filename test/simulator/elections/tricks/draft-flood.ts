@@ -1,7 +1,7 @@
 import { keyOf } from '../../../support/basics/parties.ts'
 import { aSideDraft, sideUuid, signedDraft } from '../parties/administrator.ts'
 import type { Play } from '../types.ts'
-import type { Scene, Trick } from './trick.ts'
+import type { TrickScene, Trick } from './trick.ts'
 
 const FIRST_NUMBER = 1000
 const DRAFTS_IN_BLOCK = 800
@@ -24,7 +24,7 @@ export const longList: Trick = {
   play: (scene) => flooding(scene, 20, 1500),
 }
 
-function flooding({ world, party, tried }: Scene, count: number, waitMs: number): Play {
+function flooding({ world, party, tried }: TrickScene, count: number, waitMs: number): Play {
   const mandatoryTrustees = [{ name: 'friend', publicKey: keyOf(party) }]
   let sent = 0
   return {

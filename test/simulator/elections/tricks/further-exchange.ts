@@ -6,7 +6,7 @@ import { signedDraft } from '../parties/administrator.ts'
 import { rollOf } from '../parties/registrars.ts'
 import { exchangeBallotOf } from '../parties/voters.ts'
 import { aPerson } from '../world/contests.ts'
-import type { Scene, Trick } from './trick.ts'
+import type { TrickScene, Trick } from './trick.ts'
 
 export const furtherExchange: Trick = {
   describe: 'drafts one more exchange, in which one registrar alone invents a voter',
@@ -20,7 +20,7 @@ export const furtherExchange: Trick = {
   },
 }
 
-async function holdExchange({ world, party, dice, tried }: Scene): Promise<void> {
+async function holdExchange({ world, party, dice, tried }: TrickScene): Promise<void> {
   const { draft: election, exchange } = world.contests[0]!
   const friend = world.plan.faulty.get('registrar')!
   const registrar = keyOf(friend)

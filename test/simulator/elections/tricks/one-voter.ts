@@ -1,5 +1,5 @@
 import { recountFrom } from '../parties/trustees.ts'
-import type { Scene, Trick } from './trick.ts'
+import type { TrickScene, Trick } from './trick.ts'
 
 export const oneVoter: Trick = {
   describe: 'lets only one ballot onto the board, and then tells the trustees that many have voted',
@@ -19,7 +19,7 @@ export const oneVoter: Trick = {
   },
 }
 
-async function mislead({ world, tried }: Scene): Promise<void> {
+async function mislead({ world, tried }: TrickScene): Promise<void> {
   const { draft, people } = world.contests[0]!
   const isDue = (): boolean => {
     const record = world.record(draft.uuid)

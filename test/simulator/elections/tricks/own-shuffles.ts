@@ -9,7 +9,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { sealed, withRecord } from '../../../../core/ledger/state/election-state.ts'
 import { findElection, withElection } from '../../../../core/ledger/state/state.ts'
-import { archiveOf, type View } from '../../../support/client/certified-peers.ts'
+import { archiveOf, type PeerView } from '../../../support/client/certified-peers.ts'
 import {
   extend,
   keyOf,
@@ -20,8 +20,8 @@ import {
 import { ballotIdIn } from '../checkers/chain.ts'
 import { recountFrom } from '../parties/trustees.ts'
 import { electionsIn } from '../world/site.ts'
-import type { World } from '../world/world.ts'
-import type { Scene, Trick } from './trick.ts'
+import type { ElectionWorld } from '../world/world.ts'
+import type { TrickScene, Trick } from './trick.ts'
 
 export const ownShuffles: Trick = {
   describe: "shows a trustee its own keys in the others' seats, and shuffles in their names",
@@ -34,14 +34,14 @@ export const ownShuffles: Trick = {
   },
 }
 
-async function mislead({ world, dice, tried }: Scene): Promise<void> {
+async function mislead({ world, dice, tried }: TrickScene): Promise<void> {
   const { draft } = world.contests[0]!
   await world.until(() => world.record(draft.uuid)?.phase === 'open')
   for (const { name } of draft.trustees) world.madeUp.set(name, { elections: async () => [] })
   await world.until(() => world.record(draft.uuid)?.phase === 'decrypting')
   const victim = dice.between(0, draft.trustees.length - 1)
   const chain = shuffledFor(world, victim)
-  const archive = await archiveOf(chain as Partial<View> as View, draft.uuid)
+  const archive = await archiveOf(chain as Partial<PeerView> as PeerView, draft.uuid)
   world.madeUp.set(draft.trustees[victim]!.name, {
     elections: async () => electionsIn(chain.state),
     checkTally: recountFrom(world, async function* () {
@@ -55,7 +55,7 @@ async function mislead({ world, dice, tried }: Scene): Promise<void> {
 }
 
 /** Makes up a chain on which the quorum has all seats but that of the victim, and has made all shuffles. */
-function shuffledFor(world: World, victim: number): TestChain {
+function shuffledFor(world: ElectionWorld, victim: number): TestChain {
   const { draft } = world.contests[0]!
   const { uuid } = draft
   const real = findElection(world.state, uuid)!

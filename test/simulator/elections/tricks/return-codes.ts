@@ -5,9 +5,9 @@ import { keyOf, seededRandom } from '../../../support/basics/parties.ts'
 import { ballotIdIn } from '../checkers/chain.ts'
 import { isKeyDue } from '../parties/return-codes.ts'
 import { aBallotOf } from '../parties/voters.ts'
-import type { Answers, Play } from '../types.ts'
+import type { AnswerRows, Play } from '../types.ts'
 import { CHANGING } from './changed-plans.ts'
-import type { Scene, Trick } from './trick.ts'
+import type { TrickScene, Trick } from './trick.ts'
 
 const needs: NonNullable<Trick['needs']> = {
   ...CHANGING,
@@ -19,10 +19,10 @@ const needs: NonNullable<Trick['needs']> = {
 /** Where the E of a line begins in a trustee's answer: after its head, the earlier lines, and Z. */
 const pointAt = (line: number): number => 66 + 128 * line + 32
 
-const swapped = (wanted: Answers): Answers => wanted.map((row) => row.toReversed())
+const swapped = (wanted: AnswerRows): AnswerRows => wanted.map((row) => row.toReversed())
 
 /** Returns a ballot with other answers than a voter's own one. Its device tries to show the wanted digits. */
-function falsified({ world }: Scene, own: Transaction, change: (wanted: Answers) => Answers): Transaction {
+function falsified({ world }: TrickScene, own: Transaction, change: (wanted: AnswerRows) => AnswerRows): Transaction {
   const { person, answers, ballot } = world.ballots.get(ballotIdIn(own))!
   const other = aBallotOf(world, ballot.uuid, person, change(answers), -1)
   world.falsified.set(ballotIdIn(other), answers)
@@ -30,8 +30,8 @@ function falsified({ world }: Scene, own: Transaction, change: (wanted: Answers)
 }
 
 /** Returns the trick of a device that sends other transactions in place of its voter's ballot. */
-function ofDevice(describe: string, send: (scene: Scene, own: Transaction) => readonly Transaction[]): Trick {
-  const play = (scene: Scene): Play => ({
+function ofDevice(describe: string, send: (scene: TrickScene, own: Transaction) => readonly Transaction[]): Trick {
+  const play = (scene: TrickScene): Play => ({
     sends: (own) => {
       // Another trick may have changed the ballot beyond recognition.
       if (!scene.world.ballots.has(ballotIdIn(own))) return [own]
@@ -43,7 +43,7 @@ function ofDevice(describe: string, send: (scene: Scene, own: Transaction) => re
 }
 
 function ofTrustee(describe: string, seals: NonNullable<Play['seals']>): Trick {
-  const play = ({ tried }: Scene): Play => ({
+  const play = ({ tried }: TrickScene): Play => ({
     seals: (job, seal) => {
       tried()
       return seals(job, seal)

@@ -3,14 +3,14 @@ import { unwrap } from '../../../../core/base/index.ts'
 import { modOrder } from '../../../../core/crypto/index.ts'
 import { decodeShare, openShare } from '../../../../core/election/index.ts'
 import { certificateOf, identified, polynomialOf } from '../../../../core/ledger/index.ts'
-import { act } from '../../../../node/trustee/acts.ts'
+import { performDuty } from '../../../../node/trustee/acts.ts'
 import { dutyOf } from '../../../../node/trustee/duty.ts'
 import { attemptSecrets } from '../../../../node/trustee/secrets.ts'
 import { trusteeNamed } from '../../../support/trustees/material.ts'
 import { signedDraft } from '../parties/administrator.ts'
 import { actorOn, boardOf } from '../parties/trustees.ts'
-import { electionsIn, openSite, type Site } from '../world/site.ts'
-import type { Scene, Trick } from './trick.ts'
+import { electionsIn, openSite, type SimulatedSite } from '../world/site.ts'
+import type { TrickScene, Trick } from './trick.ts'
 
 /** Certificates, commitments and dealings. */
 const STEPS = 3
@@ -26,7 +26,7 @@ export const secondCeremony: Trick = {
   },
 }
 
-async function holdAgain({ world, party, tried }: Scene): Promise<void> {
+async function holdAgain({ world, party, tried }: TrickScene): Promise<void> {
   const { draft } = world.contests[0]!
   await world.until(() => world.record(draft.uuid)?.phase === 'frozen')
   const site = await openSite(world.site.genesis, world.clock, (error) => world.crash(error))
@@ -40,7 +40,7 @@ async function holdAgain({ world, party, tried }: Scene): Promise<void> {
     world.stayAwake()
     await world.nextBlock()
     const duty = dutyOf(shown(), own.publicKey)
-    const parts = duty ? [identified(unwrap(await act(actorOn(site, party), duty, shown())))] : []
+    const parts = duty ? [identified(unwrap(await performDuty(actorOn(site, party), duty, shown())))] : []
     await site.extend([...site.node.pool.entries(), ...parts], world.clock.now())
   }
   if (shown().ceremony.step === 'keys') world.loot.push(sumOfShares(site, party, shown()))
@@ -49,7 +49,7 @@ async function holdAgain({ world, party, tried }: Scene): Promise<void> {
 }
 
 /** With threshold 1, each share is the constant coefficient of its dealer. Their sum is a private key. */
-function sumOfShares(site: Site, party: string, election: ElectionWithCeremony): bigint {
+function sumOfShares(site: SimulatedSite, party: string, election: ElectionWithCeremony): bigint {
   const { members } = election.ceremony
   const own = members.at(-1)!
   const { keys } = unwrap(attemptSecrets(actorOn(site, party), own.place, election))

@@ -1,27 +1,27 @@
 /** The interface of a trick, and the scene in which a faulty party plays it. */
 import type { ElectionDraft } from '../../../../core/ledger/index.ts'
 import type { Dice } from '../../types.ts'
-import type { Play, Role, Setting } from '../types.ts'
-import type { World } from '../world/world.ts'
+import type { Play, PartyRole, ElectionRunSetting } from '../types.ts'
+import type { ElectionWorld } from '../world/world.ts'
 
 /** A way to cheat. */
 export interface Trick {
   readonly describe: string
   /** The roles that can play it. */
-  readonly roles: readonly Role[]
+  readonly roles: readonly PartyRole[]
   /** A further role that must be faulty. */
-  readonly accomplice?: Role
+  readonly accomplice?: PartyRole
   /** The values that the setting must have. */
-  readonly needs?: { readonly [K in keyof Setting]?: readonly Setting[K][] }
+  readonly needs?: { readonly [K in keyof ElectionRunSetting]?: readonly ElectionRunSetting[K][] }
   /** How often a seed chooses it, for each role. Default: 1. */
   readonly weight?: number
   /** What a faulty administrator writes into the draft of the election itself. */
   readonly draft?: Partial<ElectionDraft>
-  play(scene: Scene): Play
+  play(scene: TrickScene): Play
 }
 
-export interface Scene {
-  readonly world: World
+export interface TrickScene {
+  readonly world: ElectionWorld
   /** The name of the faulty party. */
   readonly party: string
   readonly dice: Dice

@@ -3,7 +3,7 @@ import { type RollEntry, rollEntries } from '../../../../core/election/index.ts'
 import { splitRoll, type TransactionOf, type Unsigned, withStep } from '../../../../core/ledger/index.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
 import { rollOf } from '../parties/registrars.ts'
-import type { Scene, Trick } from './trick.ts'
+import type { TrickScene, Trick } from './trick.ts'
 
 export const withdrawnRoll: Trick = {
   describe: 'publishes the true roll, and replaces it whenever another registrar is about to sign it',
@@ -34,7 +34,7 @@ export const rollFlood: Trick = {
   },
 }
 
-function publish({ world, party, tried }: Scene, voters: readonly RollEntry[]): void {
+function publish({ world, party, tried }: TrickScene, voters: readonly RollEntry[]): void {
   const record = world.record(world.contests[0]!.draft.uuid)
   if (record?.phase !== 'draft' || record.roll !== undefined) return
   const roll = rollOf(voters)

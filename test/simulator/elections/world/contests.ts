@@ -22,7 +22,7 @@ import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { aDraft, GENESIS_TIME, keyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { heldBy } from '../../../support/trustees/material.ts'
 import type { Dice } from '../../types.ts'
-import type { Answers, Contest, Kind, Person, Plan } from '../types.ts'
+import type { AnswerRows, SimulatedContest, SimulatedElectionKind, SimulatedPerson, ElectionRunPlan } from '../types.ts'
 import { ADMINISTRATOR, CEREMONY_MS, FAILURE_MS, SPARES, TRUSTEE_SETS, VOTERS } from './cast.ts'
 import { aCopyOf, changingElections, type Planned } from './provisions.ts'
 
@@ -38,7 +38,7 @@ const WEIGHTS: readonly bigint[] = [1n, 2n, 5n, 11n]
 const YES_OR_NO: AnyQuestion = { question: 'Build it?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }
 /** A question to which a device can add a cross. */
 const ONE_OR_BOTH: AnyQuestion = { ...YES_OR_NO, answers: ['The bridge', 'The ferry'], max: 2 }
-const QUESTIONS: Readonly<Partial<Record<Kind, AnyQuestion>>> = {
+const QUESTIONS: Readonly<Partial<Record<SimulatedElectionKind, AnyQuestion>>> = {
   lists: {
     type: 'Lists',
     question: 'Who shall build it?',
@@ -56,11 +56,11 @@ const QUESTIONS: Readonly<Partial<Record<Kind, AnyQuestion>>> = {
 }
 
 export function contestsOf(
-  plan: Plan,
+  plan: ElectionRunPlan,
   changes: Partial<ElectionDraft>,
   networkId: Uint8Array,
   dice: Dice,
-): readonly Contest[] {
+): readonly SimulatedContest[] {
   const { kind } = plan
   const { threshold, members, mandatory } = TRUSTEE_SETS[plan.trustees]
   const first = { opensAt: GENESIS_TIME + CEREMONY_MS, closesAt: GENESIS_TIME + CEREMONY_MS + OPEN_MS }
@@ -105,13 +105,13 @@ export function contestsOf(
 }
 
 function changingContests(
-  plan: Plan,
+  plan: ElectionRunPlan,
   bare: ElectionDraft,
   networkId: Uint8Array,
   dice: Dice,
-): readonly Contest[] {
-  const contestOf = (planned: Planned): Contest => {
-    const codesOf = (names: readonly string[]): readonly Person[] =>
+): readonly SimulatedContest[] {
+  const contestOf = (planned: Planned): SimulatedContest => {
+    const codesOf = (names: readonly string[]): readonly SimulatedPerson[] =>
       names.map((name, i) => ({
         ...aPerson(name, planned.draft.uuid),
         weight: plan.kind === 'weighted' ? WEIGHTS[i % 2]! : 1n,
@@ -133,11 +133,11 @@ export function withRules(draft: ElectionDraft, provisions: Provisions = {}): Ac
 }
 
 /** Returns the exchanges of a contest, in the order of their numbers. */
-export function exchangesIn({ exchange, otherExchanges }: Contest): readonly ElectionDraft[] {
+export function exchangesIn({ exchange, otherExchanges }: SimulatedContest): readonly ElectionDraft[] {
   return exchange === undefined ? [] : [exchange, ...otherExchanges]
 }
 
-function personOf(number: number, plan: Plan, draft: ElectionDraft, dice: Dice): Person {
+function personOf(number: number, plan: ElectionRunPlan, draft: ElectionDraft, dice: Dice): SimulatedPerson {
   const { kind, hasPaper, hasGroups } = plan
   // The first two always vote electronically, so that every election has ballots to hide each other.
   const ballots = number < 2 ? dice.pick([1, 1, 2]) : dice.pick([0, 1, 1, 2])
@@ -154,7 +154,7 @@ function personOf(number: number, plan: Plan, draft: ElectionDraft, dice: Dice):
  * Returns a person who casts no ballot. The secrets follow from the name. The ticket is for the exchange with
  * this number, and belongs to its group.
  */
-export function aPerson(name: string, uuid: string, exchange = 0, groups = 1): Person {
+export function aPerson(name: string, uuid: string, exchange = 0, groups = 1): SimulatedPerson {
   const random = seededRandom(`code of ${name}`)
   let code: string
   let ticket: bigint
@@ -176,7 +176,7 @@ export function aPerson(name: string, uuid: string, exchange = 0, groups = 1): P
 }
 
 /** Returns one of two valid ways to fill in a ballot. */
-export function answersTo({ questions }: ElectionDraft, dice: Dice): Answers {
+export function answersTo({ questions }: ElectionDraft, dice: Dice): AnswerRows {
   return questions.map((question) => {
     const isFirst = dice.chance(0.5)
     if (isNumbers(question)) return isFirst ? [1, 2, 3] : [3, 1, 2]
@@ -194,7 +194,7 @@ export function totalsOf({ questions }: ElectionDraft, ballots: number): PaperTo
   return { ballots, counts: questions.map(rowOf) }
 }
 
-function paperOf(people: readonly Person[], hasDetails: boolean): PaperTotals {
+function paperOf(people: readonly SimulatedPerson[], hasDetails: boolean): PaperTotals {
   const rows = people.flatMap(({ onPaper }) => onPaper ?? [])
   const counts = rows[0]!.map((_, i) => BigInt(rows.filter((row) => row[i] === 1).length))
   const details = { weight: BigInt(rows.length), invalid: [0n], numbers: [[]] }

@@ -7,18 +7,18 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Prompter } from '../../../../apps/cli/prompter.ts'
 import { isFailure } from '../../../../apps/office/error.ts'
-import type { NetworkOptions } from '../../../../apps/office/network.ts'
+import type { ConnectionOptions } from '../../../../apps/office/network.ts'
 import { concatAll } from '../../../../core/base/index.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'
-import { ANSWER_TYPE, answerBody, decodeForm, WEB_PROTOCOLS, webPath } from '../../../../network/index.ts'
+import { RESPONSE_TYPE, responseBody, decodeForm, WEB_PROTOCOLS, webPath } from '../../../../network/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
-import type { Site } from './site.ts'
-import type { World } from './world.ts'
+import type { SimulatedSite } from './site.ts'
+import type { ElectionWorld } from './world.ts'
 
 const ADDRESS = 'http://node.invalid/'
 
-export interface Office {
-  readonly network: NetworkOptions
+export interface SimulatedOffice {
+  readonly network: ConnectionOptions
   readonly prompter: Prompter
   path(name: string): string
   /** Writes a file and returns its path. */
@@ -40,16 +40,16 @@ const PROMPTER: Prompter = {
 
 /** Does a registrar's work. Returns undefined if the product refuses it. */
 export async function atOffice<T>(
-  world: World,
-  work: (office: Office) => Promise<T>,
+  world: ElectionWorld,
+  work: (office: SimulatedOffice) => Promise<T>,
 ): Promise<T | undefined> {
   const { fetch } = globalThis
   globalThis.fetch = (url, request) => respond(world.site, String(url), request?.body as Uint8Array)
   let result: T | undefined
   try {
     await inTemporaryDirectory(async (directory) => {
-      const path: Office['path'] = (name) => join(directory, name)
-      const write: Office['write'] = (name, content) => {
+      const path: SimulatedOffice['path'] = (name) => join(directory, name)
+      const write: SimulatedOffice['write'] = (name, content) => {
         writeFileSync(path(name), content)
         return path(name)
       }
@@ -74,16 +74,16 @@ export function addressOf(name: string): string {
   return `${name.replace(' ', '')}@town.example`
 }
 
-async function respond({ networkId, answer }: Site, url: string, body: Uint8Array): Promise<Response> {
+async function respond({ networkId, answer }: SimulatedSite, url: string, body: Uint8Array): Promise<Response> {
   const protocol = WEB_PROTOCOLS.find((one) => url === ADDRESS + webPath(networkId, one))
   if (protocol === undefined) return new Response(null, { status: 404 })
   const options = { signal: new AbortController().signal, onFailure: () => undefined }
   const pieces: Uint8Array[] = []
-  for await (const piece of answerBody(
+  for await (const piece of responseBody(
     protocol,
     (signal) => answer(protocol, 'office', decodeForm(body) ?? body, signal),
     options,
   ))
     pieces.push(piece)
-  return new Response(Buffer.from(concatAll(pieces)), { headers: { 'content-type': ANSWER_TYPE } })
+  return new Response(Buffer.from(concatAll(pieces)), { headers: { 'content-type': RESPONSE_TYPE } })
 }

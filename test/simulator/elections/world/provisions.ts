@@ -5,11 +5,11 @@ import { type ElectionDraft, memberUuid, pollDrafts, seriesId } from '../../../.
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { GENESIS_TIME, keyOf } from '../../../support/ledger/ledger-builders.ts'
 import type { Dice } from '../../types.ts'
-import type { Contest, Plan } from '../types.ts'
+import type { SimulatedContest, ElectionRunPlan } from '../types.ts'
 import { ADMINISTRATOR, CEREMONY_MS, FAILURE_MS, SPARES } from './cast.ts'
 
 /** An election without its voters. */
-export type Planned = Pick<Contest, 'draft' | 'provisions' | 'part'>
+export type Planned = Pick<SimulatedContest, 'draft' | 'provisions' | 'part'>
 
 /** Deadlines that pass in a few blocks. */
 const DEADLINES = { releaseMs: 20_000, countMs: FAILURE_MS }
@@ -22,7 +22,7 @@ const MOTIONS = 2
 /** Returns the elections of a run, apart from a copy. */
 export function changingElections(
   bare: ElectionDraft,
-  plan: Plan,
+  plan: ElectionRunPlan,
   networkId: Uint8Array,
   dice: Dice,
 ): readonly Planned[] {
@@ -57,7 +57,7 @@ function usualFor({ opensAt, closesAt }: ElectionDraft) {
  * Picks one of a few sets of provisions, each with what it adds from protocol version 5 on. More sets would be
  * slower, because runs share their ballots.
  */
-function provisionsFor(bare: ElectionDraft, plan: Plan, dice: Dice): Provisions {
+function provisionsFor(bare: ElectionDraft, plan: ElectionRunPlan, dice: Dice): Provisions {
   const { hasEndings, isReconciled, hasReturnCodes } = plan
   const usual = usualFor(bare)
   if (hasReturnCodes)

@@ -65,7 +65,7 @@ function prepare() {
 let prepared: ReturnType<typeof prepare> | undefined
 
 /** Does some work with the functions that remember. */
-export async function withRemembered<T>(work: () => Promise<T>): Promise<T> {
+export async function withMemoized<T>(work: () => Promise<T>): Promise<T> {
   prepared ??= prepare()
   const { replacements, sums } = prepared
   for (const { owner, quick } of replacements) Object.assign(owner, quick)

@@ -4,7 +4,7 @@
  */
 
 import { createReader } from '../../../../client/connect.ts'
-import { clientOf, type ElectionWithCeremony, type Trust } from '../../../../client/index.ts'
+import { wrapReader, type ElectionWithCeremony, type TrustRoot } from '../../../../client/index.ts'
 import { fromUtf8, quorum, unwrap } from '../../../../core/base/index.ts'
 import {
   type Decoded,
@@ -20,28 +20,28 @@ import {
   type Release,
   type State,
 } from '../../../../core/ledger/index.ts'
-import { type Answerer, NetworkError, type Transport, withAnswerer } from '../../../../network/index.ts'
+import { type HttpResponder, NetworkError, type Transport, withHttpResponder } from '../../../../network/index.ts'
 import { endpointsOf } from '../../../../node/http/endpoints.ts'
 import { type Clock, SILENT } from '../../../../node/index.ts'
 import { Instruments } from '../../../../node/metrics/instruments.ts'
 import { createReadings } from '../../../../node/metrics/readings.ts'
 import { type RunningNode, startNode } from '../../../../node/node.ts'
-import { type ApiAnswer, createApi } from '../../../../node/web/api/addresses.ts'
-import { ApiError, type Reading } from '../../../../node/web/api/reading.ts'
-import { memoryJournal, memoryLastSigned, openChainStore } from '../../../../storage/index.ts'
+import { type ApiResponse, createApi } from '../../../../node/web/api/addresses.ts'
+import { ApiError, type ApiReader } from '../../../../node/web/api/reading.ts'
+import { memoryWal, memoryLastSigned, openChainStore } from '../../../../storage/index.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import { aCertificate } from '../../../support/ledger/forged-blocks.ts'
 import { createInlineMixer } from '../../../support/trustees/inline-mixer.ts'
-import type { Ask } from '../types.ts'
+import type { HttpGet } from '../types.ts'
 import { VERIFIER } from './verifier.ts'
 
-export interface Site {
+export interface SimulatedSite {
   readonly genesis: Genesis
   readonly networkId: Uint8Array
   readonly node: RunningNode
-  readonly answer: Answerer
-  readonly ask: Ask
+  readonly answer: HttpResponder
+  readonly ask: HttpGet
   /** The final transactions, by id. */
   readonly final: ReadonlyMap<string, Decoded>
   /** Loads the state from the node's database. */
@@ -55,15 +55,15 @@ export async function openSite(
   clock: Clock,
   onFailure: (error: unknown) => void,
   release: Release = RELEASE,
-): Promise<Site> {
+): Promise<SimulatedSite> {
   const networkId = networkIdOf(genesisFile(genesis))
-  const { transport, answer } = withAnswerer(transportTo(undefined))
+  const { transport, answer } = withHttpResponder(transportTo(undefined))
   const ports = {
     // The node's timers only serve agreement and catching up, which do not happen here.
     clock: { ...clock, setTimer: () => ({ cancel: () => undefined }) },
     transport,
     database: memoryDatabase(),
-    journal: memoryJournal(),
+    journal: memoryWal(),
     lastSigned: memoryLastSigned(),
     random: seededRandom('node'),
     logger: SILENT,
@@ -73,7 +73,7 @@ export async function openSite(
   const node = await startNode({ name: 'node', genesis, networkId, keys: {}, release }, ports, onFailure)
   const final = new Map<string, Decoded>()
   const reading = readingOf({ genesis, networkId }, answer)
-  const extend: Site['extend'] = async (candidates, time) => {
+  const extend: SimulatedSite['extend'] = async (candidates, time) => {
     const { block, rejected } = await node.chain.build(candidates, time)
     node.pool.drop(rejected)
     const { validators } = genesisAt(node.chain.state(), block.header.height)
@@ -82,7 +82,7 @@ export async function openSite(
     await node.chain.commit(block, aCertificate(networkId, block, signers))
     return block.transactions
   }
-  const load: Site['load'] = async () => {
+  const load: SimulatedSite['load'] = async () => {
     const store = await openChainStore(ports.database, networkId)
     return unwrap(await loadStateFrom(genesis, networkId, store.stateEntries(), release))
   }
@@ -104,11 +104,11 @@ export function electionsIn(state: State): readonly ElectionWithCeremony[] {
 }
 
 /**
- * Reads for the API. `openReading` also keeps the proofs, in a way that slows all later runs of a process on
+ * Reads for the API. `openApiReader` also keeps the proofs, in a way that slows all later runs of a process on
  * Node.js 20.
  */
-function readingOf(trust: Trust, answer: Answerer): Reading {
-  const client = clientOf(createReader({ trust, peers: [NODE] }, { transport: transportTo(answer) }))
+function readingOf(trust: TrustRoot, answer: HttpResponder): ApiReader {
+  const client = wrapReader(createReader({ trust, peers: [NODE] }, { transport: transportTo(answer) }))
   return async (question) => {
     const read = await question(client)
     if (!read.ok) throw new ApiError(read.error.code, read.error.detail)
@@ -119,9 +119,9 @@ function readingOf(trust: Trust, answer: Answerer): Reading {
 const INSTRUMENTS = new Instruments()
 const readMetrics = createReadings(INSTRUMENTS)
 
-async function ask(node: RunningNode, reading: Reading, address: string): ReturnType<Ask> {
+async function ask(node: RunningNode, reading: ApiReader, address: string): ReturnType<HttpGet> {
   if (address.startsWith('/api/')) {
-    const { status, file } = (await createApi(reading)(address.slice('/api/'.length), true)) as ApiAnswer
+    const { status, file } = (await createApi(reading)(address.slice('/api/'.length), true)) as ApiResponse
     return { status, body: fromUtf8(file.content) ?? '' }
   }
   if (address !== '/metrics')
@@ -142,7 +142,7 @@ async function ask(node: RunningNode, reading: Reading, address: string): Return
 export const NODE = 'node'
 
 /** Returns a transport whose only peer gives these answers. Without answers it has no peer. */
-export function transportTo(answer: Answerer | undefined): Transport {
+export function transportTo(answer: HttpResponder | undefined): Transport {
   const alone = (): never => {
     throw new NetworkError('unreachable', 'there is no peer')
   }

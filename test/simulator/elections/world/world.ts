@@ -1,7 +1,7 @@
 /** What the parties of a run share: the time, the node, and the way from a party to the node's pool. */
 import { createHash } from 'node:crypto'
 import { createReader } from '../../../../client/connect.ts'
-import { type Client, clientOf, type ElectionWithCeremony } from '../../../../client/index.ts'
+import { type Client, wrapReader, type ElectionWithCeremony } from '../../../../client/index.ts'
 import {
   type Decoded,
   type ElectionRecord,
@@ -19,19 +19,19 @@ import type { TrusteeBoard } from '../../../../node/trustee/board.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import type { WriteLine } from '../../world/trace.ts'
 import type {
-  Answers,
-  Cast,
-  Contest,
+  AnswerRows,
+  SimulatedCast,
+  SimulatedContest,
   Glance,
   HandedOver,
-  Plan,
+  ElectionRunPlan,
   Play,
   TrusteeAct,
   Truth,
-  Violation,
+  ElectionViolation,
 } from '../types.ts'
 import { signedBy } from './cast.ts'
-import { NODE, type Site, transportTo } from './site.ts'
+import { NODE, type SimulatedSite, transportTo } from './site.ts'
 
 /** A party sends a transaction again after so many blocks without it. */
 const RESEND_BLOCKS = 3
@@ -39,15 +39,15 @@ const RESEND_BLOCKS = 3
 const HOPEFUL: readonly string[] = ['accepted', 'known', 'busy']
 const SWALLOWED: SubmitOutcome = { code: 'accepted', detail: '' }
 
-export class World implements Truth {
-  readonly plan: Plan
-  readonly site: Site
+export class ElectionWorld implements Truth {
+  readonly plan: ElectionRunPlan
+  readonly site: SimulatedSite
   readonly clock: Clock
-  readonly contests: readonly Contest[]
+  readonly contests: readonly SimulatedContest[]
   readonly institutions: ReadonlyMap<string, string>
-  readonly ballots: Map<string, Cast> = new Map()
+  readonly ballots: Map<string, SimulatedCast> = new Map()
   /** The answers that the voter chose, by the id of each ballot in which the device has put others. */
-  readonly falsified: Map<string, Answers> = new Map()
+  readonly falsified: Map<string, AnswerRows> = new Map()
   readonly loot: bigint[] = []
   /** The elections in which voters were struck off after the closing, for the report. */
   readonly lateStrikes: Set<string> = new Set()
@@ -59,7 +59,7 @@ export class World implements Truth {
   /** The product's client, for trustees without a validator. */
   readonly client: Client
   readonly handedOver: HandedOver = {}
-  violation: Violation | undefined
+  violation: ElectionViolation | undefined
   /** Whether a quorum has played its trick. Nothing is left to judge then. */
   isCutShort = false
   /** Gets the acts of honest trustees. */
@@ -76,7 +76,7 @@ export class World implements Truth {
   #sleepers: (() => void)[] = []
   #busyAt = 0
 
-  constructor(plan: Plan, { site, clock, contests, write }: Dependencies) {
+  constructor(plan: ElectionRunPlan, { site, clock, contests, write }: Dependencies) {
     this.plan = plan
     this.site = site
     this.clock = clock
@@ -94,7 +94,7 @@ export class World implements Truth {
       now: clock.now,
       sleep: () => this.nextBlock(),
     }
-    this.client = clientOf(createReader({ trust: site, peers: [NODE] }, dependencies))
+    this.client = wrapReader(createReader({ trust: site, peers: [NODE] }, dependencies))
   }
 
   get state(): State {
@@ -234,8 +234,8 @@ export class World implements Truth {
 }
 
 interface Dependencies {
-  readonly site: Site
+  readonly site: SimulatedSite
   readonly clock: Clock
-  readonly contests: readonly Contest[]
+  readonly contests: readonly SimulatedContest[]
   readonly write: WriteLine | undefined
 }

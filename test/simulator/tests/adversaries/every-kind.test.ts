@@ -14,7 +14,7 @@ import {
   preparedRoundChange,
   proposalOf,
   roundChangeOf,
-  type Stage,
+  type AdversaryStage,
   seatOf,
   voteOf,
 } from './stage.ts'
@@ -23,7 +23,7 @@ import {
 const MAX_A_TURN = 80
 
 /** A little of everything that gossip carries, and some that it should not. */
-function everything(stage: Stage): readonly Gossiped[] {
+function everything(stage: AdversaryStage): readonly Gossiped[] {
   const blocks = [stage.block([0, 1]), stage.block([2])]
   const agreement = blocks.flatMap((block) => [
     ...[0, 1, 2, 3].flatMap((validator) => [
@@ -59,7 +59,7 @@ function everything(stage: Stage): readonly Gossiped[] {
 /** All that two conspirators send when they hear and say everything, twice, with ticks between. */
 async function performed(
   kind: AdversaryKind,
-  stage: Stage,
+  stage: AdversaryStage,
   seed: string,
 ): Promise<readonly (readonly Sending[])[]> {
   const create = kind.conspire(createDice(seed))

@@ -5,9 +5,9 @@ import { flooder } from '../../../simulator/adversaries/flooder.ts'
 import { read, write } from '../../../simulator/adversaries/speech.ts'
 import { createDice } from '../../../simulator/dice.ts'
 import type { Sending } from '../../../simulator/types.ts'
-import { aStage, proposalOf, type Stage, seatOf, toldTo } from './stage.ts'
+import { aStage, proposalOf, type AdversaryStage, seatOf, toldTo } from './stage.ts'
 
-async function bursts(stage: Stage, seed: string): Promise<readonly (readonly Sending[])[]> {
+async function bursts(stage: AdversaryStage, seed: string): Promise<readonly (readonly Sending[])[]> {
   const { hands } = stage.hands(3, seed)
   const adversary = flooder.conspire(createDice(seed))()
   adversary.hear?.(seatOf(0), write(proposalOf(stage, 0, stage.block([0]))), hands)

@@ -12,7 +12,7 @@ import {
   preparedRoundChange,
   proposalOf,
   roundChangeOf,
-  type Stage,
+  type AdversaryStage,
   saying,
   seatOf,
   signedBy,
@@ -21,7 +21,7 @@ import {
 } from './stage.ts'
 
 /** What is said in the place of a prepared round change, over many seeds. */
-async function claims(stage: Stage): Promise<readonly (Message & { kind: 'roundChange' })[]> {
+async function claims(stage: AdversaryStage): Promise<readonly (Message & { kind: 'roundChange' })[]> {
   const block = stage.block([0])
   const all: (Message & { kind: 'roundChange' })[] = []
   for (let seed = 0; seed < 60; seed++) {
@@ -117,7 +117,7 @@ function authors(
 }
 
 /** The proposal of round 1 that a correct proposer would make where a block was prepared in round 0. */
-function obligedProposal(stage: Stage): ReturnType<typeof proposalOf> {
+function obligedProposal(stage: AdversaryStage): ReturnType<typeof proposalOf> {
   const block = stage.block([0])
   const claim = preparedRoundChange(stage, 0, block).message
   const said = proposalOf(stage, 3, block, 1)
@@ -127,7 +127,7 @@ function obligedProposal(stage: Stage): ReturnType<typeof proposalOf> {
 }
 
 /** Lies of one whose puppet is not prepared and who has heard two prepares. */
-async function liesAboutFew(stage: Stage): Promise<readonly (Message & { kind: 'roundChange' })[]> {
+async function liesAboutFew(stage: AdversaryStage): Promise<readonly (Message & { kind: 'roundChange' })[]> {
   const block = stage.block()
   const all: (Message & { kind: 'roundChange' })[] = []
   for (let seed = 0; seed < 40; seed++) {

@@ -24,9 +24,9 @@ import {
   encodeTransaction,
   executeBlock,
 } from '../../../../core/ledger/index.ts'
-import { read, type Said, write } from '../../../simulator/adversaries/speech.ts'
+import { read, type MessageWithBlock, write } from '../../../simulator/adversaries/speech.ts'
 import { createDice } from '../../../simulator/dice.ts'
-import type { Adversary, Gossiped, Hands, MadeBallot, Sending } from '../../../simulator/types.ts'
+import type { SimulatedAdversary, Gossiped, Hands, SimulatedBallot, Sending } from '../../../simulator/types.ts'
 import { signerOf } from '../../../simulator/world/keys.ts'
 import {
   aBallot,
@@ -50,7 +50,7 @@ export function seatOf(index: number): string {
   return `validator ${index + 1}`
 }
 
-export interface Stage {
+export interface AdversaryStage {
   readonly chain: TestChain
   /** The height that is being agreed on. */
   readonly height: number
@@ -63,7 +63,7 @@ export interface Stage {
 }
 
 /** Validators 0..3, and a chain whose head is in an open election of four voters. */
-export function aStage(): Stage {
+export function aStage(): AdversaryStage {
   const chain = aChain(aGenesis({ validators: N }))
   const uuid = anOpenElection(chain, { voters: 4 })
   extend(chain, [cast(aBallot(beleniosOf(chain, uuid), 3))])
@@ -91,14 +91,14 @@ export function aStage(): Stage {
     })
     return executeBlock(state, candidate, inputsOf(chain, transactions)).ok
   }
-  const friend: MadeBallot = {
+  const friend: SimulatedBallot = {
     id: toHex(ballotId(ballots[1]!)),
     credential: toHex(ballots[1]!.credential),
     answers: [0, 1],
     isValid: true,
     bytes: encodeTransaction(cast(ballots[1]!)),
   }
-  const forged = (): MadeBallot => {
+  const forged = (): SimulatedBallot => {
     const good = ballots[2]!
     const [answer, ...others] = good.answers
     const [proofs, ...rest] = answer!.individualProofs
@@ -154,7 +154,7 @@ export function aStage(): Stage {
 
 /** A statement under the key of a validator of the stage. */
 export function signedBy<K extends StatementKind>(
-  { chain }: Stage,
+  { chain }: AdversaryStage,
   validator: number,
   statement: StatementOf<K>,
 ): Signed<K> {
@@ -163,7 +163,7 @@ export function signedBy<K extends StatementKind>(
 }
 
 /** The proposal of a block. */
-export function proposalOf(stage: Stage, validator: number, block: Block, round = 0): Said {
+export function proposalOf(stage: AdversaryStage, validator: number, block: Block, round = 0): MessageWithBlock {
   const id = toHex(blockId(block.header))
   const signed = signedBy<'proposal'>(stage, validator, {
     kind: 'proposal',
@@ -180,12 +180,12 @@ export function proposalOf(stage: Stage, validator: number, block: Block, round 
 
 /** A prepare or commit for a block. */
 export function voteOf(
-  stage: Stage,
+  stage: AdversaryStage,
   kind: 'prepare' | 'commit',
   validator: number,
   block: Block,
   round = 0,
-): Said {
+): MessageWithBlock {
   const slot = { height: block.header.height, round, blockId: toHex(blockId(block.header)) }
   return kind === 'prepare'
     ? { message: { kind, signed: signedBy<'prepare'>(stage, validator, { kind, ...slot }) } }
@@ -194,7 +194,7 @@ export function voteOf(
 
 /** A bare round change at the height of a block. */
 export function roundChangeOf(
-  stage: Stage,
+  stage: AdversaryStage,
   validator: number,
   { header: { height } }: Block,
   round: number,
@@ -203,7 +203,7 @@ export function roundChangeOf(
 }
 
 /** A round change to round 1 with a block that a quorum prepared in round 0. */
-export function preparedRoundChange(stage: Stage, validator: number, block: Block): Said {
+export function preparedRoundChange(stage: AdversaryStage, validator: number, block: Block): MessageWithBlock {
   const id = toHex(blockId(block.header))
   const { height } = block.header
   const statement = { kind: 'roundChange' as const, height, round: 1, prepared: { round: 0, blockId: id } }
@@ -222,8 +222,8 @@ export function preparedRoundChange(stage: Stage, validator: number, block: Bloc
 
 /** What an adversary says in the place of a message of its puppet. */
 export async function saying(
-  adversary: Adversary,
-  said: Said | Gossiped,
+  adversary: SimulatedAdversary,
+  said: MessageWithBlock | Gossiped,
   hands: Hands,
 ): Promise<readonly Sending[]> {
   const message = 'topic' in said ? said : write(said)
@@ -233,7 +233,7 @@ export async function saying(
 }
 
 /** Messages of agreement that a seat is told, all of whose signatures are good. */
-export function toldTo(stage: Stage, name: string, sendings: readonly Sending[]): readonly Message[] {
+export function toldTo(stage: AdversaryStage, name: string, sendings: readonly Sending[]): readonly Message[] {
   const keys = Array.from({ length: N }, (_, validator) => keyOf(seatOf(validator)))
   return sendings
     .filter(({ to }) => to.includes(name))

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { fromHex, unwrap } from '../../../../core/base/index.ts'
 import { type Block, decodeBlock } from '../../../../core/ledger/index.ts'
 import type { Happening } from '../../../simulator/types.ts'
-import { type Committed, committing, convicts, withBlock } from './convictions.ts'
+import { type CommitHappening, committing, convicts, withBlock } from './convictions.ts'
 import {
   BALLOTS,
   BLOCKS,
@@ -28,7 +28,7 @@ describe('agreement', () => {
 
   it('convicts another block at the height where the run begins', () => {
     const other: Happening = {
-      ...(honestRun().find(({ type }) => type === 'committed') as Committed),
+      ...(honestRun().find(({ type }) => type === 'committed') as CommitHappening),
       height: START,
     }
     convicts('agreement', [other], /two blocks of height/)
@@ -44,7 +44,7 @@ describe('agreement', () => {
   it('convicts a fork across lives', () => {
     const seat = seatOf(CORRECT[0]!)
     const run = committing(1, (committed) => committed)
-    const first = run.find((happening): happening is Committed => happening.type === 'committed')!
+    const first = run.find((happening): happening is CommitHappening => happening.type === 'committed')!
     const fork = withBlock(first, ({ header }) => ({ header: { ...header, time: header.time + 1 } }))
     const restarted: readonly Happening[] = [
       ...run,
@@ -59,7 +59,7 @@ describe('agreement', () => {
 describe('validity', () => {
   const header =
     (change: (header: Block['header']) => Partial<Block['header']>, isConsistent = true) =>
-    (committed: Committed): Committed =>
+    (committed: CommitHappening): CommitHappening =>
       withBlock(
         committed,
         (block) => ({ header: { ...block.header, ...change(block.header) } }),
@@ -143,7 +143,7 @@ describe('validity', () => {
 
   const transactions =
     (change: (transactions: readonly Uint8Array[]) => readonly Uint8Array[]) =>
-    (committed: Committed): Committed =>
+    (committed: CommitHappening): CommitHappening =>
       withBlock(committed, (block) => ({ transactions: change(block.transactions) }))
 
   it('convicts ballots that nobody made, forged ones, and ones of others', () => {

@@ -12,16 +12,16 @@ import type { Happening } from '../../../simulator/types.ts'
 import { BLOCKS, certificateOf, changed, judge } from './honest-run.ts'
 
 /** A commit. */
-export type Committed = Happening & { readonly type: 'committed' }
+export type CommitHappening = Happening & { readonly type: 'committed' }
 
 /**
  * The commit of a changed block, with its id and a good certificate; its header is that of its transactions.
  */
 export function withBlock(
-  committed: Committed,
+  committed: CommitHappening,
   change: (block: Block) => Partial<Block>,
   isConsistent = true,
-): Committed {
+): CommitHappening {
   const block = unwrap(decodeBlock(committed.block))
   const next = { ...block, ...change(block) }
   const header = isConsistent
@@ -45,7 +45,7 @@ export function convicts(checker: string, run: readonly Happening[], what: RegEx
 }
 
 /** The honest run with the first commit of the block at that place changed. */
-export function committing(place: number, change: (committed: Committed) => Committed): readonly Happening[] {
+export function committing(place: number, change: (committed: CommitHappening) => CommitHappening): readonly Happening[] {
   return changed(
     'committed',
     (committed) => [change(committed)],

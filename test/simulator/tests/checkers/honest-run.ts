@@ -21,7 +21,7 @@ import { ballotId } from '../../../../core/election/index.ts'
 import { blockId, encodeBlock, encodeTransaction } from '../../../../core/ledger/index.ts'
 import { encodeEnvelope } from '../../../../network/index.ts'
 import { CHECKERS } from '../../../simulator/checkers/index.ts'
-import type { Facts, Happening, MadeBallot, Seat } from '../../../simulator/types.ts'
+import type { SimulationFacts, Happening, SimulatedBallot, Seat } from '../../../simulator/types.ts'
 import {
   aBallot,
   aChain,
@@ -58,7 +58,7 @@ export const seats: readonly Seat[] = [
 /** Indices of the correct validators, ascending. */
 export const CORRECT: readonly number[] = [0, 1, 2, 3].filter((index) => index !== PUPPET)
 
-export const facts: Facts = {
+export const facts: SimulationFacts = {
   n: N,
   seats,
   networkId: chain.networkId,
@@ -76,7 +76,7 @@ export const facts: Facts = {
 }
 
 /** A valid ballot of a voter: the first answer or the second. */
-export function made(voter: number, answers: readonly [number, number], seed: string): MadeBallot {
+export function made(voter: number, answers: readonly [number, number], seed: string): SimulatedBallot {
   const ballot = aBallot(beleniosOf(chain, uuid), voter, [answers], seed)
   return {
     id: toHex(ballotId(ballot)),
@@ -87,7 +87,7 @@ export function made(voter: number, answers: readonly [number, number], seed: st
   }
 }
 
-export const BALLOTS: readonly MadeBallot[] = [
+export const BALLOTS: readonly SimulatedBallot[] = [
   made(0, [1, 0], 'first'),
   made(1, [1, 0], 'first'),
   made(0, [0, 1], 'second'),
@@ -324,7 +324,7 @@ export function honestRun(): readonly Happening[] {
 export function judge(
   name: string,
   run: readonly Happening[],
-  changes: Partial<Facts> = {},
+  changes: Partial<SimulationFacts> = {},
 ): readonly string[] {
   const details: string[] = []
   const checker = CHECKERS[name]!({ ...facts, ...changes }, (detail) => details.push(detail))

@@ -11,7 +11,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { CHECKERS } from '../../../simulator/checkers/index.ts'
 import { Sets } from '../../../simulator/checkers/sets.ts'
-import type { Facts, Happening } from '../../../simulator/types.ts'
+import type { SimulationFacts, Happening } from '../../../simulator/types.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../../../support/ledger/governance-builders.ts'
 import { aChain, aGenesis, extend, keyOf, type TestChain } from '../../../support/ledger/ledger-builders.ts'
 import { facts } from './honest-run.ts'
@@ -19,7 +19,7 @@ import { facts } from './honest-run.ts'
 const NOTICE = 2
 const NAMES = [1, 2, 3, 4, 5, 6].map((number) => `validator ${number}`)
 
-function factsOf(chain: TestChain): Facts {
+function factsOf(chain: TestChain): SimulationFacts {
   return {
     ...facts,
     networkId: chain.networkId,

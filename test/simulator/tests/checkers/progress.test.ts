@@ -1,6 +1,6 @@
 /** Convictions by the checkers of progress and limits: liveness, bounds. */
 import assert from 'node:assert/strict'
-import type { Happening, QueueFill } from '../../../simulator/types.ts'
+import type { Happening, ObservedQueueFill } from '../../../simulator/types.ts'
 import { convicts } from './convictions.ts'
 import { BALLOTS, BLOCKS, CORRECT, changed, facts, honestRun, judge, START, seatOf } from './honest-run.ts'
 
@@ -90,7 +90,7 @@ describe('liveness', () => {
 })
 
 describe('bounds', () => {
-  const filling = (...queues: readonly QueueFill[]): readonly Happening[] =>
+  const filling = (...queues: readonly ObservedQueueFill[]): readonly Happening[] =>
     changed('fill', (one) => [{ ...one, queues }])
 
   it('convicts a queue above its limit, and takes a full one', () => {
@@ -106,7 +106,7 @@ describe('bounds', () => {
   })
 
   it('convicts more bytes in all queues together than a small machine has', () => {
-    const queue = (name: string): QueueFill => ({ queue: `${name} bytes`, length: 2 ** 28, limit: 2 ** 29 })
+    const queue = (name: string): ObservedQueueFill => ({ queue: `${name} bytes`, length: 2 ** 28, limit: 2 ** 29 })
     convicts('bounds', filling(queue('a'), queue('b'), queue('c')), /bytes in its queues/)
   })
 })

@@ -18,7 +18,7 @@ import {
 import { encodeEnvelope } from '../../../../network/index.ts'
 import { evidenceTransaction } from '../../../../node/agreement/evidence.ts'
 import { readAccusation, readBallot, readBlock, readDecryption } from '../../../simulator/checkers/blocks.ts'
-import { fixedList, Reader, Unreadable, variableList } from '../../../simulator/checkers/ssz.ts'
+import { fixedList, PlainSszReader, UnreadableBytes, variableList } from '../../../simulator/checkers/ssz.ts'
 import {
   isSame,
   quorumOf,
@@ -26,7 +26,7 @@ import {
   readEnvelope,
   readEvidence,
   readSigned,
-  type Said,
+  type WireStatement,
   signedBytes,
   voteVerifier,
 } from '../../../simulator/checkers/wire.ts'
@@ -42,7 +42,7 @@ import {
 } from './honest-run.ts'
 
 const ID = 'c7'.repeat(32)
-const STATEMENTS: readonly (readonly [Statement, Said])[] = [
+const STATEMENTS: readonly (readonly [Statement, WireStatement])[] = [
   [
     { kind: 'proposal', height: 2 ** 40, round: 3, blockId: ID },
     { kind: 'proposal', height: 2 ** 40, round: 3, block: ID },
@@ -79,16 +79,16 @@ describe("the checkers' reading of the wire", () => {
     for (const at of [0, 40]) {
       const other = bytes.slice()
       other[at]! ^= 1
-      assert.throws(() => readSigned(other, facts.networkId), Unreadable)
+      assert.throws(() => readSigned(other, facts.networkId), UnreadableBytes)
     }
-    assert.throws(() => readSigned(bytes.slice(0, -1), facts.networkId), Unreadable)
-    assert.throws(() => readSigned(new Uint8Array([...bytes, 0]), facts.networkId), Unreadable)
+    assert.throws(() => readSigned(bytes.slice(0, -1), facts.networkId), UnreadableBytes)
+    assert.throws(() => readSigned(new Uint8Array([...bytes, 0]), facts.networkId), UnreadableBytes)
   })
 
   it('tells statements apart by every field', () => {
     const [base] = [STATEMENTS[4]![1]]
     assert.ok(isSame(base, { ...base }))
-    const others: readonly Said[] = [
+    const others: readonly WireStatement[] = [
       { ...base, height: 8 },
       { ...base, round: 10 },
       { ...base, preparedRound: 7 },
@@ -145,7 +145,7 @@ describe("the checkers' reading of the wire", () => {
     assert.deepEqual([first.validator, second.validator], [1, 1])
     assert.equal(first.said.block, block.id)
     assert.equal(second.said.block, 'ab'.repeat(32))
-    assert.throws(() => readEvidence(evidenceOf(1).slice(1)), Unreadable)
+    assert.throws(() => readEvidence(evidenceOf(1).slice(1)), UnreadableBytes)
   })
 
   it("computes a block's id and the root of its transactions", () => {
@@ -181,8 +181,8 @@ describe("the checkers' reading of the wire", () => {
     const other = decryption.slice()
     other[10]! ^= 1
     assert.equal(readDecryption(other, facts.networkId).isSigned, false)
-    assert.throws(() => readBallot(decryption), Unreadable)
-    assert.throws(() => readDecryption(BALLOTS[0]!.bytes, facts.networkId), Unreadable)
+    assert.throws(() => readBallot(decryption), UnreadableBytes)
+    assert.throws(() => readDecryption(BALLOTS[0]!.bytes, facts.networkId), UnreadableBytes)
   })
 
   it('reads evidence as it stands on the chain', () => {
@@ -197,7 +197,7 @@ describe("the checkers' reading of the wire", () => {
     ])
     const read = statements.map(({ bytes, signature }) => [toHex(bytes), toHex(signature)])
     assert.deepEqual(read.sort(), expected.sort())
-    assert.throws(() => readAccusation(BALLOTS[0]!.bytes, networkId), Unreadable)
+    assert.throws(() => readAccusation(BALLOTS[0]!.bytes, networkId), UnreadableBytes)
   })
 
   it('has the same idea of a quorum', () => {
@@ -205,14 +205,14 @@ describe("the checkers' reading of the wire", () => {
   })
 
   it('refuses lists and containers whose lengths do not add up', () => {
-    assert.throws(() => fixedList(new Uint8Array(67), 66), Unreadable)
-    assert.throws(() => variableList(new Uint8Array([5, 0, 0, 0, 1])), Unreadable)
-    assert.throws(() => variableList(new Uint8Array([8, 0, 0, 0, 9, 0, 0, 0])), Unreadable)
-    assert.throws(() => new Reader(new Uint8Array(3)).uint32(), Unreadable)
-    assert.throws(() => new Reader(new Uint8Array([2])).boolean(), Unreadable)
-    assert.throws(() => new Reader(new Uint8Array(8).fill(255)).uint64(), Unreadable)
-    const reader = new Reader(new Uint8Array([5, 0, 0, 0]))
+    assert.throws(() => fixedList(new Uint8Array(67), 66), UnreadableBytes)
+    assert.throws(() => variableList(new Uint8Array([5, 0, 0, 0, 1])), UnreadableBytes)
+    assert.throws(() => variableList(new Uint8Array([8, 0, 0, 0, 9, 0, 0, 0])), UnreadableBytes)
+    assert.throws(() => new PlainSszReader(new Uint8Array(3)).uint32(), UnreadableBytes)
+    assert.throws(() => new PlainSszReader(new Uint8Array([2])).boolean(), UnreadableBytes)
+    assert.throws(() => new PlainSszReader(new Uint8Array(8).fill(255)).uint64(), UnreadableBytes)
+    const reader = new PlainSszReader(new Uint8Array([5, 0, 0, 0]))
     reader.offset()
-    assert.throws(() => reader.variable(), Unreadable)
+    assert.throws(() => reader.variable(), UnreadableBytes)
   })
 })

@@ -7,7 +7,7 @@ import { PROFILES } from '../../../simulator/elections/plan.ts'
 import { PLANTED_IN_ELECTIONS } from '../../../simulator/elections/planted/index.ts'
 import { copyWith, edited } from '../../../simulator/planted/copy.ts'
 import { PLANTED } from '../../../simulator/planted/index.ts'
-import { runPlanted, verdictOn } from '../../../simulator/planted/run.ts'
+import { runPlanted, convictionIn } from '../../../simulator/planted/run.ts'
 import { ROLLBACKS } from '../../../simulator/rollbacks/simulation.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { ROOT, SOURCE_FOLDERS } from '../../../support/source/source-files.ts'
@@ -105,17 +105,17 @@ describe('the verdict on a run', () => {
 
   it('is a conviction when an expected checker was first', () => {
     const failure = { seed: 8, checker: 'validity', detail: 'no quorum' }
-    assert.deepEqual(verdictOn(bug, outcome([failure])), { convicted: true, ...failure })
+    assert.deepEqual(convictionIn(bug, outcome([failure])), { convicted: true, ...failure })
   })
 
   it('is none when another checker was first, nobody noticed, time ran out, or the simulator broke', () => {
-    const other = verdictOn(bug, outcome([{ seed: 8, checker: 'bounds', detail: 'full' }]))
+    const other = convictionIn(bug, outcome([{ seed: 8, checker: 'bounds', detail: 'full' }]))
     assert.equal(other.convicted, false)
     assert.match(other.detail, /bounds noticed, not agreement or validity/)
-    assert.match(verdictOn(bug, outcome([])).detail, /no violation in 3 seeds/)
-    assert.match(verdictOn(bug, outcome([], true)).detail, /no end after/)
+    assert.match(convictionIn(bug, outcome([])).detail, /no violation in 3 seeds/)
+    assert.match(convictionIn(bug, outcome([], true)).detail, /no end after/)
     for (const stdout of ['', '{', '{}', '[]', 'null', '{"failures":1}']) {
-      const verdict = verdictOn(bug, { ...outcome([]), stdout })
+      const verdict = convictionIn(bug, { ...outcome([]), stdout })
       assert.equal(verdict.convicted, false)
       assert.match(verdict.detail, /no report: .*it fell over/)
     }

@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict'
 import { concat } from '../../../../core/base/index.ts'
-import type { Files } from '../../../../storage/index.ts'
+import type { DurableFiles } from '../../../../storage/index.ts'
 import { createDice } from '../../../simulator/dice.ts'
-import { Disk } from '../../../simulator/world/disk.ts'
+import { SimulatedDisk } from '../../../simulator/world/disk.ts'
 import { SimulatedFiles } from '../../../simulator/world/files.ts'
-import { Life } from '../../../simulator/world/life.ts'
+import { ProcessLife } from '../../../simulator/world/life.ts'
 
 const PATH = '/home/file'
 const MAX_BYTES = 1 << 20
 const bytes = (length: number, value: number): Uint8Array => new Uint8Array(length).fill(value)
 
-async function aFile(content: Uint8Array): Promise<{ readonly disk: SimulatedFiles; readonly files: Files }> {
+async function aFile(content: Uint8Array): Promise<{ readonly disk: SimulatedFiles; readonly files: DurableFiles }> {
   const disk = new SimulatedFiles()
-  const files = disk.opened(new Life())
+  const files = disk.opened(new ProcessLife())
   await files.replace(PATH, content)
   return { disk, files }
 }
@@ -31,7 +31,7 @@ describe('a simulated file', () => {
 
   it('has what was written and not synced after the death of its process, until power is cut', async () => {
     const { disk, files } = await aFile(bytes(10, 1))
-    const life = new Life()
+    const life = new ProcessLife()
     const file = await disk.opened(life).open(PATH)
     await file.write(bytes(5, 2), 10)
     life.end()
@@ -93,7 +93,7 @@ describe('a process on a simulated disk', () => {
       [1, 3],
     ] as const) {
       const { disk, files } = await aFile(bytes(10, 1))
-      const life = new Life()
+      const life = new ProcessLife()
       let hasEnded = false
       life.endAfter(moments, () => {
         hasEnded = true
@@ -110,8 +110,8 @@ describe('a process on a simulated disk', () => {
   })
 
   it('has a journal whose records count as undurable until the disk has them', async () => {
-    const disk = await Disk.with([], 0)
-    const open = await disk.open({ moments: new Life(), onSign: (message) => message })
+    const disk = await SimulatedDisk.with([], 0)
+    const open = await disk.open({ moments: new ProcessLife(), onSign: (message) => message })
     await open.journal.reset(5)
     await open.journal.append(bytes(4, 1))
     await open.journal.append(bytes(4, 2))
@@ -121,9 +121,9 @@ describe('a process on a simulated disk', () => {
   })
 
   it('has a last-signed record that is durable before the key is used', async () => {
-    const disk = await Disk.with([], 0)
+    const disk = await SimulatedDisk.with([], 0)
     const open = await disk.open({
-      moments: new Life(),
+      moments: new ProcessLife(),
       onSign: (message) => {
         assert.deepEqual(disk.durableSlot(), [7, 1, 2])
         return message
@@ -137,8 +137,8 @@ describe('a process on a simulated disk', () => {
   })
 
   it('has a database that refuses while it is full, and has lost nothing', async () => {
-    const disk = await Disk.with([{ type: 'put', key: bytes(1, 1), value: bytes(1, 1) }], 0)
-    const { database } = await disk.open({ moments: new Life(), onSign: (message) => message })
+    const disk = await SimulatedDisk.with([{ type: 'put', key: bytes(1, 1), value: bytes(1, 1) }], 0)
+    const { database } = await disk.open({ moments: new ProcessLife(), onSign: (message) => message })
     disk.ailment = 'full'
     const write = database.write([{ type: 'remove', key: bytes(1, 1) }])
     await assert.rejects(write, { name: 'StorageError', code: 'failed' })

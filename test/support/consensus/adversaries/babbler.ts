@@ -4,11 +4,11 @@
  * message to a random part of the network.
  */
 import { MAX_ROUND, type Message, type Signed } from '../../../../consensus/index.ts'
-import type { Adversary, AdversaryView } from '../consensus-network.ts'
+import type { ConsensusAdversary, AdversaryView } from '../consensus-network.ts'
 
 const REMEMBERED = 400
 
-export function babbler(chance: number): Adversary {
+export function babbler(chance: number): ConsensusAdversary {
   const heard: Message[] = []
   return {
     hear: (view, message) => {

@@ -4,12 +4,12 @@
  * memory cooperate: all of them tell each half only about its own block.
  */
 import { type Message, proposerOf, quorum, type Signed } from '../../../../consensus/index.ts'
-import type { Adversary, AdversaryView } from '../consensus-network.ts'
+import type { ConsensusAdversary, AdversaryView } from '../consensus-network.ts'
 
 /** Shared by equivocators that cooperate: the half of the network that was shown each block. */
 export type SharedMemory = Map<string, readonly number[]>
 
-export function equivocator(camps: SharedMemory = new Map()): Adversary {
+export function equivocator(camps: SharedMemory = new Map()): ConsensusAdversary {
   const done = new Set<string>()
   const roundChanges = new Map<string, Map<number, Signed<'roundChange'>>>()
   const prepares = new Map<string, Map<number, Signed<'prepare'>>>()

@@ -1,6 +1,6 @@
 /** Never sends anything, like a crashed validator or one that is switched off. */
-import type { Adversary } from '../consensus-network.ts'
+import type { ConsensusAdversary } from '../consensus-network.ts'
 
-export function silent(): Adversary {
+export function silent(): ConsensusAdversary {
   return { hear: () => {} }
 }

@@ -4,9 +4,9 @@
  * block, or with its own claim that the new block was prepared in a higher round.
  */
 import { type Message, proposerOf, quorum, type Signed } from '../../../../consensus/index.ts'
-import type { Adversary, AdversaryView } from '../consensus-network.ts'
+import type { ConsensusAdversary, AdversaryView } from '../consensus-network.ts'
 
-export function usurper(): Adversary {
+export function usurper(): ConsensusAdversary {
   const done = new Set<string>()
   const asked = new Map<string, Map<number, Message & { kind: 'roundChange' }>>()
   const once = (key: string, act: () => void): void => {

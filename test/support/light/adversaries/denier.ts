@@ -1,11 +1,11 @@
 /** Shows its newest head, and then refuses to show anything below it. */
 import { NetworkError } from '../../../../network/index.ts'
 import type { LightChain } from '../chain.ts'
-import { honestAnswer, type LightPeer, sending } from '../peers.ts'
+import { honestResponse, type LightPeer, sending } from '../peers.ts'
 
 export function denier(chain: LightChain): LightPeer {
   return sending((request) => {
     if (request.to !== 0) throw new NetworkError('refused', 'not for you')
-    return honestAnswer(chain, request)
+    return honestResponse(chain, request)
   })
 }

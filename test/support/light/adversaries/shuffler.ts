@@ -1,7 +1,7 @@
 /** Sends the right light blocks in the wrong order. */
 import type { LightChain } from '../chain.ts'
-import { honestAnswer, type LightPeer, sending } from '../peers.ts'
+import { honestResponse, type LightPeer, sending } from '../peers.ts'
 
 export function shuffler(chain: LightChain): LightPeer {
-  return sending((request) => [...honestAnswer(chain, request)].reverse())
+  return sending((request) => [...honestResponse(chain, request)].reverse())
 }

@@ -1,6 +1,6 @@
 /** Shows heads that a full set of its own validators signed, with keys that its headers name. */
 import { aLightChain, type LightChain, validatorNames } from '../chain.ts'
-import { honestAnswer, type LightPeer, sending } from '../peers.ts'
+import { honestResponse, type LightPeer, sending } from '../peers.ts'
 
 /** Creates the peer. Its own validators sign all blocks from `height` on. */
 export function usurper(chain: LightChain, height: number): LightPeer {
@@ -13,7 +13,7 @@ export function usurper(chain: LightChain, height: number): LightPeer {
     forkOf: { chain, height },
   })
   return sending((request) =>
-    honestAnswer({ ...own, ends: () => [] }, request).map((block) =>
+    honestResponse({ ...own, ends: () => [] }, request).map((block) =>
       block.header.height < height ? chain.light(block.header.height) : block,
     ),
   )

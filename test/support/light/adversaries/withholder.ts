@@ -1,7 +1,7 @@
 /** Never gives a hint about changes of the validator set: each answer contains only the target. */
 import type { LightChain } from '../chain.ts'
-import { honestAnswer, type LightPeer, sending } from '../peers.ts'
+import { honestResponse, type LightPeer, sending } from '../peers.ts'
 
 export function withholder(chain: LightChain): LightPeer {
-  return sending((request) => honestAnswer(chain, request).slice(-1))
+  return sending((request) => honestResponse(chain, request).slice(-1))
 }

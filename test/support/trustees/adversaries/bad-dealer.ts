@@ -6,25 +6,25 @@ import { assert, unwrap } from '../../../../core/base/index.ts'
 import { modOrder } from '../../../../core/crypto/index.ts'
 import { createShare, decodeTrusteeCertificate, polynomialAt } from '../../../../core/election/index.ts'
 import { ceremonyPolynomial } from '../../../../node/keys/trustee-secrets.ts'
-import { dealingPlace } from '../../../../node/trustee/secrets.ts'
+import { dealingKeyContext } from '../../../../node/trustee/secrets.ts'
 import { seededRandom } from '../../basics/parties.ts'
 import { seedOf } from '../material.ts'
-import { type Adversary, resigned, standingOf, stolenKeys, tampering } from '../tampering.ts'
+import { type TrusteeAdversary, resigned, electionSeenBy, stolenKeys, tampering } from '../tampering.ts'
 
 /** Creates the adversary. `victim` is the index of the cheated member, from 0. */
-export function badDealer(victim: number): Adversary {
+export function badDealer(victim: number): TrusteeAdversary {
   return (corrupted) =>
     tampering(corrupted, async (transaction) => {
       if (transaction.kind !== 'ceremonyDealing') return transaction
       const { uuid, attempt } = transaction
-      const { record, ceremony } = await standingOf(corrupted, uuid)
+      const { record, ceremony } = await electionSeenBy(corrupted, uuid)
       const certificate = ceremony.members[victim]?.certificate
       assert(certificate !== undefined, 'the victim is a member')
       const { encryption } = unwrap(decodeTrusteeCertificate(certificate))
       const { networkId, name } = corrupted
       const polynomial = ceremonyPolynomial(
         seedOf(name),
-        dealingPlace(networkId, { record, ceremony }),
+        dealingKeyContext(networkId, { record, ceremony }),
         attempt,
         record.draft.trusteeThreshold,
       )

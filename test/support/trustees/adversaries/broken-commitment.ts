@@ -20,12 +20,12 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { seededRandom } from '../../basics/parties.ts'
 import { seedOf } from '../material.ts'
-import { type Adversary, type Corrupted, resigned, standingOf, stolenKeys, tampering } from '../tampering.ts'
+import { type TrusteeAdversary, type CorruptedTrustee, resigned, electionSeenBy, stolenKeys, tampering } from '../tampering.ts'
 
-export const brokenCommitment: Adversary = (corrupted) =>
+export const brokenCommitment: TrusteeAdversary = (corrupted) =>
   tampering(corrupted, async (transaction) =>
     transaction.kind === 'ceremonyDealing'
-      ? otherDealing(corrupted, transaction, await standingOf(corrupted, transaction.uuid))
+      ? otherDealing(corrupted, transaction, await electionSeenBy(corrupted, transaction.uuid))
       : transaction,
   )
 
@@ -34,7 +34,7 @@ export const brokenCommitment: Adversary = (corrupted) =>
  * to it.
  */
 export function otherDealing(
-  corrupted: Corrupted,
+  corrupted: CorruptedTrustee,
   dealing: TransactionOf<'ceremonyDealing'>,
   { record, ceremony }: ElectionWithCeremony,
 ): Transaction {

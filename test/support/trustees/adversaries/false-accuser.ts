@@ -3,15 +3,15 @@ import { assert, unwrap } from '../../../../core/base/index.ts'
 import { createComplaint, decodeShare, encodeComplaint } from '../../../../core/election/index.ts'
 import { memberNumber, proveShare, trusteePlace } from '../../../../core/ledger/index.ts'
 import { seededRandom } from '../../basics/parties.ts'
-import { type Adversary, resigned, standingOf, stolenKeys, tampering } from '../tampering.ts'
+import { type TrusteeAdversary, resigned, electionSeenBy, stolenKeys, tampering } from '../tampering.ts'
 
 /** Creates the adversary. `accused` is the index of the accused member, from 0. */
-export function falseAccuser(accused: number): Adversary {
+export function falseAccuser(accused: number): TrusteeAdversary {
   return (corrupted) =>
     tampering(corrupted, async (transaction) => {
       if (transaction.kind !== 'ceremonyKey') return transaction
       const { uuid, trustee, attempt } = transaction
-      const { record, ceremony } = await standingOf(corrupted, uuid)
+      const { record, ceremony } = await electionSeenBy(corrupted, uuid)
       const dealer = ceremony.members[accused]
       const number = memberNumber(ceremony, trusteePlace(record.draft, trustee) ?? -1)
       assert(dealer?.dealing !== undefined && number !== undefined, 'both are members')

@@ -1,9 +1,9 @@
 /** Deals a share to one member that this member cannot decrypt. */
 import { assert } from '../../../../core/base/index.ts'
-import { type Adversary, resigned, tampering } from '../tampering.ts'
+import { type TrusteeAdversary, resigned, tampering } from '../tampering.ts'
 
 /** Creates the adversary. `victim` is the index of the cheated member, from 0. */
-export function garbledDealer(victim: number): Adversary {
+export function garbledDealer(victim: number): TrusteeAdversary {
   return (corrupted) =>
     tampering(corrupted, async (transaction) => {
       if (transaction.kind !== 'ceremonyDealing') return transaction

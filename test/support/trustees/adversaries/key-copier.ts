@@ -20,17 +20,17 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { seededRandom } from '../../basics/parties.ts'
 import {
-  type Adversary,
-  type Corrupted,
+  type TrusteeAdversary,
+  type CorruptedTrustee,
   resigned,
-  standingOf,
+  electionSeenBy,
   stolenKeys,
   tampering,
   WITHHELD,
 } from '../tampering.ts'
 
 /** Returns the copier, and a board for its victim that lets the copier be first. */
-export function keyCopier(): { readonly copier: Adversary; readonly victim: Adversary } {
+export function keyCopier(): { readonly copier: TrusteeAdversary; readonly victim: TrusteeAdversary } {
   let heard: TrusteeCertificate | undefined
   let isCopied = false
   return {
@@ -54,12 +54,12 @@ export function keyCopier(): { readonly copier: Adversary; readonly victim: Adve
 }
 
 async function copied(
-  corrupted: Corrupted,
+  corrupted: CorruptedTrustee,
   transaction: TransactionOf<'ceremonyCertificate'>,
   { encryption }: TrusteeCertificate,
 ): Promise<Transaction> {
   const { uuid, trustee } = transaction
-  const { record, ceremony } = await standingOf(corrupted, uuid)
+  const { record, ceremony } = await electionSeenBy(corrupted, uuid)
   const number = memberNumber(ceremony, trusteePlace(record.draft, trustee) ?? -1)
   assert(number !== undefined, 'the copier is a member')
   const { verification } = unwrap(decodeTrusteeCertificate(transaction.certificate))

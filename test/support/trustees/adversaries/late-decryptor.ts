@@ -3,10 +3,10 @@
 import { unwrap } from '../../../../core/base/index.ts'
 import { decodeTransaction } from '../../../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../../../network/index.ts'
-import { type Adversary, WITHHELD } from '../tampering.ts'
+import { type TrusteeAdversary, WITHHELD } from '../tampering.ts'
 
 /** Creates the adversary. `told` collects the answers to the late submissions. */
-export function lateDecryptor(told: SubmitOutcome[] = []): Adversary {
+export function lateDecryptor(told: SubmitOutcome[] = []): TrusteeAdversary {
   return ({ board }) => {
     const held = new Map<string, Uint8Array>()
     return {

@@ -4,7 +4,7 @@ import { unwrap } from '../../../../core/base/index.ts'
 import { decodeTransaction } from '../../../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../../../network/index.ts'
 import type { TrusteeBoard } from '../../../../node/trustee/board.ts'
-import { type Adversary, hidingMandatory, resigned, standingOf, tampering } from '../tampering.ts'
+import { type TrusteeAdversary, hidingMandatory, resigned, electionSeenBy, tampering } from '../tampering.ts'
 
 /**
  * Copies the key of the mandatory trustee at the place `victim`, with or without its commitment. `told`
@@ -14,7 +14,7 @@ export function mandatoryCopier(
   victim: number,
   copied: 'key' | 'commitment and key',
   told: SubmitOutcome[],
-): Adversary {
+): TrusteeAdversary {
   return (corrupted) => {
     const telling: TrusteeBoard = {
       ...hidingMandatory(corrupted.board),
@@ -26,7 +26,7 @@ export function mandatoryCopier(
     }
     return tampering({ ...corrupted, board: telling }, async (transaction) => {
       if (transaction.kind !== 'ceremonyCommitment' && transaction.kind !== 'trusteeKey') return transaction
-      const { ceremony } = await standingOf(corrupted, transaction.uuid)
+      const { ceremony } = await electionSeenBy(corrupted, transaction.uuid)
       const { commitment, key } = ceremony.mandatory[victim] ?? {}
       if (transaction.kind === 'trusteeKey')
         return key === undefined ? undefined : resigned(corrupted, { ...transaction, key })

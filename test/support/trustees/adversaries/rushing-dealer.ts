@@ -12,11 +12,11 @@ import {
   trusteePlace,
 } from '../../../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../../../network/index.ts'
-import { type Adversary, WITHHELD } from '../tampering.ts'
+import { type TrusteeAdversary, WITHHELD } from '../tampering.ts'
 import { otherDealing } from './broken-commitment.ts'
 
 /** Creates the adversary. `told` collects the answers to the submitted dealings. */
-export function rushingDealer(plan: 'reveal' | 'choose', told: SubmitOutcome[] = []): Adversary {
+export function rushingDealer(plan: 'reveal' | 'choose', told: SubmitOutcome[] = []): TrusteeAdversary {
   return (corrupted) => {
     const { board } = corrupted
     const held = new Map<string, Uint8Array>()

@@ -17,10 +17,10 @@ import {
 import type { SubmitOutcome } from '../../../../network/index.ts'
 import { seededRandom } from '../../basics/parties.ts'
 import { seedOf } from '../material.ts'
-import { type Adversary, type Corrupted, resigned, standingOf } from '../tampering.ts'
+import { type TrusteeAdversary, type CorruptedTrustee, resigned, electionSeenBy } from '../tampering.ts'
 
 /** Creates the adversary. `told` collects the answers to the submitted decryptions. */
-export function wrongDecryptor(told: SubmitOutcome[] = []): Adversary {
+export function wrongDecryptor(told: SubmitOutcome[] = []): TrusteeAdversary {
   return (corrupted) => ({
     ...corrupted.board,
     submit: async (bytes) => {
@@ -34,10 +34,10 @@ export function wrongDecryptor(told: SubmitOutcome[] = []): Adversary {
 }
 
 async function wrongly(
-  corrupted: Corrupted,
+  corrupted: CorruptedTrustee,
   transaction: TransactionOf<'partialDecryption'>,
 ): Promise<Transaction> {
-  const { record } = await standingOf(corrupted, transaction.uuid)
+  const { record } = await electionSeenBy(corrupted, transaction.uuid)
   const election = electionOf(record)
   assert(election !== undefined && record.tally !== undefined, 'the election is being decrypted')
   const tally = unwrap(decodeTally(record.draft.questions, record.tally))

@@ -9,7 +9,7 @@ import type { EvidenceHead } from '../../../../apps/enrolment/evidence/file.ts'
 import { LATE_ENTRY_MS } from '../../../../apps/enrolment/limits.ts'
 import { enrolmentLine } from '../../../../apps/office/register/codes/enrolments-file.ts'
 import { parseNotice, parseReceipt } from '../../../../client/enrolment/answers.ts'
-import { doubtsIn, type HandedIn } from '../../../../client/index.ts'
+import { warningsIn, type HandedIn } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { createCredential, createEnrolment } from '../../../../core/election/index.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
@@ -17,7 +17,7 @@ import { inTemporaryDirectory } from '../../../support/basics/temporary-director
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { aNotice, aReceipt } from '../../../support/enrolment/answering-desk.ts'
 import { sharedEnrolment } from '../../../support/enrolment/evidence-files.ts'
-import { DESKS, type TestEnrolment } from '../../../support/enrolment/merged-desks.ts'
+import { SERVERS, type TestEnrolment } from '../../../support/enrolment/merged-desks.ts'
 import { aChain, aDraft, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { anXlsx } from '../../../support/office/workbooks.ts'
 import { type CommandRun, runCommand } from '../command-line.ts'
@@ -80,8 +80,8 @@ describe('psephos credentials enrol, after a log-in at a cheating server', () =>
       needed: 2,
       hasMajority: true,
     }
-    assert.deepEqual(doubtsIn(handed, c, [c, a, b]), handed.refusals)
-    assert.deepEqual(doubtsIn(handed, b, [c, a, b]), handed.refusals)
+    assert.deepEqual(warningsIn(handed, c, [c, a, b]), handed.refusals)
+    assert.deepEqual(warningsIn(handed, b, [c, a, b]), handed.refusals)
   })
 })
 
@@ -161,7 +161,7 @@ describe('psephos credentials collect: a file that shows one voter and enrols an
 })
 
 describe('psephos enrolment roll, with files that can lack entries', () => {
-  const names = Object.fromEntries(DESKS.map((name) => [toHex(keyOf(name)), name]))
+  const names = Object.fromEntries(SERVERS.map((name) => [toHex(keyOf(name)), name]))
   const registrars = Object.keys(names)
   let town: TestEnrolment
   let final: Partial<EvidenceHead>

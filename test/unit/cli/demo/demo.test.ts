@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
-import type { Context } from '../../../../apps/cli/context.ts'
+import type { CommandContext } from '../../../../apps/cli/context.ts'
 import { planTimes, slownessOf } from '../../../../apps/cli/demo/plan.ts'
 import { ceremonyWatcher } from '../../../../apps/cli/demo/prepare.ts'
 import { DEFAULT_DEMO_ELECTION, readDemoElection } from '../../../../apps/cli/demo/questions.ts'
-import { type Stage, withRetries } from '../../../../apps/cli/demo/stage.ts'
+import { type DemoStage, withRetries } from '../../../../apps/cli/demo/stage.ts'
 import { castBallots } from '../../../../apps/cli/demo/story.ts'
 import { countInTheClear, createVoters, isSameResult } from '../../../../apps/cli/demo/voters.ts'
 import { OfficeError } from '../../../../apps/office/error.ts'
@@ -11,7 +11,7 @@ import type { IssuedCredential } from '../../../../apps/office/register/codes/cr
 import { unwrap } from '../../../../core/base/index.ts'
 import { electionCeremony, faultText } from '../../../../core/ledger/index.ts'
 import { FIRST_ATTEMPT_FRACTION } from '../../../../core/ledger/limits.ts'
-import { aHub, aPeer, aSleepClock, type Lies, viewOf } from '../../../support/client/certified-peers.ts'
+import { aHub, aPeer, aSleepClock, type PeerLies, viewOf } from '../../../support/client/certified-peers.ts'
 import { createClient } from '../../../support/client/client.ts'
 import { aCeremonyRun } from '../../../support/ledger/ceremony-builders.ts'
 import { LATE_OPENING, passDeadline } from '../../../support/ledger/ceremony-stage.ts'
@@ -183,7 +183,7 @@ describe('a demo on a busy machine', () => {
     const chain = aVotersElection()
     const { draft } = recordOf(chain, VOTERS_UUID)
     const { hub, transport } = await aHub()
-    const submit: Lies['submit'] = (batch) => {
+    const submit: PeerLies['submit'] = (batch) => {
       if (recordOf(chain, VOTERS_UUID).phase === 'open') closeElection(chain, VOTERS_UUID)
       return batch.map(() => ({ code: 'accepted', detail: '' }))
     }
@@ -196,7 +196,7 @@ describe('a demo on a busy machine', () => {
       context: { progress: () => {}, warn: () => {}, signal: () => new AbortController().signal },
       connection: { client },
       voters: createVoters(2, beleniosOf(chain, VOTERS_UUID).questions, undefined, seededRandom('voters')),
-    } as unknown as Stage
+    } as unknown as DemoStage
     const issued = CREDENTIALS.map((credential) => ({ credential })) as unknown as IssuedCredential[]
     await assert.rejects(
       castBallots(stage, draft, beleniosOf(chain, VOTERS_UUID), issued),
@@ -205,7 +205,7 @@ describe('a demo on a busy machine', () => {
   })
 
   it('does a step again when peers answered late, and gives up at once when they refuse it', async () => {
-    const context = { signal: () => new AbortController().signal } as unknown as Context
+    const context = { signal: () => new AbortController().signal } as unknown as CommandContext
     let attempts = 0
     const act = async (code: string): Promise<number> => {
       attempts++

@@ -4,7 +4,7 @@ import { strict as assert } from 'node:assert'
 import { readCandidates, readChoice } from '../../../../apps/cli/voting/typed-answers.ts'
 import { PLAIN_ENGLISH, tieRules } from '../../../../client/counting/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
-import type { CountSettings, Method } from '../../../../core/election/counting/index.ts'
+import type { CountSettings, CountingMethod } from '../../../../core/election/counting/index.ts'
 import { type AnyQuestion, createCredential } from '../../../../core/election/index.ts'
 import { methodExtra } from '../../../../core/election/internal.ts'
 import { type ChainCommands, withChainCommands } from '../../../support/client/chain-commands.ts'
@@ -25,7 +25,7 @@ import { aPerson, type CommandRun } from '../command-line.ts'
 
 const forged = (text: string): string => `${text}\nFORGED${' '.repeat(60)}FORGED`
 
-function aRanking(method: Method, settings: Partial<CountSettings> = {}): AnyQuestion {
+function aRanking(method: CountingMethod, settings: Partial<CountSettings> = {}): AnyQuestion {
   const extra = methodExtra({
     method,
     settings: { answers: 3, ...settings },
@@ -103,7 +103,7 @@ describe('the rule for ties', () => {
   })
 
   it('names earlier rounds only if the count looks at them', () => {
-    const looks = (method: Method, looksBack: boolean): boolean =>
+    const looks = (method: CountingMethod, looksBack: boolean): boolean =>
       /earlier rounds/.test(tieRules(aRanking(method, { looksBack }), PLAIN_ENGLISH).join(' '))
     assert.deepEqual(
       [looks('stv', true), looks('scottish-stv', false), looks('stv', false), looks('schulze', true)],

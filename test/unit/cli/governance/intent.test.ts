@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import {
-  type Intent,
+  type MeasureIntent,
   joiningOf,
   leavingOf,
   parameterOf,
@@ -24,7 +24,7 @@ const GENESIS: Genesis = (() => {
 })()
 
 /** What an intent brings: offices with who leaves and who joins, by the first digits of their keys. */
-function changesOf(intent: Intent): readonly string[] {
+function changesOf(intent: MeasureIntent): readonly string[] {
   if (intent.kind !== 'offices') return []
   const short = (key: Uint8Array | undefined): string => (key === undefined ? '-' : toHex(key).slice(0, 8))
   return intent.changes.map(

@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import type { Terminal } from '../../../../apps/cli/context.ts'
+import type { PromptTerminal } from '../../../../apps/cli/context.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { checkTransaction, genesisFile, governance, transactionId } from '../../../../core/ledger/index.ts'
 import { createHome } from '../../../../node/index.ts'
@@ -19,7 +19,7 @@ interface Town {
   /** Returns the id of the hostile motion. */
   swap(): string
   approvals(): number
-  run(args: readonly string[], terminal?: Terminal): Promise<CommandRun>
+  run(args: readonly string[], terminal?: PromptTerminal): Promise<CommandRun>
 }
 
 function inTown(use: (town: Town) => Promise<void>): Promise<void> {

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { BALLOTS_PER_ORDER, MAX_PREPARED_BALLOTS } from '../../../../apps/cli/limits.ts'
-import { decodeBallotFile, encodeBallotFile, type Purpose } from '../../../../apps/cli/load/ballot-file.ts'
+import { decodeBallotFile, encodeBallotFile, type BallotTarget } from '../../../../apps/cli/load/ballot-file.ts'
 import { makeBallots, purposeOf } from '../../../../apps/cli/load/prepare.ts'
 import { writeNewFileOf } from '../../../../apps/office/files.ts'
 import { randomChoice } from '../../../../apps/office/random-choice.ts'
@@ -17,7 +17,7 @@ import {
   tracker,
   verifyBallot,
 } from '../../../../core/election/index.ts'
-import { anyBallotProblems, methodExtra } from '../../../../core/election/internal.ts'
+import { anyBallotRejections, methodExtra } from '../../../../core/election/internal.ts'
 import { decodeTransaction, encodeTransaction, transactionId } from '../../../../core/ledger/index.ts'
 import { encodeTransactionBatch, type OfferedTransaction } from '../../../../network/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
@@ -39,7 +39,7 @@ import { arrayOf } from '../../../support/programs/ballot-list.ts'
 const chain = aChain()
 const uuid = anOpenElection(chain)
 const election = beleniosOf(chain, uuid)
-const PURPOSE: Purpose = { networkId: chain.networkId, uuid, electionHash: election.hash }
+const PURPOSE: BallotTarget = { networkId: chain.networkId, uuid, electionHash: election.hash }
 const BALLOTS = [0, 1, 2].map((voter): OfferedTransaction => {
   const ballot = aBallot(election, voter)
   const bytes = encodeTransaction(cast(ballot))
@@ -143,7 +143,7 @@ describe('threads that make ballots', () => {
     for await (const [made] of makeBallots(recordOf(newest, id), [createCredential(seededRandom('a'))])) {
       const transaction = unwrap(decodeTransaction(made!.bytes))
       assert.ok(transaction.kind === 'ballot')
-      problems.push(...anyBallotProblems(typed, [transaction.ballot]))
+      problems.push(...anyBallotRejections(typed, [transaction.ballot]))
     }
     assert.deepEqual(problems, [[]])
     const random = seededRandom('choices')

@@ -3,8 +3,8 @@
 import { strict as assert } from 'node:assert'
 import { LOAD_BATCH_BALLOTS, LOAD_GATHER_MS, LOAD_REQUESTS_PER_PEER } from '../../../../apps/cli/limits.ts'
 import { evenly } from '../../../../apps/cli/load/book.ts'
-import type { Taker } from '../../../../apps/cli/load/offer.ts'
-import { type Load, type LoadOutcome, runLoad } from '../../../../apps/cli/load/run.ts'
+import type { SubmitTarget } from '../../../../apps/cli/load/offer.ts'
+import { type LoadSettings, type LoadOutcome, runLoad } from '../../../../apps/cli/load/run.ts'
 import type { Client, FinalisedBlock } from '../../../../client/index.ts'
 import type { OfferedTransaction, SubmitOutcome } from '../../../../network/index.ts'
 import { sleep } from '../../../../node/index.ts'
@@ -60,7 +60,7 @@ function aTaker(
   { clock, chain }: Stage,
   afterMs = 5,
   judge: (ballot: OfferedTransaction) => SubmitOutcome = () => TAKEN,
-): Taker & { readonly requests: number[]; underWay: number; mostUnderWay: number } {
+): SubmitTarget & { readonly requests: number[]; underWay: number; mostUnderWay: number } {
   return {
     name,
     requests: [],
@@ -88,8 +88,8 @@ function aStage(): Stage {
 
 async function loaded(
   { clock, chain }: Stage,
-  takers: readonly Taker[],
-  wanted: Partial<Load> = {},
+  takers: readonly SubmitTarget[],
+  wanted: Partial<LoadSettings> = {},
   whileItRuns: () => Promise<void> = async () => {},
 ): Promise<LoadOutcome> {
   const load = { rate: 100, seconds: 2, warmUp: 1, settle: 5, ...wanted }
@@ -159,7 +159,7 @@ describe('a load', () => {
   it('offers again, elsewhere, what a busy or a dead peer did not take', async () => {
     const stage = aStage()
     const busy = aTaker('busy', stage, 5, () => BUSY)
-    const dead: Taker = { name: 'dead', submit: () => Promise.reject(new Error('unreachable')) }
+    const dead: SubmitTarget = { name: 'dead', submit: () => Promise.reject(new Error('unreachable')) }
     const { fates, shares } = await loaded(stage, [busy, dead, aTaker('good', stage)])
     assert.deepEqual(fates, { offered: 300, accepted: 300, refused: {}, finalised: 300, lost: 0, untaken: 0 })
     const share = (peer: string) => shares.find((one) => one.peer === peer)
@@ -186,7 +186,7 @@ describe('a load', () => {
     const stage = aStage()
     const judge = ({ bytes }: OfferedTransaction): SubmitOutcome => (bytes[1] === 9 ? BUSY : TAKEN)
     const taker = aTaker('a', stage, 5, judge)
-    const loses: Taker = {
+    const loses: SubmitTarget = {
       name: 'loses',
       submit: async (ballots) => {
         const kept = ballots.filter(({ bytes }) => bytes[1] !== 5)
@@ -204,7 +204,7 @@ describe('a load', () => {
     const stage = aStage()
     const good = aTaker('a', stage)
     const seen = new Set<number>()
-    const forgetful: Taker = {
+    const forgetful: SubmitTarget = {
       name: 'forgetful',
       submit: async (ballots) => {
         const fresh = ballots.filter(({ bytes }) => !seen.has(bytes[1]!))

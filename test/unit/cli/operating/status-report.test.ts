@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { askReport, readReport } from '../../../../apps/cli/operating/report.ts'
+import { fetchReport, readReport } from '../../../../apps/cli/operating/report.ts'
 import { protocolText, reportText } from '../../../../apps/cli/operating/report-text.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 import { aNodeNetwork, aRunningNetwork, nameOf } from '../../../support/node/node-network.ts'
@@ -44,7 +44,7 @@ describe('the report of a node', () => {
     const { node } = await network.start(0, { machine })
     const asking = network.hub.transport('somebody')
     await asking.start()
-    const report = await askReport(asking, nameOf(0))
+    const report = await fetchReport(asking, nameOf(0))
     assert.deepEqual(
       report.checks.filter(({ name }) => name === 'disk').map(({ state }) => state),
       ['fail'],

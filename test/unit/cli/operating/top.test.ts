@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { layOut } from '../../../../apps/cli/layout/layout.ts'
-import { type Report, readReport } from '../../../../apps/cli/operating/report.ts'
+import { type StatusReport, readReport } from '../../../../apps/cli/operating/report.ts'
 import { reportView } from '../../../../apps/cli/operating/report-view.ts'
 import { createScreen } from '../../../../apps/cli/operating/screen.ts'
 import { frameOf, pipeText } from '../../../../apps/cli/operating/top-frame.ts'
@@ -10,7 +10,7 @@ import { aRunningNetwork } from '../../../support/node/node-network.ts'
 const SIZE = { columns: 80, rows: 24 }
 
 /** The report of a node that waits for two others. */
-async function aReport(): Promise<Report> {
+async function aReport(): Promise<StatusReport> {
   const network = await aRunningNetwork(4)
   await network.stop(2)
   await network.stop(3)
@@ -21,7 +21,7 @@ async function aReport(): Promise<Report> {
 }
 
 describe('a frame of psephos top', () => {
-  let report: Report
+  let report: StatusReport
   before(async () => {
     report = await aReport()
   })

@@ -13,7 +13,7 @@ import {
   publicCredentialsJson,
 } from '../../../../core/election/index.ts'
 import {
-  type Exchange,
+  type ExchangeTerms,
   exchangeIn,
   exchangeQuestion,
   exchangeUuid,
@@ -128,7 +128,7 @@ describe('the exchanges that count: a further exchange', () => {
   })
 
   it('counts only once for each weight and group, with the groups and times of the first one, and as one reserve', async () => {
-    const plans: readonly (readonly [counts: boolean, Partial<Exchange>, Partial<ElectionDraft>?])[] = [
+    const plans: readonly (readonly [counts: boolean, Partial<ExchangeTerms>, Partial<ElectionDraft>?])[] = [
       [false, {}, { registrarThreshold: 1 }],
       [false, { isReserve: true }],
       [true, {}],

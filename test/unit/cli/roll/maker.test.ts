@@ -9,15 +9,15 @@ import { aChange, changeOffices } from '../../../support/ledger/governance-build
 import * as b from '../../../support/ledger/ledger-builders.ts'
 import { aMakersElection } from '../../../support/ledger/maker.ts'
 import { rollChunksBy } from '../../../support/ledger/roll-builders.ts'
-import { inTown, says, type Town } from '../../../support/office/town.ts'
+import { inTown, says, type OfficeTown } from '../../../support/office/town.ts'
 import { type CommandRun, runCommand } from '../command-line.ts'
 
 const LIST = 'Name,Number\nAda,11\nBen,12\nCy,13\n'
 const FILE = { name: 'Club', questions: b.QUESTIONS, opensAt: '+1h', closesAt: '+2h', maker: 'registrar 2' }
 
-type Seat = Parameters<Town['as']>[0]
+type Seat = Parameters<OfficeTown['as']>[0]
 
-interface Scene extends Town {
+interface Scene extends OfficeTown {
   readonly uuid: string
   readonly voters: readonly string[]
   draft(file: object): Promise<CommandRun>

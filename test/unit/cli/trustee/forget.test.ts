@@ -16,7 +16,7 @@ import { archiveOf, viewOf } from '../../../support/client/certified-peers.ts'
 import { anExchangeDraft, ENROLLED } from '../../../support/ledger/exchange-builders.ts'
 import { aMotion, anApproval } from '../../../support/ledger/governance-builders.ts'
 import { privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
-import { ballotOn, placeOf } from '../../../support/node/node-chain.ts'
+import { ballotOn, chainViewOf } from '../../../support/node/node-chain.ts'
 import { storeBlocks } from '../../../support/storage/stored-chain.ts'
 import {
   countOn,
@@ -26,21 +26,21 @@ import {
   openOn,
   PROTECTION,
   reachMonth,
-  type Scene,
+  type TrusteeHomesScene,
   startWithMonthKeys,
   succeeds,
   withHomes,
 } from '../../../support/trustees/forgetting.ts'
 import { heldBy, trusteeNamed } from '../../../support/trustees/material.ts'
 import { recoverKey } from '../../../support/trustees/old-keys.ts'
-import { aDraftOn, passTo, recordOn, standingOn } from '../../../support/trustees/on-chain.ts'
+import { aDraftOn, passTo, recordOn, electionWithCeremonyOn } from '../../../support/trustees/on-chain.ts'
 import { aPerson, type CommandRun, runCommand } from '../command-line.ts'
 
 const FOUR = ['A', 'B', 'C', 'D']
 const ALONE = heldBy(1, ['A'])
 const named = (name: string): Partial<ElectionDraft> => ({ name, uuid: createUuid(seededRandom(name)) })
 
-function forget(scene: Scene, home: string, before: string, ...more: readonly string[]): Promise<CommandRun> {
+function forget(scene: TrusteeHomesScene, home: string, before: string, ...more: readonly string[]): Promise<CommandRun> {
   return scene.run(
     'forget',
     home,
@@ -55,7 +55,7 @@ function forget(scene: Scene, home: string, before: string, ...more: readonly st
 
 /** Checks that A refuses to forget, and changes nothing. Returns what the command has printed. */
 async function refuses(
-  scene: Scene,
+  scene: TrusteeHomesScene,
   before: string,
   error: RegExp,
   ...more: readonly string[]
@@ -70,7 +70,7 @@ async function refuses(
 }
 
 /** Holds an election with one Yes, and returns that ballot. */
-async function held({ on }: Scene, changes: Partial<ElectionDraft>): Promise<Ballot> {
+async function held({ on }: TrusteeHomesScene, changes: Partial<ElectionDraft>): Promise<Ballot> {
   const draft = await openOn(on, changes)
   const { transaction } = ballotOn(on, draft.uuid, 0)
   await on.extend([transaction])
@@ -81,19 +81,19 @@ async function held({ on }: Scene, changes: Partial<ElectionDraft>): Promise<Bal
 
 /** Returns how many shares the homes give, and whether they decrypt the ballot to its Yes. */
 async function attempt(
-  { on, at }: Scene,
+  { on, at }: TrusteeHomesScene,
   homes: readonly string[],
   ballot: Ballot,
 ): Promise<[number, boolean]> {
   const chain = { networkId: on.networkId, transaction: createChainBoard(on).transaction }
-  const { places, key } = await recoverKey(homes.map(at), chain, standingOn(on, ballot.uuid))
+  const { places, key } = await recoverKey(homes.map(at), chain, electionWithCeremonyOn(on, ballot.uuid))
   const { alpha, beta } = ballot.answers[0]!.choices[0]!
   if (key === undefined) return [places.length, false]
   const yes = multiplySecret(unwrap(decodePoint(alpha)), key).add(GENERATOR)
   return [places.length, yes.equals(unwrap(decodePoint(beta)))]
 }
 
-async function restore({ at }: Scene, backup: string, home: string): Promise<string> {
+async function restore({ at }: TrusteeHomesScene, backup: string, home: string): Promise<string> {
   const place = ['--home', at(home), '--genesis', at('A/genesis.json'), '--unencrypted', '--old-is-stopped']
   const passphrase = ['--backup-passphrase-file', at('passphrase')]
   return succeeds(await runCommand(['trustee', 'restore', at(backup), ...place, ...passphrase]))
@@ -330,8 +330,8 @@ describe('psephos trustee month-keys', () => {
         const begin = () => scene.run('month-keys', 'A', '--out', at('backup'))
         assert.match((await begin()).stderr, /^error: version-too-old: .*version 4/)
         assert.equal((await keysIn(at('A'))).months, undefined)
-        const motion = aMotion(placeOf(on), 'validator 1', { version: 5, from: on.chain.height() + 4 })
-        await on.extend([motion, anApproval(placeOf(on), 'validator 2', motion)])
+        const motion = aMotion(chainViewOf(on), 'validator 1', { version: 5, from: on.chain.height() + 4 })
+        await on.extend([motion, anApproval(chainViewOf(on), 'validator 2', motion)])
         for (let block = 0; block < 3; block++) await on.extend([])
         succeeds(await begin())
       },

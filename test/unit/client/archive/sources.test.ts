@@ -1,7 +1,7 @@
 /** Exports and recounts tell the faults of a peer from those of the election. */
 
 import { strict as assert } from 'node:assert'
-import { Count } from '../../../../client/archive/count.ts'
+import { BoardCounter } from '../../../../client/archive/count.ts'
 import { exportArchive } from '../../../../client/archive/export.ts'
 import { createReader } from '../../../../client/connect.ts'
 import { PsephosError } from '../../../../client/error.ts'
@@ -25,8 +25,8 @@ import {
   aHub,
   aPeer,
   archiveOf,
-  electionAnswer,
-  type Lies,
+  electionResponse,
+  type PeerLies,
   viewOf,
 } from '../../../support/client/certified-peers.ts'
 import {
@@ -60,7 +60,7 @@ function aClosedElection() {
   closeElection(chain, uuid)
   const view = viewOf(chain)
   const earlier = { uuid, ballotsRoot: new Uint8Array(32), ballots: 0, height: 1 }
-  const clientWith = async (...all: readonly Lies[]): Promise<Client> => {
+  const clientWith = async (...all: readonly PeerLies[]): Promise<Client> => {
     const peers = all.map((lies) => ({ view, lies }))
     return (await aClientOf({ chain, view, earlier }, peers)).client
   }
@@ -75,7 +75,7 @@ describe('the check of an export: one peer, in an election with paper voters', (
 
   it('cannot pass off the longer board from before the closing as the export', async () => {
     const { uuid, open, view, clientWith } = scene
-    const old = [electionAnswer(open, uuid), await archiveOf(open, uuid)] as const
+    const old = [electionResponse(open, uuid), await archiveOf(open, uuid)] as const
     const exported = await (await clientWith({ archive: () => old }, {})).export(uuid)
     assert.equal(exported.record.phase, 'decrypting')
     assert.deepEqual(exported.archive, await archiveOf(view, uuid))
@@ -98,11 +98,11 @@ describe('the check of an export: one peer, in an election with paper voters', (
 
   it('cannot have the validators blamed, or the check fail, by invented or missing ballots', async () => {
     const { uuid, election, clientWith } = scene
-    const invented = (voter: number): NonNullable<Lies['leftOut']> => {
+    const invented = (voter: number): NonNullable<PeerLies['leftOut']> => {
       const transaction = encodeTransaction(cast(aBallot(election, voter, [[0, 1]], 'invented')))
       return (all) => all.map((one) => ({ ...one, transaction }))
     }
-    for (const leftOut of [invented(1), invented(0), (all) => all.slice(-1)] satisfies Lies['leftOut'][]) {
+    for (const leftOut of [invented(1), invented(0), (all) => all.slice(-1)] satisfies PeerLies['leftOut'][]) {
       const client = await clientWith({ leftOut }, {})
       const urn = await client.urn(await client.export(uuid))
       assert.deepEqual(urn, { ballots: 6, leftOut: 4, struck: 1 })
@@ -127,7 +127,7 @@ describe('the choice of a source: a peer that sends an archive', () => {
     closeElection(chain, uuid)
   })
 
-  async function sourcesOf(...lies: readonly Lies[]) {
+  async function sourcesOf(...lies: readonly PeerLies[]) {
     now = 0
     const view = viewOf(chain)
     const { hub, transport } = await aHub()
@@ -164,7 +164,7 @@ describe('the choice of a source: a peer that sends an archive', () => {
 
   it('is left soon if a file is larger than the certified record allows', async () => {
     const huge = writeArchive(0, [{ kind: 'data', json: '0'.repeat(2 ** 24) }])
-    const junk: Lies = { pieces: () => sent(huge, 2 ** 20, 64) }
+    const junk: PeerLies = { pieces: () => sent(huge, 2 ** 20, 64) }
     unwrap(await (await sourcesOf(junk, {})).recount())
     assert.ok(now < 150_000, `${now} ms`)
     await (await sourcesOf(junk, {})).exported()
@@ -173,7 +173,7 @@ describe('the choice of a source: a peer that sends an archive', () => {
 
   it('is left at its first invalid ballot, and read to the end only if no other has a valid board', async () => {
     let times = 0
-    const junk: Lies = {
+    const junk: PeerLies = {
       pieces: function* (archive) {
         times++
         const { timestamp, entries } = unwrap(readArchive(archive))
@@ -196,7 +196,7 @@ describe('the choice of a source: a peer that sends an archive', () => {
   it('is left by an export if it drips, but not if the line is slow', async () => {
     await (await sourcesOf({ pieces: (archive) => sent(archive, 1, 1 / 9000) }, {})).exported()
     assert.ok(now < 300_000, `${now} ms`)
-    const slow: Lies = {
+    const slow: PeerLies = {
       pieces: function* (archive) {
         now += 120_000
         yield* sent(archive, 512, 2)
@@ -218,7 +218,7 @@ describe('a recount blames the peer, and not the tally,', () => {
     const parts: ArchivePart[] = []
     for await (const part of arrivingParts(chunks)) parts.push(part.ok ? part.value : assert.fail())
     const verifier = createInlineVerifier({ clock: createManualClock(0) })
-    const count = new Count(
+    const count = new BoardCounter(
       { record: recordOf(chain, uuid), ceremony: electionCeremony(chain.state, uuid)! },
       {
         networkId: chain.networkId,
@@ -268,7 +268,7 @@ describe('an oversized ballot in an archive', () => {
     const closed = recordOf(chain, uuid)
     const record = { ...closed, ballots: 2, board: { ...closed.board!, height: 5 } }
     const clock = { pause: async () => {} }
-    const count = new Count({ record, ceremony: electionCeremony(chain.state, uuid)! }, { clock } as never)
+    const count = new BoardCounter({ record, ceremony: electionCeremony(chain.state, uuid)! }, { clock } as never)
     const take = (kind: 'data' | 'event', json: string): Promise<boolean> =>
       count.take({ kind, hash: toHex(sha256(utf8(json))), content: utf8(json) } as ArchivePart)
 

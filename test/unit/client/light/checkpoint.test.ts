@@ -4,19 +4,19 @@ import { orThrow } from '../../../../client/error.ts'
 import { type Checkpoint, certifiedHead } from '../../../../client/light/block.ts'
 import { compareCheckpoints, NO_CHANGES } from '../../../../client/light/checkpoint.ts'
 import { checkpointFile, parseCheckpoint } from '../../../../client/light/checkpoint-file.ts'
-import { LightClient } from '../../../../client/light/client.ts'
-import { Lineage } from '../../../../client/light/lineage.ts'
+import { HeaderClient } from '../../../../client/light/client.ts'
+import { AncestryVerifier } from '../../../../client/light/lineage.ts'
 import { memoryLightStore, openLightStore } from '../../../../client/light/store.ts'
 import { CHECKPOINT_BYTES_MAX, CHECKPOINT_CHANGES_MAX } from '../../../../client/limits.ts'
-import { createPeers } from '../../../../client/peers.ts'
-import type { Trust } from '../../../../client/types.ts'
+import { createPeerSet } from '../../../../client/peers.ts'
+import type { TrustRoot } from '../../../../client/types.ts'
 import { knownValidators, validatorAddresses } from '../../../../client/validator-addresses.ts'
 import { concat, unwrap } from '../../../../core/base/index.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
 import { createClient } from '../../../support/client/client.ts'
 import { forkOf } from '../../../support/light/adversaries/two-faced.ts'
 import { aLightChain, aSignedHeader, type LightChain, validatorNames } from '../../../support/light/chain.ts'
-import { aLightTransport, honest, honestAnswer, sending } from '../../../support/light/peers.ts'
+import { aLightTransport, honest, honestResponse, sending } from '../../../support/light/peers.ts'
 
 /** Four founders, of which one leaves every ten blocks. */
 const SETS = Array.from({ length: 5 }, (_, i) => ({ from: 1 + 10 * i, names: validatorNames(4, i + 1) }))
@@ -26,7 +26,7 @@ function checkpointOf(own: LightChain, heights = own.ends(1, own.height)): Check
   return { changes: heights.map((height) => own.light(height)), addresses: [] }
 }
 
-const pinned: Trust = { ...chain.trust, checkpoint: checkpointOf(chain) }
+const pinned: TrustRoot = { ...chain.trust, checkpoint: checkpointOf(chain) }
 
 function faultOf(checkpoint: Checkpoint, { trust }: LightChain = chain): string {
   const parsed = parseCheckpoint(checkpointFile(trust.networkId, checkpoint), trust)
@@ -82,7 +82,7 @@ describe("a checkpoint's file", () => {
     const sets = Array.from({ length }, (_, i) => ({ from: i + 1, names: validatorNames(1, i + 1) }))
     const long = aLightChain({ length, sets })
     const { transport } = aLightTransport({ one: honest(long), other: honest(long) })
-    const clientOf = (trust: Trust) => createClient({ trust, peers: ['one', 'other'] }, { transport })
+    const clientOf = (trust: TrustRoot) => createClient({ trust, peers: ['one', 'other'] }, { transport })
     const checkpoint = (await clientOf(long.trust).newerCheckpoint())!
     assert.deepEqual([checkpoint.changes.length, faultOf(checkpoint, long)], [CHECKPOINT_CHANGES_MAX, 'none'])
     assert.notEqual(faultOf(checkpointOf(long), long), 'none')
@@ -104,7 +104,7 @@ describe('two checkpoints', () => {
 
 describe('the keys of founders that have all left', () => {
   /** Whether a new client believes a head that so many founders and invented validators have signed. */
-  async function isBelieved(trust: Trust, stolen: number): Promise<boolean> {
+  async function isBelieved(trust: TrustRoot, stolen: number): Promise<boolean> {
     const names = [...validatorNames(stolen), ...validatorNames(4 - stolen, 900)]
     const own = aLightChain({
       length: 50,
@@ -112,8 +112,8 @@ describe('the keys of founders that have all left', () => {
       forkOf: { chain, height: 50 },
     })
     const head = aSignedHeader(own.header(50), names, names)
-    const peer = sending((asked) => (asked.to === 0 ? [head] : honestAnswer(chain, asked)))
-    return (await new LightClient({ trust, peers: ['peer'] }, aLightTransport({ peer })).sync()).ok
+    const peer = sending((asked) => (asked.to === 0 ? [head] : honestResponse(chain, asked)))
+    return (await new HeaderClient({ trust, peers: ['peer'] }, aLightTransport({ peer })).sync()).ok
   }
 
   it('forge no head for a client with a checkpoint, and otherwise only if they are a quorum', async () => {
@@ -157,7 +157,7 @@ describe('a light client', () => {
     const store = orThrow(await openLightStore(chain.trust, memoryDatabase()))
     await store.add([chain.light(15)])
     const { transport } = aLightTransport({ peer: honest(chain) })
-    const light = new LightClient({ trust: chain.trust, peers: ['peer'] }, { transport, store })
+    const light = new HeaderClient({ trust: chain.trust, peers: ['peer'] }, { transport, store })
     const old = certifiedHead(chain.light(5))
     const [state, past] = [await light.verify(old, 'peer'), await light.verifyPast(old, 'peer')]
     assert.deepEqual([state.ok || state.error.code, past.ok], ['behind', true])
@@ -168,15 +168,15 @@ describe('a light client', () => {
     const grown = aLightChain({ length: 30, sets })
     const relies = (heights: readonly number[]): boolean => {
       const trust = { ...grown.trust, checkpoint: checkpointOf(grown, heights) }
-      return new LightClient({ trust, peers: [], ownNode: 'own' }, aLightTransport({})).hasOwnNode
+      return new HeaderClient({ trust, peers: [], ownNode: 'own' }, aLightTransport({})).hasOwnNode
     }
     assert.deepEqual([[], [10], [10, 20]].map(relies), [false, false, true])
   })
 
   it("refuses a peer's old block that former validators have signed in place of a change", async () => {
     const { transport } = aLightTransport({})
-    const peers = createPeers([], transport, undefined)
-    const lineage = new Lineage({ trust: pinned, peers: [] }, memoryLightStore(pinned), peers)
+    const peers = createPeerSet([], transport, undefined)
+    const lineage = new AncestryVerifier({ trust: pinned, peers: [] }, memoryLightStore(pinned), peers)
     assert.ok((await lineage.climbTo(chain.light(10), 'peer')).ok)
     const forged = await lineage.climbTo(forkOf(chain, 5).light(10), 'peer')
     assert.match(forged.ok ? 'ok' : forged.error.detail, /height 10 contradicts the checkpoint/)

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
 import type { ClientErrorCode } from '../../../../client/error.ts'
 import { sentHeader } from '../../../../client/light/block.ts'
-import { LightClient } from '../../../../client/light/client.ts'
+import { HeaderClient } from '../../../../client/light/client.ts'
 import { type LightStore, memoryLightStore, openLightStore } from '../../../../client/light/store.ts'
-import type { Followed } from '../../../../client/light/sync.ts'
-import { LIGHT_ANSWER_BYTES_MAX, LIGHT_REQUESTS_MAX } from '../../../../client/limits.ts'
+import type { LightSyncResult } from '../../../../client/light/sync.ts'
+import { LIGHT_RESPONSE_BYTES_MAX, LIGHT_REQUESTS_MAX } from '../../../../client/limits.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
 import { babbler } from '../../../support/light/adversaries/babbler.ts'
@@ -22,10 +22,10 @@ import { usurper } from '../../../support/light/adversaries/usurper.ts'
 import { withholder } from '../../../support/light/adversaries/withholder.ts'
 import { aLightChain, aSignedHeader, type LightChain, validatorNames } from '../../../support/light/chain.ts'
 import {
-  type Asked,
+  type RecordedLightRequest,
   aLightTransport,
   honest,
-  honestAnswer,
+  honestResponse,
   type LightPeer,
   sending,
 } from '../../../support/light/peers.ts'
@@ -41,10 +41,10 @@ const chain = aLightChain({
 })
 
 interface Setup {
-  readonly light: LightClient
+  readonly light: HeaderClient
   readonly store: LightStore
   readonly warnings: readonly string[]
-  readonly asked: readonly Asked[]
+  readonly asked: readonly RecordedLightRequest[]
 }
 
 interface SetupOptions {
@@ -59,7 +59,7 @@ function aLight(peers: Readonly<Record<string, LightPeer>>, options: SetupOption
   const { transport, asked } = aLightTransport(peers)
   const warnings: string[] = []
   const onWarning = (warning: string): void => void warnings.push(warning)
-  const light = new LightClient(
+  const light = new HeaderClient(
     {
       trust: chain.trust,
       peers: Object.keys(peers),
@@ -70,7 +70,7 @@ function aLight(peers: Readonly<Record<string, LightPeer>>, options: SetupOption
   return { light, store, warnings, asked }
 }
 
-async function followed({ light }: Setup): Promise<Followed> {
+async function followed({ light }: Setup): Promise<LightSyncResult> {
   return unwrap(await light.sync())
 }
 
@@ -123,7 +123,7 @@ describe('following a chain', () => {
     const sets = Array.from({ length: 100 }, (_, i) => ({ from: 1 + 2 * i, names: validatorNames(1, 1 + i) }))
     const restless = aLightChain({ length: 250, sets })
     const { transport, asked } = aLightTransport({ a: honest(restless) })
-    const light = new LightClient({ trust: restless.trust, peers: ['a'] }, { transport })
+    const light = new HeaderClient({ trust: restless.trust, peers: ['a'] }, { transport })
     assert.equal(unwrap(await light.sync()).head.height, 250)
     assert.ok(asked.length <= 4, `${asked.length} requests`)
   })
@@ -145,7 +145,7 @@ describe('a client that wants a quorum of the set that it knows', () => {
   const sync = async (trust: LightChain['trust'], peers: Readonly<Record<string, LightPeer>>) => {
     const { transport } = aLightTransport(peers)
     const client = (overlap: 'third' | 'quorum') =>
-      new LightClient({ trust, peers: Object.keys(peers), overlap }, { transport })
+      new HeaderClient({ trust, peers: Object.keys(peers), overlap }, { transport })
     return { third: await client('third').sync(), quorum: await client('quorum').sync() }
   }
 
@@ -164,7 +164,7 @@ describe('a client that wants a quorum of the set that it knows', () => {
       ],
       forkOf: { chain: four, height: 21 },
     })
-    const forger = sending((request) => honestAnswer({ ...two, ends: () => [] }, request))
+    const forger = sending((request) => honestResponse({ ...two, ends: () => [] }, request))
     const { third, quorum } = await sync(four.trust, { a: forger, b: forger })
     assert.equal(unwrap(third).head.height, 60)
     assert.ok(!quorum.ok)
@@ -182,7 +182,7 @@ describe('a lying peer', () => {
     'sends light blocks in the wrong order': [shuffler(chain), /light blocks of heights/],
     'T32 sends light blocks without end': [endless(chain, sent), /longer answer to light than is allowed/],
     'T32 sends more bytes than any answer has': [
-      oversized(LIGHT_ANSWER_BYTES_MAX + 1),
+      oversized(LIGHT_RESPONSE_BYTES_MAX + 1),
       /longer answer to light than is allowed/,
     ],
     'sends bytes that are no light block': [babbler([new Uint8Array(400)]), /./],

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { genesisTrusted, sentLightBlock } from '../../../../client/light/block.ts'
-import { climb, lightBlocksOf } from '../../../../client/light/climb.ts'
+import { trustedGenesis, sentLightBlock } from '../../../../client/light/block.ts'
+import { verifySkipping, lightBlocksOf } from '../../../../client/light/climb.ts'
 import { LIGHT_BLOCKS_MAX, LIGHT_REQUESTS_MAX } from '../../../../client/limits.ts'
 import { encodeLightBlock, type LightRequest } from '../../../../network/index.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
@@ -28,7 +28,7 @@ async function withoutHints(
     requests++
     return [encodeLightBlock(sentLightBlock(chain.light(to)))]
   }
-  const path = await climb(genesisTrusted(chain.trust), [chain.light(chain.height)], ask)
+  const path = await verifySkipping(trustedGenesis(chain.trust), [chain.light(chain.height)], ask)
   return { code: path.ok ? 'ok' : path.error.code, requests }
 }
 
@@ -44,21 +44,21 @@ describe('the way to a head', () => {
     const chain = aRestlessChain(LIGHT_BLOCKS_MAX + 1, 2)
     const all = Array.from({ length: chain.height }, (_, i) => chain.light(1 + i))
     const ask = () => assert.fail('nobody is asked')
-    const most = await climb(genesisTrusted(chain.trust), all.slice(0, -1), ask)
+    const most = await verifySkipping(trustedGenesis(chain.trust), all.slice(0, -1), ask)
     assert.ok(most.ok && most.value.length === LIGHT_BLOCKS_MAX)
-    const oneMore = await climb(genesisTrusted(chain.trust), all, ask)
+    const oneMore = await verifySkipping(trustedGenesis(chain.trust), all, ask)
     assert.ok(!oneMore.ok && oneMore.error.code === 'not-enough-trust')
     assert.match(oneMore.error.detail, /more than 1024 light blocks/)
   })
 
   it('rejects where the peer does not answer, and ends where it lies', async () => {
     const chain = aRestlessChain(9)
-    const trusted = genesisTrusted(chain.trust)
-    const silent = climb(trusted, [chain.light(9)], async () => {
+    const trusted = trustedGenesis(chain.trust)
+    const silent = verifySkipping(trusted, [chain.light(9)], async () => {
       throw new Error('nobody there')
     })
     await assert.rejects(silent, /nobody there/)
-    const wrong = await climb(trusted, [chain.light(9)], async () => [
+    const wrong = await verifySkipping(trusted, [chain.light(9)], async () => [
       encodeLightBlock(sentLightBlock(chain.light(9))),
     ])
     assert.ok(!wrong.ok && wrong.error.code === 'malformed')

@@ -3,12 +3,12 @@
  * chain.
  */
 import { strict as assert } from 'node:assert'
-import { LightClient } from '../../../../client/light/client.ts'
+import { HeaderClient } from '../../../../client/light/client.ts'
 import { aLightChain, aSignedHeader, type LightChain, validatorNames } from '../../../support/light/chain.ts'
 import {
   aLightTransport,
   honest,
-  honestAnswer,
+  honestResponse,
   type LightPeer,
   sending,
 } from '../../../support/light/peers.ts'
@@ -33,7 +33,7 @@ function forger(chain: LightChain, cheat: string): LightPeer {
   return sending((request) =>
     request.to === 0 || request.to === LENGTH
       ? [...(lastOfTwo !== undefined && request.from < lastOfTwo ? [chain.light(lastOfTwo)] : []), head]
-      : honestAnswer(chain, request),
+      : honestResponse(chain, request),
   )
 }
 
@@ -42,7 +42,7 @@ async function outcome(
   peers: Readonly<Record<string, LightPeer>>,
 ): Promise<string> {
   const { transport } = aLightTransport(peers)
-  const followed = await new LightClient({ trust, peers: Object.keys(peers) }, { transport }).sync()
+  const followed = await new HeaderClient({ trust, peers: Object.keys(peers) }, { transport }).sync()
   return followed.ok ? 'believed' : followed.error.code
 }
 

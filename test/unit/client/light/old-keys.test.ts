@@ -2,17 +2,17 @@
 import { strict as assert } from 'node:assert'
 import { orThrow } from '../../../../client/error.ts'
 import { certifiedHead } from '../../../../client/light/block.ts'
-import { LightClient } from '../../../../client/light/client.ts'
-import { lightQuestion } from '../../../../client/light/climb.ts'
+import { HeaderClient } from '../../../../client/light/client.ts'
+import { lightBlockQuery } from '../../../../client/light/climb.ts'
 import { forkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
 import { type LightStore, memoryLightStore, openLightStore } from '../../../../client/light/store.ts'
-import { createPeers, type Question } from '../../../../client/peers.ts'
+import { createPeerSet, type PeerQuery } from '../../../../client/peers.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
 import {
   aLightTransport,
   honest,
-  honestAnswer,
+  honestResponse,
   type LightPeer,
   sending,
 } from '../../../support/light/peers.ts'
@@ -38,17 +38,17 @@ const HONEST: Source = { chain }
 function aRead(sources: readonly Source[], store: LightStore, wanted = 2): () => Promise<string> {
   const byName = Object.fromEntries(sources.map((one, i) => [i, one.peer ?? honest(one.chain)]))
   const { transport } = aLightTransport(byName)
-  const peers = createPeers(Object.keys(byName), transport, undefined, { setTimer: () => ({ cancel() {} }) })
-  const light = new LightClient({ trust: chain.trust, peers: [] }, { transport, store }, peers)
+  const peers = createPeerSet(Object.keys(byName), transport, undefined, { setTimer: () => ({ cancel() {} }) })
+  const light = new HeaderClient({ trust: chain.trust, peers: [] }, { transport, store }, peers)
   return async () => {
     let turn: Promise<unknown> = Promise.resolve()
-    const check: Question<{ readonly id: string }>['check'] = (_, peer) => {
+    const check: PeerQuery<{ readonly id: string }>['check'] = (_, peer) => {
       const own = sources[Number(peer)]!.chain
       const verified = turn.then(() => light.verify(certifiedHead(own.light(own.height)), peer))
       turn = verified.catch(() => undefined)
       return verified
     }
-    const { answers } = await peers.ask({ ...lightQuestion({ from: 0, to: 1 }), check }, wanted)
+    const { answers } = await peers.query({ ...lightBlockQuery({ from: 0, to: 1 }), check }, wanted)
     if (light.fork() !== undefined) return 'fork'
     return [...new Set(answers.map(({ value }) => value.id === chain.light(chain.height).id))].join()
   }
@@ -85,7 +85,7 @@ describe('a false chain that old keys have signed', () => {
     const store = memoryLightStore(chain.trust)
     await aRead([{ chain: aFalseChain(40, [5, 15]) }], store)()
     const { transport } = aLightTransport({ peer: honest(chain) })
-    const followed = await new LightClient(
+    const followed = await new HeaderClient(
       { trust: chain.trust, peers: ['peer'] },
       { transport, store },
     ).sync()
@@ -97,7 +97,7 @@ describe('a false chain that old keys have signed', () => {
       for (const own of [aFalseChain(40, [35]), aFalseChain(40, [])]) {
         const peer = sending((request) => {
           if (request.to === chain.height && evasion === 'is silent') throw new Error('no answer')
-          return honestAnswer(request.to > chain.height ? own : chain, request)
+          return honestResponse(request.to > chain.height ? own : chain, request)
         })
         const sources = [{ chain: own, peer }, HONEST]
         for (const order of [sources, sources.toReversed()]) {
@@ -112,14 +112,14 @@ describe('a false chain that old keys have signed', () => {
 async function synced(store: LightStore, ...all: readonly LightPeer[]): Promise<number | string> {
   const byName = Object.fromEntries(all.entries())
   const { transport } = aLightTransport(byName)
-  const light = new LightClient({ trust: chain.trust, peers: Object.keys(byName) }, { transport, store })
+  const light = new HeaderClient({ trust: chain.trust, peers: Object.keys(byName) }, { transport, store })
   const followed = await light.sync()
   return followed.ok ? followed.value.head.height : followed.error.code
 }
 
 describe('a forger who shows the true blocks up to the height of the honest peers', () => {
   const own = aFalseChain(40, [35])
-  const peer = sending((request) => honestAnswer(request.to > chain.height ? own : chain, request))
+  const peer = sending((request) => honestResponse(request.to > chain.height ? own : chain, request))
   const forger = { chain: own, peer }
 
   for (const order of ['FH', 'HF', 'FFH', 'FHF', 'HFF', 'FFFH'])
@@ -148,7 +148,7 @@ describe('a true stored head', () => {
 
   it('stays if its peer fails a comparison on purpose', async () => {
     const store = memoryLightStore(chain.trust)
-    const peer = sending((request) => honestAnswer(chain, { ...request, to: chain.height }))
+    const peer = sending((request) => honestResponse(chain, { ...request, to: chain.height }))
     await aRead([{ chain, peer }, { chain: early }], store)()
     assert.deepEqual([store.newest().height, store.fork()], [30, undefined])
   })

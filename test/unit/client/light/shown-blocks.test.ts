@@ -118,8 +118,8 @@ describe('the way to a head: a peer that withholds the way to its head', () => {
       { trust: chain, peers: [address], overlap: 'third' },
       { transport, timeOfDay: () => chain.state.head.time },
     )
-    const verifiedWay = reader.light.verifiedWay.bind(reader.light)
-    reader.light.verifiedWay = (head) => {
+    const verifiedWay = reader.light.verifiedHeaderProof.bind(reader.light)
+    reader.light.verifiedHeaderProof = (head) => {
       isWithholding = true
       return verifiedWay(head)
     }

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import {
-  type Fork,
+  type ForkEvidence,
   type LightStore,
   memoryLightStore,
   openLightStore,
@@ -94,7 +94,7 @@ describe('the store of a light client', () => {
       const again = await openLevelDatabase(directory)
       const reopened = unwrap(await openLightStore(chain.trust, again))
       assert.deepEqual(reopened.blocks(), store.blocks())
-      const ids = ({ first, second }: Fork) => [first.id, second.id]
+      const ids = ({ first, second }: ForkEvidence) => [first.id, second.id]
       assert.deepEqual(ids(reopened.fork()!), ids(store.fork()!))
       await again.close()
     }))

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { genesisTrusted, lightBlockOf, sentLightBlock, trustedFrom } from '../../../../client/light/block.ts'
-import { type LightRefusal, type Timing, verifyStep } from '../../../../client/light/verify.ts'
+import { trustedGenesis, lightBlockOf, sentLightBlock, trustedFrom } from '../../../../client/light/block.ts'
+import { type LightRejection, type TrustTiming, verifyHeader } from '../../../../client/light/verify.ts'
 import { MAX_DRIFT_MS } from '../../../../client/limits.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { validatorsRoot } from '../../../../core/ledger/index.ts'
@@ -9,7 +9,7 @@ import { aLightChain, aSignedHeader, type LightChain, validatorNames } from '../
 
 const FOUR = validatorNames(4)
 
-function refusal(result: ReturnType<typeof verifyStep>): LightRefusal['code'] | 'ok' {
+function refusal(result: ReturnType<typeof verifyHeader>): LightRejection['code'] | 'ok' {
   return result.ok ? 'ok' : result.error.code
 }
 
@@ -19,10 +19,10 @@ function verdict(
   from: number,
   to: number,
   signers?: readonly string[],
-  timing?: Timing,
+  timing?: TrustTiming,
 ): string {
-  const trusted = from === 0 ? genesisTrusted(chain.trust) : trustedFrom(chain.light(from))
-  return refusal(verifyStep(trusted, chain.light(to, signers), timing))
+  const trusted = from === 0 ? trustedGenesis(chain.trust) : trustedFrom(chain.light(from))
+  return refusal(verifyHeader(trusted, chain.light(to, signers), timing))
 }
 
 describe('a step from one header to another', () => {
@@ -42,7 +42,7 @@ describe('a step from one header to another', () => {
       ...chain.light(5),
       header: { ...chain.header(5), time: chain.header(9).time },
     })
-    assert.equal(refusal(verifyStep(late, chain.light(9))), 'not-newer')
+    assert.equal(refusal(verifyHeader(late, chain.light(9))), 'not-newer')
   })
 
   it('T29 wants a quorum of the own validators, all of whose signatures are good', () => {
@@ -53,16 +53,16 @@ describe('a step from one header to another', () => {
     const [one, ...others] = block.certificate.signatures
     const forged = { ...one!, signature: others[0]!.signature }
     const certificate = { ...block.certificate, signatures: [forged, ...others] }
-    assert.equal(refusal(verifyStep(genesisTrusted(chain.trust), { ...block, certificate })), 'no-quorum')
+    assert.equal(refusal(verifyHeader(trustedGenesis(chain.trust), { ...block, certificate })), 'no-quorum')
   })
 
   it('wants the certificate of that very block', () => {
     const block = chain.light(3)
     const { certificate } = chain.light(4)
-    const trusted = genesisTrusted(chain.trust)
-    assert.equal(refusal(verifyStep(trusted, { ...block, certificate })), 'no-quorum')
+    const trusted = trustedGenesis(chain.trust)
+    assert.equal(refusal(verifyHeader(trusted, { ...block, certificate })), 'no-quorum')
     const moved = { ...block.certificate, height: 4 }
-    assert.equal(refusal(verifyStep(trusted, { ...block, certificate: moved })), 'no-quorum')
+    assert.equal(refusal(verifyHeader(trusted, { ...block, certificate: moved })), 'no-quorum')
   })
 
   it('does not go to a protocol version that this release does not know, and believes only the validators that there is one', () => {
@@ -76,18 +76,18 @@ describe('a step from one header to another', () => {
       strangers,
       strangers,
     )
-    assert.equal(refusal(verifyStep(genesisTrusted(upgraded.trust), pretended)), 'not-enough-trust')
+    assert.equal(refusal(verifyHeader(trustedGenesis(upgraded.trust), pretended)), 'not-enough-trust')
   })
 
   it('T15 takes nothing of another network', () => {
     const other = aLightChain({ length: 3, sets: [{ from: 1, names: FOUR }], network: 'another' })
-    assert.equal(refusal(verifyStep(genesisTrusted(chain.trust), other.light(2))), 'wrong-network')
+    assert.equal(refusal(verifyHeader(trustedGenesis(chain.trust), other.light(2))), 'wrong-network')
   })
 
   it('to the next height needs the trusted block as parent', () => {
     const fork = aLightChain({ length: 9, sets: [{ from: 1, names: FOUR }], forkOf: { chain, height: 5 } })
-    assert.equal(refusal(verifyStep(trustedFrom(chain.light(4)), fork.light(5))), 'ok')
-    assert.equal(refusal(verifyStep(trustedFrom(chain.light(5)), fork.light(6))), 'not-adjacent')
+    assert.equal(refusal(verifyHeader(trustedFrom(chain.light(4)), fork.light(5))), 'ok')
+    assert.equal(refusal(verifyHeader(trustedFrom(chain.light(5)), fork.light(6))), 'not-adjacent')
   })
 
   it('to the next height needs the validators that were announced', () => {
@@ -101,21 +101,21 @@ describe('a step from one header to another', () => {
       others,
       FOUR,
     )
-    assert.equal(refusal(verifyStep(trustedFrom(chain.light(5)), block)), 'wrong-validators')
-    assert.equal(refusal(verifyStep(trustedFrom(chain.light(4)), block)), 'ok', 'three of four signed')
+    assert.equal(refusal(verifyHeader(trustedFrom(chain.light(5)), block)), 'wrong-validators')
+    assert.equal(refusal(verifyHeader(trustedFrom(chain.light(4)), block)), 'ok', 'three of four signed')
   })
 
   it('refuses keys that are not those of the header, and a set with a key twice', () => {
     const block = chain.light(6)
     const swapped = [...block.validators].reverse()
     assert.equal(
-      refusal(verifyStep(genesisTrusted(chain.trust), { ...block, validators: swapped })),
+      refusal(verifyHeader(trustedGenesis(chain.trust), { ...block, validators: swapped })),
       'wrong-validators',
     )
     const twice = ['validator 1', 'validator 1', 'validator 1', 'validator 9']
     const root = aLightChain({ length: 1, sets: [{ from: 1, names: twice }] }).header(1).validatorsRoot
     const repeated = aSignedHeader({ ...chain.header(6), validatorsRoot: root }, twice, FOUR, twice)
-    assert.equal(refusal(verifyStep(genesisTrusted(chain.trust), repeated)), 'wrong-validators')
+    assert.equal(refusal(verifyHeader(trustedGenesis(chain.trust), repeated)), 'wrong-validators')
   })
 })
 
@@ -184,7 +184,7 @@ describe('a step at a time', () => {
 
   it('names times that no calendar has', () => {
     const block = aSignedHeader({ ...chain.header(9), time: Number.MAX_SAFE_INTEGER }, FOUR, FOUR)
-    const refused = verifyStep(genesisTrusted(chain.trust), block, { now: at(9) })
+    const refused = verifyHeader(trustedGenesis(chain.trust), block, { now: at(9) })
     assert.ok(!refused.ok)
     assert.match(refused.error.detail, /9007199254740991 ms/)
   })

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
 import { type LightBlock, sentHeader } from '../../../../client/light/block.ts'
-import { findWay } from '../../../../client/light/find-way.ts'
+import { fetchHeaderProof } from '../../../../client/light/find-way.ts'
 import { memoryLightStore } from '../../../../client/light/store.ts'
-import { verifyWay, type Way, wayTo, withQuorum } from '../../../../client/light/way.ts'
-import type { Peers } from '../../../../client/peers.ts'
+import { verifySequential, type HeaderProof, storedHeaderProof, trimToQuorum } from '../../../../client/light/way.ts'
+import type { PeerSet } from '../../../../client/peers.ts'
 import { decodeCertificate, quorum } from '../../../../consensus/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
@@ -21,14 +21,14 @@ const chain = aLightChain({
 })
 
 /** The way to a height, out of a store that knows these blocks. */
-async function way(height: number, known: readonly number[]): Promise<Way> {
+async function way(height: number, known: readonly number[]): Promise<HeaderProof> {
   const store = memoryLightStore(chain.trust)
   await store.add(known.map((at) => chain.light(at)))
-  return wayTo(chain.light(height), store, chain.trust)
+  return storedHeaderProof(chain.light(height), store, chain.trust)
 }
 
-function arrives(to: LightBlock, by: Way, of: LightChain = chain): string {
-  const verified = verifyWay(by, sentHeader(to), of.trust)
+function arrives(to: LightBlock, by: HeaderProof, of: LightChain = chain): string {
+  const verified = verifySequential(by, sentHeader(to), of.trust)
   return verified.ok ? 'ok' : verified.error.code
 }
 
@@ -41,14 +41,14 @@ describe('the way from a genesis to a head', () => {
 
   it('is refused as a lie, not as silence, if a peer answers with something else than blocks', async () => {
     const verdicts: boolean[] = []
-    const peers: Pick<Peers, 'ask'> = {
-      ask: async (question) => {
+    const peers: Pick<PeerSet, 'ask'> = {
+      query: async (question) => {
         assert.ok('check' in question)
         verdicts.push((await question.check([Uint8Array.of(1)], 'liar')).ok)
         return { answers: [], lies: [], silent: [] }
       },
     }
-    await findWay(chain.light(35), { path: [], validators: [] }, chain.trust, peers, () =>
+    await fetchHeaderProof(chain.light(35), { path: [], validators: [] }, chain.trust, peers, () =>
       assert.fail('asked for more'),
     )
     assert.deepEqual(verdicts, [false])
@@ -86,10 +86,10 @@ describe('the way from a genesis to a head', () => {
   })
 
   it('needs a quorum of signatures of the head, the first ones; of a skipped set all of them', async () => {
-    const count = (to: Way, height: number): number => {
+    const count = (to: HeaderProof, height: number): number => {
       const all = chain.light(height, chain.validators(height))
-      const head = withQuorum(all, to, chain.trust)
-      assert.ok(verifyWay(to, head, chain.trust).ok)
+      const head = trimToQuorum(all, to, chain.trust)
+      assert.ok(verifySequential(to, head, chain.trust).ok)
       return unwrap(decodeCertificate(head.certificate)).signatures.length
     }
     assert.equal(count(await way(9, []), 9), quorum(4))

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { type LightStore, memoryLightStore } from '../../../../client/light/store.ts'
-import { createWitnesses, type Witnesses } from '../../../../client/light/witnesses.ts'
-import { createPeers } from '../../../../client/peers.ts'
+import { createForkDetector, type ForkDetector } from '../../../../client/light/witnesses.ts'
+import { createPeerSet } from '../../../../client/peers.ts'
 import { ok } from '../../../../core/base/index.ts'
 import { aLightChain, validatorNames } from '../../../support/light/chain.ts'
 import { createMemoryHub } from '../../../support/network/memory-hub.ts'
@@ -11,12 +11,12 @@ const chain = aLightChain(SHAPE)
 const fork = aLightChain({ ...SHAPE, forkOf: { chain, height: 4 } })
 
 /** Witnesses whose peers all show `chain`. `asked` lists the requests. */
-function someWitnesses(): { witnesses: Witnesses; store: LightStore; asked: string[] } {
+function someWitnesses(): { witnesses: ForkDetector; store: LightStore; asked: string[] } {
   const store = memoryLightStore(chain.trust)
   const asked: string[] = []
-  const witnesses = createWitnesses(
+  const witnesses = createForkDetector(
     store,
-    createPeers([], createMemoryHub().transport('client'), undefined),
+    createPeerSet([], createMemoryHub().transport('client'), undefined),
     {
       show: async (peer, { header }) => {
         asked.push(`${peer} ${header.height}`)

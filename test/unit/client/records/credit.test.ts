@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { missingNames, waitingText } from '../../../../client/index.ts'
-import type { Act } from '../../../../client/records/types.ts'
+import type { RecordedAct } from '../../../../client/records/types.ts'
 import { electionCeremony, splitProvedDecryption, splitRoll } from '../../../../core/ledger/index.ts'
 import { waitingElectionsOf } from '../../../../node/diagnostics.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
@@ -37,7 +37,7 @@ const FALSE = 'published a shuffle or decryption that does not count'
 const SHUFFLED = 'shuffled the ballots'
 const DECRYPTED = 'decrypted its part of the shuffled ballots'
 
-async function actsOf(chain: TestChain, uuid: string): Promise<readonly Act[]> {
+async function actsOf(chain: TestChain, uuid: string): Promise<readonly RecordedAct[]> {
   const { hub, transport } = await aHub()
   const peers = [(await aPeer(hub, 'one', () => viewOf(chain))).address]
   const trust = { genesis: chain.genesis, networkId: chain.networkId }

@@ -13,7 +13,7 @@ import {
   decrypt,
   release,
   removeRegistrar,
-  type Scene,
+  type EndingScene,
   strike,
   yesOnPaper,
 } from '../../../support/client/ending-scenes.ts'
@@ -24,7 +24,7 @@ const DAY_MS = 86_400_000
 const LOTS = [{ question: 0, order: [1, 0] }]
 
 /** Returns the kinds of the acts after the opening. */
-async function story(scene: Scene): Promise<string> {
+async function story(scene: EndingScene): Promise<string> {
   const { acts } = await (await aClientOn(scene)).records(scene.uuid)
   return acts
     .map(({ kind }) => kind)
@@ -32,7 +32,7 @@ async function story(scene: Scene): Promise<string> {
     .replace(/.* opened /, '')
 }
 
-async function struckOff(scene: Scene): Promise<readonly number[]> {
+async function struckOff(scene: EndingScene): Promise<readonly number[]> {
   const struck = await (await aClientOn(scene)).struckOff(scene.uuid)
   return [0, 1, 2, 3, 4, 5, 6].filter((voter) => struck.has(toHex(credentialOf(voter))))
 }
@@ -40,7 +40,7 @@ async function struckOff(scene: Scene): Promise<readonly number[]> {
 /**
  * Voter 0 is struck off. The strike of voter 1 is retracted. Registrar 4 succeeds registrar 1, and declares.
  */
-function aDeclaredElection(): Scene {
+function aDeclaredElection(): EndingScene {
   const scene = aVotedElection({ paper: true, release: true }, [2, 2], { kind: 'seats', seats: 1 })
   strike(scene, 1, [0, 1])
   strike(scene, 1, [1], true)
@@ -124,7 +124,7 @@ describe('the records of an election with an end', () => {
     assert.equal(await story(scene), 'closed')
   })
 
-  const FAILURES: Readonly<Record<string, readonly [(scene: Scene) => void, string]>> = {
+  const FAILURES: Readonly<Record<string, readonly [(scene: EndingScene) => void, string]>> = {
     'has too few ballots': [() => {}, 'held failed'],
     'takes too long': [(scene) => release(scene), 'held request request released countBegun failed'],
   }

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import {
   addFigures,
   differenceOf,
-  type Figures,
+  type ElectionFigures,
   inChoiceOrder,
   recordFigures,
   resultModel,
@@ -42,13 +42,13 @@ describe('the figures of elections', () => {
     const once = withPaper(record, 1n)
     const totals = once.paper!.totals.map((stated) => ({ ...stated, number: 2 }))
     const again = recordFigures({ ...once, paper: { ...once.paper!, totals } })
-    const said = (figures: Figures): string => decisionJson(decide(figures)).turnout.sentences.join(' ')
+    const said = (figures: ElectionFigures): string => decisionJson(decide(figures)).turnout.sentences.join(' ')
     assert.doesNotMatch(said(recordFigures(once)), /more than once/)
     assert.match(said(again), /more than once/)
     assert.match(said(addFigures([recordFigures(once), again])!), /more than once/)
   })
 
-  const sumsOf = (figures: Figures): unknown =>
+  const sumsOf = (figures: ElectionFigures): unknown =>
     resultModel(figures).questions.map(
       (one) => one.kind === 'votes' && inChoiceOrder(one.rows).map(({ sum }) => sum),
     )

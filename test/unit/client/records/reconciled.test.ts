@@ -8,12 +8,12 @@ import { aHub, aPeer, viewOf } from '../../../support/client/certified-peers.ts'
 import { aClientOn } from '../../../support/client/ending-scenes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { aChain, aDraft, aGenesis, restart } from '../../../support/ledger/ledger-builders.ts'
-import { RECONCILED, type Reconciled, SEALED, UNSTRUCK } from '../../../support/ledger/reconciled.ts'
+import { RECONCILED, type ReconciledElection, SEALED, UNSTRUCK } from '../../../support/ledger/reconciled.ts'
 import { createInlineVerifier } from '../../../support/node/inline-verifier.ts'
 
 const { uuid } = aDraft()
 
-async function played({ play }: Reconciled) {
+async function played({ play }: ReconciledElection) {
   const chain = aChain(aGenesis({ validators: 4 }))
   play(chain)
   restart(chain)

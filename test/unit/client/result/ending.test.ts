@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { courseLines, ENGLISH_CHANGES, reconciliationView } from '../../../../client/changes/index.ts'
 import { pollFigures, reconciliationOf, recordFigures } from '../../../../client/index.ts'
 import {
-  type Decision,
+  type DecidedElection,
   decide,
   decisionJson,
   ENGLISH_VERDICTS,
@@ -27,7 +27,7 @@ import {
   decrypt,
   MOTION,
   release,
-  type Scene,
+  type EndingScene,
   strike,
   yesOnPaper,
 } from '../../../support/client/ending-scenes.ts'
@@ -50,19 +50,19 @@ import {
 
 const WORDS = { ...ENGLISH_CHANGES, timeZone: 'UTC' }
 
-function decisionOf({ chain, uuid }: Scene): Decision {
+function decisionOf({ chain, uuid }: EndingScene): DecidedElection {
   return decide(recordFigures(recordOf(chain, uuid)))
 }
 
 /** Returns the status of the first question, or the reason why it is withheld. */
-function outcomeOf(decision: Decision): string {
+function outcomeOf(decision: DecidedElection): string {
   const { verdict } = decision.questions[0]!
   return verdict.kind === 'withheld' ? verdict.gap : verdict.status
 }
 
 describe('a strike that is half signed at the closing', () => {
   /** Two vote Yes and three No. The two also vote on paper, but only one registrar has struck them off. */
-  function aLateStrike(): Scene {
+  function aLateStrike(): EndingScene {
     const scene = aVotedElection({ releaseMs: 60_000 }, [2, 3])
     strike(scene, 1, [0, 1])
     closeElection(scene.chain, scene.uuid)

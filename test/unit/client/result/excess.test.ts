@@ -1,7 +1,7 @@
 /** More ballots than voters give no verdict. */
 import assert from 'node:assert/strict'
 import { addFigures } from '../../../../client/records/figures.ts'
-import type { Figures } from '../../../../client/result/index.ts'
+import type { ElectionFigures } from '../../../../client/result/index.ts'
 import { decide, ENGLISH_VERDICTS, resultView } from '../../../../client/verdict/index.ts'
 import { decisionField } from '../../../../client/verdict/json.ts'
 import { aDraft } from '../../../support/ledger/ledger-builders.ts'
@@ -17,7 +17,7 @@ interface Count {
 }
 
 /** A motion with seven voters on its roll. All ballots say yes. */
-function aMotion({ voted, onPaper, offRoll, stated, isWeighted = false }: Count): Figures {
+function aMotion({ voted, onPaper, offRoll, stated, isWeighted = false }: Count): ElectionFigures {
   const { uuid, name, description, questions } = aDraft()
   const details = { weight: BigInt(onPaper), invalid: [0n], numbers: [[]] }
   const totals = { ballots: onPaper, counts: [[BigInt(onPaper), 0n]], details }
@@ -39,7 +39,7 @@ function aMotion({ voted, onPaper, offRoll, stated, isWeighted = false }: Count)
   }
 }
 
-function outcomeOf(figures: Figures): string {
+function outcomeOf(figures: ElectionFigures): string {
   const { verdict } = decide(figures).questions[0]!
   return verdict.kind === 'withheld' ? verdict.gap : verdict.status
 }

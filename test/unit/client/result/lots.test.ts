@@ -1,12 +1,12 @@
 /** What a lot decides, and what it must leave as it is. */
 import { strict as assert } from 'node:assert'
-import type { Figures } from '../../../../client/index.ts'
+import type { ElectionFigures } from '../../../../client/index.ts'
 import { decide, decisionJson, openTies, withLot } from '../../../../client/verdict/index.ts'
 import type { QuestionRule } from '../../../../core/election/rules/index.ts'
 import { ruledFigures } from '../../../support/client/ruled-figures.ts'
 
 /** Returns the figures of one question with the answers A, B, C and so on. */
-function figuresOf(rule: QuestionRule, votes: readonly number[]): Figures {
+function figuresOf(rule: QuestionRule, votes: readonly number[]): ElectionFigures {
   const voted = votes.reduce((sum, one) => sum + one, 0)
   const answers = votes.map((_, i) => 'ABCDEF'[i]!)
   return {
@@ -24,13 +24,13 @@ function figuresOf(rule: QuestionRule, votes: readonly number[]): Figures {
 }
 
 function drawn(
-  figures: Figures,
+  figures: ElectionFigures,
   order: readonly number[],
 ): ReturnType<typeof decisionJson>['questions'][number] {
   return decisionJson(decide({ ...figures, lots: [{ question: 0, order }] })).questions[0]!
 }
 
-function winners(figures: Figures, order: readonly number[]): string {
+function winners(figures: ElectionFigures, order: readonly number[]): string {
   const { status, winners: all } = drawn(figures, order)
   return `${status} ${all.map(({ name }) => name).join('')}`
 }

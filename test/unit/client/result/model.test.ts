@@ -1,6 +1,6 @@
 /** The model of a result. */
 import { strict as assert } from 'node:assert'
-import { type Figures, resultModel, voteRows } from '../../../../client/index.ts'
+import { type ElectionFigures, resultModel, voteRows } from '../../../../client/index.ts'
 
 const MOTION = { question: 'Build it?', answers: ['Yes', 'No'], blank: true, min: 1, max: 1 }
 const RANKING = { type: 'NonHomomorphic', question: 'Who?', answers: ['Ada', 'Ben'] } as const
@@ -8,7 +8,7 @@ const ROLL = { voters: 20, totalWeight: 20n, isWeighted: false }
 const STRUCK = { struck: 3, undecided: 0, leftOut: 1 }
 const COUNTED = { ...STRUCK, totals: { ballots: 4, counts: [[1n, 2n, 0n], []] } }
 
-function someFigures(changes: Partial<Figures> = {}): Figures {
+function someFigures(changes: Partial<ElectionFigures> = {}): ElectionFigures {
   return {
     uuid: '',
     name: '',

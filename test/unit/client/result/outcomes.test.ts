@@ -1,6 +1,6 @@
 /** Everything that screens and programs get for each outcome of each kind of rule. */
 import { strict as assert } from 'node:assert'
-import type { Figures } from '../../../../client/result/index.ts'
+import type { ElectionFigures } from '../../../../client/result/index.ts'
 import {
   decide,
   decisionJson,
@@ -14,7 +14,7 @@ import type {
   ListsRule,
   Majority,
   QuestionRule,
-  Rules,
+  ElectionRules,
 } from '../../../../core/election/rules/index.ts'
 import { ruledFigures } from '../../../support/client/ruled-figures.ts'
 
@@ -39,7 +39,7 @@ const OPEN = 'The count does not decide this tie.'
 const NOT_BOTH = 'A and B are tied, and the money does not cover them together.'
 
 /** Ten of twenty voters have voted. */
-function voted(rule: QuestionRule, votes: readonly number[], more: Partial<Figures> = {}): Figures {
+function voted(rule: QuestionRule, votes: readonly number[], more: Partial<ElectionFigures> = {}): ElectionFigures {
   return {
     uuid: 'u',
     name: 'Club',
@@ -56,7 +56,7 @@ function voted(rule: QuestionRule, votes: readonly number[], more: Partial<Figur
 }
 
 /** Of the paper ballots, one is invalid and the others are for A. */
-function paperOf(struck: number, ballots: number): NonNullable<Figures['paper']> {
+function paperOf(struck: number, ballots: number): NonNullable<ElectionFigures['paper']> {
   const details = { weight: BigInt(ballots), invalid: [1n], numbers: [[]] }
   return {
     struck,
@@ -72,7 +72,7 @@ const motionOf = (...bases: Majority['base'][]): QuestionRule => ({
   no: 1,
   majorities: bases.map((base) => ({ ...HALF, base })),
 })
-const viewOf = (figures: Figures) => resultView(decide(figures), ENGLISH_VERDICTS).questions[0]!
+const viewOf = (figures: ElectionFigures) => resultView(decide(figures), ENGLISH_VERDICTS).questions[0]!
 const money = (spent: number): string => `Budget: 9 EUR. Allocated: ${spent} EUR. Left: ${9 - spent} EUR.`
 
 /** Writes a row with a star for a winner, and with the length of its bar in brackets. */
@@ -81,7 +81,7 @@ function written({ isWinner, name, cells, bar, mark }: VotesRow): string {
 }
 
 interface Outcome extends Partial<QuestionDecision> {
-  readonly of: Figures
+  readonly of: ElectionFigures
   readonly rows?: readonly string[]
   readonly columns?: readonly string[]
   readonly lines?: readonly string[]
@@ -300,10 +300,10 @@ describe('the result of a question', () => {
       assert.deepEqual(shown, { ...shown, winners: [], ties: [], lines: [], picture: [], ...expected })
     })
 
-  const several = (min: number): Partial<Figures> => ({ questions: [{ ...QUESTION, min, max: 2 }] })
+  const several = (min: number): Partial<ElectionFigures> => ({ questions: [{ ...QUESTION, min, max: 2 }] })
   const { verdict: t, rules } = ENGLISH_VERDICTS
   const base = (name: keyof typeof rules.of, total: string): string => t.base({ of: rules.of[name], total })
-  const NOTES: Readonly<Record<string, readonly [Figures, ...string[]]>> = {
+  const NOTES: Readonly<Record<string, readonly [ElectionFigures, ...string[]]>> = {
     'one answer or none': [
       voted(SEAT, [1, 0, 0], { questions: [{ ...QUESTION, min: 0 }] }),
       base('valid', '1'),
@@ -321,7 +321,7 @@ describe('the result of a question', () => {
     it(`has the notes for ${what}`, () => assert.deepEqual(viewOf(figures).table!.notes, notes))
 
   it('names the condition of an archive once, and only for a verdict', () => {
-    const sentencesOf = (figures: Figures) => decisionJson(decide(figures, 'archive')).questions[0]!.sentences
+    const sentencesOf = (figures: ElectionFigures) => decisionJson(decide(figures, 'archive')).questions[0]!.sentences
     assert.deepEqual(sentencesOf(voted(LISTS, [3, 7, 0])), [
       'By the electronic ballots alone: B wins 2 seats.',
       'A wins 1 seat.',
@@ -333,12 +333,12 @@ describe('the result of a question', () => {
 })
 
 describe('the turnout of a result', () => {
-  const decided = (more: Partial<Figures>) => decide(voted(SEAT, [5, 3, 2], more))
-  const ruled = (rules: Partial<Rules>): Partial<Figures> => ({ rules: { questions: [SEAT], ...rules } })
+  const decided = (more: Partial<ElectionFigures>) => decide(voted(SEAT, [5, 3, 2], more))
+  const ruled = (rules: Partial<ElectionRules>): Partial<ElectionFigures> => ({ rules: { questions: [SEAT], ...rules } })
   const { verdict: t } = ENGLISH_VERDICTS
   const eleven = ['Turnout: 11 of 20 on the roll (55.0%).', 'Of these, 1 voted on paper.']
   const offRoll = { paper: { ...paperOf(2, 2), offRoll: 1 } }
-  const TURNOUTS: Readonly<Record<string, readonly [Partial<Figures>, ...string[]]>> = {
+  const TURNOUTS: Readonly<Record<string, readonly [Partial<ElectionFigures>, ...string[]]>> = {
     'no paper': [{}, 'Turnout: 10 of 20 on the roll (50.0%).'],
     'one voter on paper': [{ paper: paperOf(1, 1) }, ...eleven],
     'a surplus paper ballot': [

@@ -1,14 +1,14 @@
 /** The rows of the table of a vote. */
 import assert from 'node:assert/strict'
-import { wordsIn } from '../../../../apps/office/output/report/layout-1/words.ts'
+import { layoutLocale } from '../../../../apps/office/output/report/layout-1/words.ts'
 import { figuresOf } from '../../../../apps/office/output/report/layout-2/figures.ts'
-import { type Figures, shownFigures } from '../../../../client/index.ts'
+import { type ElectionFigures, shownFigures } from '../../../../client/index.ts'
 import { decide, ENGLISH_VERDICTS, type OverviewRow, overviewRows } from '../../../../client/verdict/index.ts'
 import { aRunoff, SAMPLES } from '../../../support/client/sample-results.ts'
 import { aTiedRanking } from '../../../support/client/uncertain-scenes.ts'
 import { aChain, recordOf } from '../../../support/ledger/ledger-builders.ts'
 
-const rowOf = (figures: Figures, maxBars?: number): OverviewRow =>
+const rowOf = (figures: ElectionFigures, maxBars?: number): OverviewRow =>
   overviewRows({ decision: decide(figures) }, ENGLISH_VERDICTS, maxBars)[0]!
 const barsOf = ({ chart }: OverviewRow): string =>
   chart!.bars.map(({ name, value }) => `${name} ${value}`).join()
@@ -63,7 +63,7 @@ describe('the table of a vote', () => {
       const figures = { ...RANKED, questions: [{ ...RANKED.questions[0]!, extra: JSON.stringify(extra) }] }
       assert.equal(barsOf(rowOf(figures)), bars)
       assert.match(rowOf(figures).chart!.captions.join(), caption)
-      const { text } = figuresOf(decide(figures).questions[0]!, wordsIn('en', 'UTC'))!
+      const { text } = figuresOf(decide(figures).questions[0]!, layoutLocale('en', 'UTC'))!
       assert.match(text.replace(/(<[^>]+>|\s)+/g, ' '), new RegExp(printed))
     })
 })

@@ -9,7 +9,7 @@ import { figuresOf, type ReportContent } from '../../../../apps/office/output/re
 import { resultSections } from '../../../../apps/office/output/report/result.ts'
 import { ENGLISH } from '../../../../apps/office/output/report/words.ts'
 import { readList } from '../../../../apps/office/reading/tables/read.ts'
-import type { Figures } from '../../../../client/index.ts'
+import type { ElectionFigures } from '../../../../client/index.ts'
 import { fromUtf8, unwrap } from '../../../../core/base/index.ts'
 import type { ElectionRecord, PaperPile } from '../../../../core/ledger/index.ts'
 import { observersHtml } from '../../../support/client/observers-html.ts'
@@ -21,14 +21,14 @@ function textOf(html: string): string {
   return html.replace(/<\/?(?:bdi|span)[^>]*>|[\u2068\u2069]/g, '').replace(/(?:<[^>]*>|\s)+/g, ' ')
 }
 
-async function screensOf(figures: Figures): Promise<readonly string[]> {
+async function screensOf(figures: ElectionFigures): Promise<readonly string[]> {
   const { questions, turnout } = resultSections(figures)
   const desk = await resultHtml(TEXTS, figures)
   const notice = await noticeText(TEXTS, figures, 'May')
   return [desk.text, notice, questions.text + turnout.text, await observersHtml(figures)].map(textOf)
 }
 
-function download(figures: Figures, name: string): string | undefined {
+function download(figures: ElectionFigures, name: string): string | undefined {
   const answer = recountDownload(figures, name) as { readonly content: Uint8Array } | undefined
   return answer && fromUtf8(answer.content)
 }

@@ -1,12 +1,12 @@
 /** Uncertain ballots with weights, a quorum, or several electorates. */
 import { strict as assert } from 'node:assert'
-import { addFigures, type Figures, turnoutOf } from '../../../../client/index.ts'
+import { addFigures, type ElectionFigures, turnoutOf } from '../../../../client/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
 import type { UncertainBallots } from '../../../../core/ledger/index.ts'
 import { MOTION } from '../../../support/client/ending-scenes.ts'
 
 /** Five voters give `yes` to 10 votes online, and four give 10 to 10 on paper. */
-function ward(yes: bigint, doubt?: Partial<UncertainBallots>, quorum?: number): Figures {
+function ward(yes: bigint, doubt?: Partial<UncertainBallots>, quorum?: number): ElectionFigures {
   const { surplus = 0, missing = 0, sealed = 0 } = doubt ?? {}
   const usual = { surplus, missing, sealed, sealedWeight: 0n, weightDifference: BigInt(surplus - missing) }
   const totals = { ballots: 4, counts: [[10n, 10n]], details: { weight: 20n, invalid: [0n], numbers: [[]] } }
@@ -22,7 +22,7 @@ function ward(yes: bigint, doubt?: Partial<UncertainBallots>, quorum?: number): 
   }
 }
 
-function outcomeOf(...wards: readonly Figures[]): string {
+function outcomeOf(...wards: readonly ElectionFigures[]): string {
   const { verdict } = decide(addFigures(wards)!).questions[0]!
   return verdict.kind === 'withheld' ? verdict.gap : verdict.status
 }
@@ -77,14 +77,14 @@ describe('uncertain ballots', () => {
   })
 
   it('of a voided electorate are not added to a repeated one', () => {
-    const voided: Figures = { ...ward(11n, { surplus: 1 }), gap: 'voided' }
+    const voided: ElectionFigures = { ...ward(11n, { surplus: 1 }), gap: 'voided' }
     assert.deepEqual([outcomeOf(voided, voided), outcomeOf(voided, ward(3n))], ['voided', 'electorates'])
     assert.deepEqual(addFigures([voided, ward(3n)])?.result, [[3n, 10n]])
   })
 
   it('can still withhold a clear verdict of protocol version 5, if a deadline cut off their strikes', () => {
     const late = ward(90n, { surplus: 1 })
-    const cutOff: Figures = { ...late, paper: { ...late.paper!, isCutOff: true } }
+    const cutOff: ElectionFigures = { ...late, paper: { ...late.paper!, isCutOff: true } }
     const { isReconciled: _, ...older } = cutOff
     assert.deepEqual([outcomeOf(cutOff), outcomeOf(older)], ['carried', 'strikes'])
   })

@@ -1,13 +1,13 @@
 import { strict as assert } from 'node:assert'
 import { addFigures } from '../../../../client/records/figures.ts'
-import type { Figures } from '../../../../client/result/index.ts'
+import type { ElectionFigures } from '../../../../client/result/index.ts'
 import { decide, ENGLISH_VERDICTS, resultView, turnoutShare } from '../../../../client/verdict/index.ts'
 import type {
   BudgetRule,
   ListsRule,
   Majority,
   QuestionRule,
-  Quorum,
+  TurnoutQuorum,
 } from '../../../../core/election/rules/index.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 
@@ -34,8 +34,8 @@ const BUDGET: BudgetRule = {
 function anElection(
   rule: QuestionRule,
   votes: readonly number[],
-  { blank = 0, quorum }: { blank?: number; quorum?: Quorum } = {},
-): Figures {
+  { blank = 0, quorum }: { blank?: number; quorum?: TurnoutQuorum } = {},
+): ElectionFigures {
   const voted = votes.reduce((sum, one) => sum + one, blank)
   return {
     uuid: 'u',
@@ -51,13 +51,13 @@ function anElection(
   }
 }
 const aMotion = (...majorities: Majority[]): QuestionRule => ({ kind: 'motion', yes: 0, no: 1, majorities })
-const withPaper = (figures: Figures, struck: number, totals?: PaperTotals): Figures => ({
+const withPaper = (figures: ElectionFigures, struck: number, totals?: PaperTotals): ElectionFigures => ({
   ...figures,
   paper: { struck, undecided: 0, leftOut: 0, ...(totals && { totals }) },
 })
-const viewOf = (figures: Figures) => resultView(decide(figures), ENGLISH_VERDICTS).questions[0]!
-const said = (figures: Figures): string => viewOf(figures).headline.join(' ')
-const rowsOf = (figures: Figures) =>
+const viewOf = (figures: ElectionFigures) => resultView(decide(figures), ENGLISH_VERDICTS).questions[0]!
+const said = (figures: ElectionFigures): string => viewOf(figures).headline.join(' ')
+const rowsOf = (figures: ElectionFigures) =>
   viewOf(figures).table!.rows.map(({ name, cells, mark }) => [name, ...cells, mark].filter(Boolean).join(' '))
 
 describe('the verdict on seats', () => {
@@ -182,7 +182,7 @@ describe('the verdict on lists', () => {
         ],
       },
     ] as const
-    const of = (rule: Partial<ListsRule>): Figures => ({
+    const of = (rule: Partial<ListsRule>): ElectionFigures => ({
       ...anElection({ ...LISTS, seats: 3, ...rule }, [10]),
       questions,
       result: [[6n, 6n, 4n, 1n, 2n, 3n]],
@@ -274,7 +274,7 @@ describe('a quorum', () => {
   })
 
   it('of weights comes with a warning if the roll contradicts the stated weight', () => {
-    const reasons = (counts: Quorum['counts'], weight: number): string =>
+    const reasons = (counts: TurnoutQuorum['counts'], weight: number): string =>
       viewOf({
         ...anElection(ONE_SEAT, [60]),
         roll: { voters: 70, totalWeight: 100n, isWeighted: true },
@@ -285,7 +285,7 @@ describe('a quorum', () => {
   })
 
   it('cannot be lowered by stating fewer eligible voters than the roll has', () => {
-    const of = (voted: number, people: number): Figures => ({
+    const of = (voted: number, people: number): ElectionFigures => ({
       ...anElection(ONE_SEAT, [voted]),
       rules: {
         questions: [ONE_SEAT],
@@ -322,7 +322,7 @@ describe('a verdict is withheld', () => {
   })
 
   it('from a poll until all its electorates are counted under the same rules', () => {
-    const part: Figures = { ...ada, gap: 'part-of-poll' }
+    const part: ElectionFigures = { ...ada, gap: 'part-of-poll' }
     const { result: _, ...uncounted } = part
     assert.match(said(part), /Only all groups together decide/)
     assert.match(said(addFigures([part, uncounted])!), /not every group/)
@@ -334,7 +334,7 @@ describe('a verdict is withheld', () => {
   it('from a ranking until the paper rankings are stated, which then count', () => {
     const extra = '{"type":"PreferentialVoting","blank":true,"method":"InstantRunoff"}'
     const { rules: _, ...plain } = anElection({ kind: 'none' }, [1])
-    const ranked: Figures = {
+    const ranked: ElectionFigures = {
       ...plain,
       questions: [{ type: 'NonHomomorphic', question: 'Who?', answers: ['Ada', 'Ben'], extra }],
       result: [[]],
@@ -366,7 +366,7 @@ describe('the share of the turnout', () => {
   it('is empty if the roll is unknown', () => {
     const figures = anElection(ONE_SEAT, [600, 400])
     const { roll: _, ...withoutRoll } = figures
-    const shareOf = (of: Figures) => turnoutShare(decide(of), ENGLISH_VERDICTS.format).share
+    const shareOf = (of: ElectionFigures) => turnoutShare(decide(of), ENGLISH_VERDICTS.format).share
     assert.deepEqual([shareOf(figures), shareOf(withoutRoll)], ['25.0%', ''])
   })
 })

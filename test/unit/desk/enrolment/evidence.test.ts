@@ -9,7 +9,7 @@ import { exchangeDrafts } from '../../../../apps/office/reading/drafts/exchange-
 import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { electionCeremony, preparedElection } from '../../../../core/ledger/index.ts'
-import { atADesk, type Browser } from '../../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser } from '../../../support/desk/desk.ts'
 import { type EnrolmentClerk, withEnrolmentClerk } from '../../../support/desk/enrolment-clerk.ts'
 import { bringList } from '../../../support/desk/registrar.ts'
 import { someEvidence } from '../../../support/enrolment/desk-evidence.ts'
@@ -327,7 +327,7 @@ const NETWORK = { administrators: 2, registrars: 3 }
 const inHours = (hours: number): number => Date.now() + hours * 3_600_000
 
 /** Returns the page on which the clerk signs. Group 2 of weight 5, and weight 7, have no exchange. */
-async function signingPage(browser: Browser, chain: TestChain): Promise<string> {
+async function signingPage(browser: DeskBrowser, chain: TestChain): Promise<string> {
   const draft = aDraft({ opensAt: inHours(240), closesAt: inHours(264) })
   const election = draft.uuid
   const sizes = [

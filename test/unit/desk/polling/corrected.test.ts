@@ -19,7 +19,7 @@ import {
   WARD_LIST,
   withPapers,
 } from '../../../support/desk/ballot-papers.ts'
-import { type Browser, PASSPHRASE as passphrase, type SceneOptions } from '../../../support/desk/desk.ts'
+import { type DeskBrowser, PASSPHRASE as passphrase, type DeskSceneOptions } from '../../../support/desk/desk.ts'
 import { formFields } from '../../../support/desk/desk-drafts.ts'
 import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { bringList, strike } from '../../../support/desk/registrar.ts'
@@ -58,7 +58,7 @@ async function makeCodes(
   succeeded(await scene.as('registrar 2', 'roll', 'sign', election, ...files, '--voters', voters))
 }
 
-async function tickCy(scene: PapersScene, election: string, unclear = '', name = 'Cy'): Promise<Browser> {
+async function tickCy(scene: PapersScene, election: string, unclear = '', name = 'Cy'): Promise<DeskBrowser> {
   const browser = await scene.restart()
   const { text } = await browser.send('paper', { election, does: 'find', name })
   await browser.send('paper', { election, unclear, voter: /name="voter" value="(\w+)"/.exec(text)![1]! })
@@ -66,13 +66,13 @@ async function tickCy(scene: PapersScene, election: string, unclear = '', name =
 }
 
 /** Brings a station's list, and returns its preview. */
-async function preview(browser: Browser, election: string, ...names: readonly string[]): Promise<string> {
+async function preview(browser: DeskBrowser, election: string, ...names: readonly string[]): Promise<string> {
   await browser.send('paper', { election, does: 'bring', list: Buffer.from(['Name', ...names].join('\n')) })
   return (await browser.open(`paper?election=${election}`)).text
 }
 
 /** Presses the button of a preview whose text begins with `label`, and returns the next page. */
-async function press(browser: Browser, page: string, label: string): Promise<string> {
+async function press(browser: DeskBrowser, page: string, label: string): Promise<string> {
   const form = page.match(/<form.*?<\/form>/gs)!.find((one) => one.includes('name="seen"'))!
   const found = new RegExp(`name="(does|since)"[^>]*value="(\\w+)"[^>]*>${label}`).exec(form)
   assert.ok(found, `the preview has no button "${label}"`)
@@ -160,7 +160,7 @@ function beginCount({ chain }: PapersScene, copy: string): void {
 
 function withOpenPapers(
   use: (scene: PapersScene) => Promise<void>,
-  options: SceneOptions = {},
+  options: DeskSceneOptions = {},
 ): Promise<void> {
   return withPapers(
     async (scene) => {

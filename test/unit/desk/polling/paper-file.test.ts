@@ -22,7 +22,7 @@ import {
   WARD_LIST,
   withPapers,
 } from '../../../support/desk/ballot-papers.ts'
-import { type Browser, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
+import { type DeskBrowser, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
 import { formFields } from '../../../support/desk/desk-drafts.ts'
 import { agreeToColumns } from '../../../support/desk/lists.ts'
 import { plainCodes } from '../../../support/desk/plain-codes.ts'
@@ -95,7 +95,7 @@ describe('a code and a ticket with the same key', () => {
 
 const words = ({ text }: { readonly text: string }): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
 
-async function bring(browser: Browser, page: string, election: string, list: string): Promise<void> {
+async function bring(browser: DeskBrowser, page: string, election: string, list: string): Promise<void> {
   const { text } = await agreeToColumns(
     browser,
     await browser.send(page, { election, does: 'bring', list: utf8(list) }),

@@ -10,7 +10,7 @@ import {
   WARD_LIST,
   withPapers,
 } from '../../../support/desk/ballot-papers.ts'
-import { atADesk, PASSPHRASE as passphrase, type Reply } from '../../../support/desk/desk.ts'
+import { atADesk, PASSPHRASE as passphrase, type DeskReply } from '../../../support/desk/desk.ts'
 import { agreeOnTotals, paperTotals, soon, voted } from '../../../support/desk/ending.ts'
 import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { bringList, strike } from '../../../support/desk/registrar.ts'
@@ -79,7 +79,7 @@ async function carryAtDesk(scene: PapersScene, election: string): Promise<void> 
 }
 
 /** Closes an election, and returns what command and desk say at its release. */
-async function releasing(scene: PapersScene, uuid: string, ballots: number): Promise<[string, Reply]> {
+async function releasing(scene: PapersScene, uuid: string, ballots: number): Promise<[string, DeskReply]> {
   const { chain } = scene
   extend(chain, [], Math.max(recordOf(chain, uuid).draft.opensAt, chain.state.head.time + 1))
   closeElection(chain, uuid)

@@ -23,7 +23,7 @@ import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../.
 import { proveKnowledge } from '../../../../core/election/schnorr.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
-import { atADesk, type Browser, type DeskScene } from '../../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, type DeskScene } from '../../../support/desk/desk.ts'
 import { seenIn, strike } from '../../../support/desk/registrar.ts'
 import {
   aBallot,
@@ -65,7 +65,7 @@ const TAKEN = /Ticked off: /
  * Opens an election whose roll comes from an exchange. The desk knows the tickets, but not the owner of
  * `KEY`.
  */
-function atAStation(test: (browser: Browser, scene: DeskScene) => Promise<void>): Promise<void> {
+function atAStation(test: (browser: DeskBrowser, scene: DeskScene) => Promise<void>): Promise<void> {
   return atADesk(async (scene) => {
     const { chain, folder } = scene
     const [, ...others] = holdExchange(chain, { voters: PEOPLE.length, draft: REGISTRARS })
@@ -77,7 +77,7 @@ function atAStation(test: (browser: Browser, scene: DeskScene) => Promise<void>)
   })
 }
 
-async function showCode(browser: Browser, only = 'yes', station = 'Room 1'): Promise<string> {
+async function showCode(browser: DeskBrowser, only = 'yes', station = 'Room 1'): Promise<string> {
   const code = paperCodeText(createPaperCode(election, station, KEY, seededRandom(station)))
   return (await browser.send('paper-codes', { election, station, code, only })).text
 }

@@ -8,7 +8,7 @@ import { storeList } from '../../../../apps/desk/model/voters/list.ts'
 import { inheritAddresses } from '../../../../apps/desk/model/voters/newer-addresses.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { versionOf } from '../../../../apps/desk/store/json-file.ts'
-import { PLACES } from '../../../../apps/desk/store/places.ts'
+import { FILE_GROUPS } from '../../../../apps/desk/store/places.ts'
 import { readLetters } from '../../../../apps/office/output/letters/letters.ts'
 import { readRecipients } from '../../../../apps/office/output/mail/recipients.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
@@ -22,7 +22,7 @@ import { splitRoll, type Transaction } from '../../../../core/ledger/index.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import {
   atADesk,
-  type Browser,
+  type DeskBrowser,
   type DeskScene,
   PASSPHRASE,
   PASSPHRASE as passphrase,
@@ -54,7 +54,7 @@ function cheatCopies(chain: TestChain, batch: readonly Transaction[]): Uint8Arra
 }
 
 /** The clerk makes codes for three voters, and then corrects the list to four. */
-async function correctTheRoll(chain: TestChain, browser: Browser, meanwhile?: () => void): Promise<void> {
+async function correctTheRoll(chain: TestChain, browser: DeskBrowser, meanwhile?: () => void): Promise<void> {
   const draft = aDeskDraft()
   extend(chain, [aPreparation(chain.networkId, draft, aRoll(3), false).draft])
   await bringList(browser, uuid, 'name\nAda\nBen\nCy\n')
@@ -195,7 +195,7 @@ describe("the codes of other rolls: a registrar that has a roll accepted which i
       const before = await readdir(election.path)
       await settleCodes(election, '0'.repeat(64))
       assert.deepEqual(await readdir(election.path), before)
-      const found = (await PLACES.codes.find(election.path)).join()
+      const found = (await FILE_GROUPS.codes.find(election.path)).join()
       assert.match(found, /credentials\.csv.*credentials\.roll-/)
     }))
 })
@@ -288,7 +288,7 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
           /Added or renamed<\/dt><dd>2: Dina, Zed<.*Removed or renamed<\/dt><dd>2: Ben, Di</s,
         )
         assert.match(people, /still get a code.*not even on paper.*under the old name.*a new election/s)
-        assert.match((await PLACES.register.find(join(directory, '..'))).join(), /register-for-mails/)
+        assert.match((await FILE_GROUPS.register.find(join(directory, '..'))).join(), /register-for-mails/)
       },
       { registrars: 3 },
     ))

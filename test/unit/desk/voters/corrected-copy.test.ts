@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
-import { bookOf } from '../../../../apps/desk/store/mail.ts'
+import { mailLogOf } from '../../../../apps/desk/store/mail.ts'
 import { readRecipients } from '../../../../apps/office/output/mail/recipients.ts'
 import { succeeded } from '../../../support/desk/ballot-papers.ts'
 import { type DeskScene, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
@@ -30,8 +30,8 @@ describe('a corrected copy at the desk', () => {
       await accepted(s, 'Name,Email\nAda,stranger@a.example\nBen,b@a.example\nCy,c@a.example\n')
       const folder = (uuid: string) => new ElectionFolder({ path: s.folder } as never, uuid)
       const ada = async (uuid: string) =>
-        (await readRecipients(folder(uuid).credentials, (await bookOf(folder(uuid)).read()).addresses))[0]!
-      await bookOf(folder(s.uuid)).note({
+        (await readRecipients(folder(uuid).credentials, (await mailLogOf(folder(uuid)).read()).addresses))[0]!
+      await mailLogOf(folder(s.uuid)).note({
         what: 'address',
         voter: (await ada(s.uuid)).voter,
         address: 'ada@a.example',

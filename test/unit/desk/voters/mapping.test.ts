@@ -9,7 +9,7 @@ import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../../apps/desk/store/folder.ts'
 import { membershipOf } from '../../../../core/ledger/index.ts'
 import { withPapers } from '../../../support/desk/ballot-papers.ts'
-import { atADesk, type DeskScene, PASSPHRASE, type Reply } from '../../../support/desk/desk.ts'
+import { atADesk, type DeskScene, PASSPHRASE, type DeskReply } from '../../../support/desk/desk.ts'
 import { beginDraft } from '../../../support/desk/desk-drafts.ts'
 import { pressButton } from '../../../support/desk/lists.ts'
 import { aDeskDraft, cosign } from '../../../support/desk/registrar.ts'
@@ -22,8 +22,8 @@ const YES = { weighted: 'yes' }
 /** Returns a clerk who remembers the last screen. No screen may name an option of the command. */
 async function clerkAt({ browser, folder: path }: DeskScene, election: string) {
   const folder = new ElectionFolder(await DeskFolder.open(path), election)
-  let screen: Reply
-  const show = async (reply: Promise<Reply>): Promise<string> => {
+  let screen: DeskReply
+  const show = async (reply: Promise<DeskReply>): Promise<string> => {
     screen = await reply
     assert.doesNotMatch(screen.text, / --[a-z]/)
     return screen.text

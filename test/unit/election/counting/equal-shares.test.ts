@@ -1,17 +1,17 @@
 import { strict as assert } from 'node:assert'
 import {
-  type Approvals,
+  type ApprovalBallot,
   countEqualShares,
   type SharesOutcome,
   type SharesSettings,
 } from '../../../../core/election/counting/index.ts'
 import { drawing, shuffled } from '../../../support/counting/random-ballots.ts'
 
-function count(ballots: readonly Approvals[], settings: Omit<SharesSettings, 'stepsMax'>): SharesOutcome {
+function count(ballots: readonly ApprovalBallot[], settings: Omit<SharesSettings, 'stepsMax'>): SharesOutcome {
   return countEqualShares(ballots, { ...settings, stepsMax: 1e7 }) ?? assert.fail('too many steps')
 }
 
-const times = (number: number, ...ballot: Approvals): readonly Approvals[] => Array(number).fill(ballot)
+const times = (number: number, ...ballot: ApprovalBallot): readonly ApprovalBallot[] => Array(number).fill(ballot)
 
 describe('the Method of Equal Shares', () => {
   it('gives a minority its part of the money, and blank ballots none', () => {
@@ -55,7 +55,7 @@ describe('the Method of Equal Shares', () => {
       const settings = { amount: draw(100), ...(seed % 2 === 0 && { raise: 1 }) }
       const { funded, ties } = count(ballots, { ...settings, costs })
       assert.ok(funded.reduce((sum, project) => sum + costs[project]!, 0) <= settings.amount, `seed ${seed}`)
-      const mirrored = (projects: Approvals): Approvals => projects.map((project) => 5 - project)
+      const mirrored = (projects: ApprovalBallot): ApprovalBallot => projects.map((project) => 5 - project)
       const sameRule = ties.length > 0 && { tieOrder: mirrored([...costs.keys()]) }
       const other = count(ballots.map(mirrored).reverse(), {
         ...settings,

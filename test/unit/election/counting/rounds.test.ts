@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import {
-  type Ballot,
+  type NumbersBallot,
   countScottishStv,
   countStv,
   decimalText,
@@ -8,7 +8,7 @@ import {
 } from '../../../../core/election/counting/index.ts'
 
 /** Ballots from lines such as `28 ABC`: 28 ballots that rank A, B, C of the answers A to E. */
-function ballots(answers: number, ...lines: readonly string[]): readonly Ballot[] {
+function ballots(answers: number, ...lines: readonly string[]): readonly NumbersBallot[] {
   return lines.flatMap((line) => {
     const [count, ranking = ''] = line.split(' ')
     const ballot = Array.from({ length: answers }, (_, i) => ranking.indexOf('ABCDEFGH'[i]!) + 1)
@@ -43,7 +43,7 @@ describe('the single transferable vote', () => {
   })
 
   it('counts places 1, 2, 3 only, and a blank ballot raises the quota', () => {
-    const broken: readonly Ballot[] = [
+    const broken: readonly NumbersBallot[] = [
       [1, 1, 0],
       [1, 3, 0],
       [2, 0, 0],

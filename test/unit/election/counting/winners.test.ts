@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
 import {
-  type Ballot,
+  type NumbersBallot,
   countBallots,
   METHODS,
-  type Method,
+  type CountingMethod,
   MISTAKES,
   preferencesOf,
 } from '../../../../core/election/counting/index.ts'
@@ -12,9 +12,9 @@ import { drawing, randomGrades, randomRankings, shuffled } from '../../../suppor
 const SEEDS = Array.from({ length: 60 }, (_, i) => `winners ${i}`)
 const GRADES = 3
 
-const hasGrades = (method: Method): boolean => method.startsWith('majority-judgment')
+const hasGrades = (method: CountingMethod): boolean => method.startsWith('majority-judgment')
 
-function ballotsFor(method: Method, seed: string): readonly Ballot[] {
+function ballotsFor(method: CountingMethod, seed: string): readonly NumbersBallot[] {
   if (hasGrades(method)) return randomGrades(seed, GRADES)
   const ballots = randomRankings(seed)
   return method === 'approval' ? ballots.map((ballot) => ballot.map((place) => place % 2)) : ballots
@@ -116,7 +116,7 @@ describe('score voting', () => {
 })
 
 describe('a ranking with a mistake', () => {
-  const byEachRule = (ballot: Ballot): readonly (string | undefined)[] =>
+  const byEachRule = (ballot: NumbersBallot): readonly (string | undefined)[] =>
     MISTAKES.map((rule) =>
       preferencesOf(ballot, rule)
         ?.map((answer) => 'ABCDE'[answer])

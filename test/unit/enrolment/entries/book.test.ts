@@ -1,13 +1,13 @@
 /** When an enrolment server stores, replaces or refuses an entry. */
 
 import { strict as assert } from 'node:assert'
-import { Book } from '../../../../apps/enrolment/entries/book.ts'
+import { EntryStore } from '../../../../apps/enrolment/entries/book.ts'
 import { PERSON_BURST, REPLACED_NONCES_MAX } from '../../../../apps/enrolment/limits.ts'
 import type { Entry } from '../../../../client/index.ts'
 import { toHex, utf8 } from '../../../../core/base/index.ts'
 import { systemRandom } from '../../../../node/random.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
-import { anEnrolmentDesk, type TestDesk } from '../../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentServer, type TestEnrolmentServer } from '../../../support/enrolment/enrolment-desk.ts'
 import { sharedEnrolment } from '../../../support/enrolment/evidence-files.ts'
 import { anIdentityProvider, type IdentityProvider } from '../../../support/enrolment/identity-provider.ts'
 import { anOpenEntry, type OpenEntry } from '../../../support/enrolment/log-in-entries.ts'
@@ -35,12 +35,12 @@ describe('the entries in a book', () => {
     ]) {
       const database = memoryDatabase()
       const placeOf = ({ token }: Entry): number => (token === 'ada' ? 0 : 1)
-      const { book } = await Book.open(database, placeOf)
+      const { book } = await EntryStore.open(database, placeOf)
       for (const place of order)
         await book.enter({ entry: entries[place]!, nonce, place, at: 1, isTold: true })
       const next = { ...entries[1]!, tickets: [town.ticket(4).handed] }
       await book.enter({ entry: next, nonce: salt, place: 1, at: 2, isTold: true })
-      const { book: again } = await Book.open(database, placeOf)
+      const { book: again } = await EntryStore.open(database, placeOf)
       assert.deepEqual([again.standing(0), again.standing(1), (await again.notices()).size], [nonce, salt, 2])
     }
   })
@@ -50,7 +50,7 @@ describe('the entries in a book', () => {
     const database = memoryDatabase()
     let at = 0
     const enter = async (number: number): Promise<string> => {
-      const { book } = await Book.open(database, () => 0)
+      const { book } = await EntryStore.open(database, () => 0)
       return book.enter({ entry, nonce: `${number}`.padStart(64, '0'), place: 0, at: ++at, isTold: false })
     }
     for (let number = 0; number <= REPLACED_NONCES_MAX; number++) assert.equal(await enter(number), 'new')
@@ -65,7 +65,7 @@ describe('the entries in a book', () => {
     const database = memoryDatabase()
     const value = utf8(JSON.stringify({ entry, at: 1 }))
     await database.write([{ type: 'put', key: Uint8Array.of(1, ...old), value }])
-    const { book } = await Book.open(database, () => 0)
+    const { book } = await EntryStore.open(database, () => 0)
     assert.equal(book.standing(0), toHex(old))
     assert.equal(await book.enter({ entry, nonce: next, place: 0, at: 2, isTold: false }), 'new')
     assert.equal(await book.get(toHex(old)), undefined)
@@ -78,7 +78,7 @@ describe('a ticket in two entries: one enrolment server', () => {
   it('cannot keep a voter out of another server by bringing a copy of the ticket first', async () => {
     const town = sharedEnrolment()
     const ticket = town.ticket(0)
-    const { book } = await Book.open(memoryDatabase(), () => undefined)
+    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
     const enter = async (name: string, place: number, one: TestTicket): Promise<string> => {
       const entry = await town.entry(name, [one])
       return book.enter({ entry, at: 2000, nonce: entry.salt, place, isTold: false })
@@ -92,13 +92,13 @@ describe('a ticket in two entries: one enrolment server', () => {
 describe('the replacement of an entry: a server that gets log-ins of a voter for tickets of its own', () => {
   const START = 2_000_000_000
   let provider: IdentityProvider
-  let honest: TestDesk
+  let honest: TestEnrolmentServer
   let seconds: number
   beforeEach(async () => {
     seconds = START
     provider = await anIdentityProvider({})
     const dependencies = { now: () => 1000 * seconds }
-    honest = await anEnrolmentDesk({
+    honest = await anEnrolmentServer({
       provider,
       voters: 'name,email\nAda,ada@x.example\n',
       others: [1, 2],

@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { fingerprintOf, readHead } from '../../../../apps/enrolment/evidence/file.ts'
-import { type Merged, verifyEvidence } from '../../../../apps/enrolment/evidence/merge.ts'
+import { type MergedEvidence, verifyEvidence } from '../../../../apps/enrolment/evidence/merge.ts'
 import {
   LONE_FILE_TRIES_MAX,
   MALFORMED_LINES_MAX,
@@ -26,7 +26,7 @@ import {
   THREE_VOTERS,
 } from '../../../support/enrolment/evidence-files.ts'
 import { mergeEvidence } from '../../../support/enrolment/merge.ts'
-import { DESKS, type TestEnrolment } from '../../../support/enrolment/merged-desks.ts'
+import { SERVERS, type TestEnrolment } from '../../../support/enrolment/merged-desks.ts'
 
 const VOTERS = unwrap(readVoterList(utf8('name,email\nAda,ada@x.example\nEve,eve@x.example\n')))
 
@@ -46,7 +46,7 @@ describe('the limits of evidence: a padded file of evidence', () => {
       // A book takes a ticket once, unless it has no proof and no ballot.
       const book = copies.map((copy) => ({ ...copy, tickets: [], toJSON: () => copy }))
       const files = await Promise.all(
-        DESKS.map((desk, i) => town.evidence(directory, desk, { entries: i === 2 ? book : [entry] })),
+        SERVERS.map((desk, i) => town.evidence(directory, desk, { entries: i === 2 ? book : [entry] })),
       )
       const { enrolled, faults } = await mergeEvidence(files, VOTERS)
       assert.equal(enrolled, 1)
@@ -121,7 +121,7 @@ describe('the limits of evidence: a padded file of evidence', () => {
 
 const [ADA, BEN, CY] = ['ada@x.example', 'ben@x.example', 'cy@x.example'] as const
 
-const merge = (files: readonly Uint8Array[]): Promise<Merged> => mergeFiles(files, THREE_VOTERS)
+const merge = (files: readonly Uint8Array[]): Promise<MergedEvidence> => mergeFiles(files, THREE_VOTERS)
 
 describe('two different files of one enrolment server', () => {
   let all: Uint8Array

@@ -4,15 +4,15 @@ import { strict as assert } from 'node:assert'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { Book } from '../../../../apps/enrolment/entries/book.ts'
+import { EntryStore } from '../../../../apps/enrolment/entries/book.ts'
 import { exchangesOf } from '../../../../apps/enrolment/entries/terms.ts'
 import { writeEvidence } from '../../../../apps/enrolment/evidence/file.ts'
-import type { Merged } from '../../../../apps/enrolment/evidence/merge.ts'
+import type { MergedEvidence } from '../../../../apps/enrolment/evidence/merge.ts'
 import { readVoterList } from '../../../../apps/office/index.ts'
 import type { Entry } from '../../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import {
-  combination,
+  linearCombination,
   GENERATOR,
   hashToScalar,
   pointToHex,
@@ -27,10 +27,10 @@ import { systemRandom } from '../../../../node/random.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
 import { privateKeyOf } from '../../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
-import { aDeskKey } from '../../../support/enrolment/answering-desk.ts'
-import { mergeDesks, sharedEnrolment, THREE_VOTERS } from '../../../support/enrolment/evidence-files.ts'
+import { aServerKey } from '../../../support/enrolment/answering-desk.ts'
+import { mergeServers, sharedEnrolment, THREE_VOTERS } from '../../../support/enrolment/evidence-files.ts'
 import { mergeEvidence } from '../../../support/enrolment/merge.ts'
-import { DESKS, type TestEnrolment, type TestTicket } from '../../../support/enrolment/merged-desks.ts'
+import { SERVERS, type TestEnrolment, type TestTicket } from '../../../support/enrolment/merged-desks.ts'
 import { keyOf } from '../../../support/ledger/ledger-builders.ts'
 
 const LIST =
@@ -49,8 +49,8 @@ function withTown(): void {
 }
 
 /** Merges servers that have these entries. */
-async function merge(...desks: readonly (readonly Entry[])[]): Promise<Merged> {
-  const files = desks.map((entries, i) => town.evidence(directory, DESKS[i]!, { entries }))
+async function merge(...desks: readonly (readonly Entry[])[]): Promise<MergedEvidence> {
+  const files = desks.map((entries, i) => town.evidence(directory, SERVERS[i]!, { entries }))
   return mergeEvidence(await Promise.all(files), VOTERS)
 }
 
@@ -76,7 +76,7 @@ describe('the check of an entry: a voter who logs in', () => {
     const entries = [await town.entry('ada', [town.ticket(0)], { auth_time: 2000, iat: 1700 })]
     const head = { terms: { ...town.terms, backdatesTokens: true } }
     for (const saying of [1, 2]) {
-      const { enrolled, faults } = await mergeDesks(LIST, (_, i) => ({
+      const { enrolled, faults } = await mergeServers(LIST, (_, i) => ({
         entries,
         ...(i < saying && { head }),
       }))
@@ -89,7 +89,7 @@ describe('the check of an entry: a voter who logs in', () => {
     const entries = [await town.entry('ada', [town.ticket(0)], { email_verified: undefined })]
     const head = { terms: { ...town.terms, assignsAddresses: true } }
     const enrolledWith = async (saying: number): Promise<number> => {
-      const merged = await mergeDesks(LIST, (_, i) => ({ entries, ...(i < saying && { head }) }))
+      const merged = await mergeServers(LIST, (_, i) => ({ entries, ...(i < saying && { head }) }))
       return merged.enrolled
     }
     assert.deepEqual([await enrolledWith(1), await enrolledWith(2)], [0, 1])
@@ -99,11 +99,11 @@ describe('the check of an entry: a voter who logs in', () => {
 const LATER = { auth_time: 2020, iat: 2020 }
 
 /** The name under which a ticket is on the roll of its exchange. */
-function ownerOf({ rolls }: Merged, { handed }: TestTicket): string | undefined {
+function ownerOf({ rolls }: MergedEvidence, { handed }: TestTicket): string | undefined {
   return rolls.get(handed.election)!.find((one) => toHex(one.credential) === handed.credential)?.person.name
 }
 
-const named = ({ faults }: Merged, code: string): readonly string[] =>
+const named = ({ faults }: MergedEvidence, code: string): readonly string[] =>
   faults.filter((one) => one.code === code).flatMap(({ people }) => people)
 
 const withoutSecret = ({ handed }: TestTicket): TestTicket => ({ handed })
@@ -159,15 +159,15 @@ describe('the majority of servers: one enrolment server', () => {
 
   it("cannot spoil the provider's key by giving it another name", async () => {
     const entries = [await town.entry('ada', [town.ticket(0)])]
-    for (const cheat of DESKS) {
+    for (const cheat of SERVERS) {
       const keys = [{ ...town.providerKey, kid: 'other' }]
-      const merged = await mergeDesks(LIST, (desk) => ({ entries, ...(desk === cheat && { keys }) }))
+      const merged = await mergeServers(LIST, (desk) => ({ entries, ...(desk === cheat && { keys }) }))
       assert.equal(merged.enrolled, 1, cheat)
     }
   })
 
   it('cannot become most servers with files of invented registrars', async () => {
-    const registrars = DESKS.map((name) => toHex(keyOf(name)))
+    const registrars = SERVERS.map((name) => toHex(keyOf(name)))
     const entries = [await town.entry('ada', [town.ticket(0)])]
     const invented = await town.evidence(directory, 'Atlantis', { entries })
     const honest = await town.evidence(directory, 'Athens', { entries, head: { registrars } })
@@ -193,14 +193,14 @@ describe('the notes of a merge: the entries of the servers', () => {
     ]
     const database = memoryDatabase()
     for (const [at, entry] of [own, taken, taken].entries()) {
-      const { book } = await Book.open(database, () => 0)
+      const { book } = await EntryStore.open(database, () => 0)
       await book.enter({ entry, nonce: entry.salt, place: 0, at, isTold: false })
     }
-    const { book } = await Book.open(database, () => 0)
+    const { book } = await EntryStore.open(database, () => 0)
     const { faults } = await inTemporaryDirectory(async (directory) => {
       const [path, key] = [
         `${directory}/kept`,
-        { ...aDeskKey(town.terms, 'Athens'), privateKey: privateKeyOf('desk') },
+        { ...aServerKey(town.terms, 'Athens'), privateKey: privateKeyOf('desk') },
       ]
       await book.keepKeys([town.providerKey])
       await writeEvidence(path, { terms: town.terms, electionName: '', registrar: 'Athens' }, book, key)
@@ -215,18 +215,18 @@ describe('the notes of a merge: the entries of the servers', () => {
   it('name a person whose entry one server still holds, while most servers hold a later one', async () => {
     const own = await town.entry('ada', [town.ticket(0)])
     const taken = await town.entry('ada', [town.ticket(0)], { auth_time: 2020, iat: 2020 })
-    const { faults } = await mergeDesks(WEIGHTED, (desk) => ({ entries: [desk === 'Athens' ? own : taken] }))
+    const { faults } = await mergeServers(WEIGHTED, (desk) => ({ entries: [desk === 'Athens' ? own : taken] }))
     assert.deepEqual(faults.find(({ code }) => code === 'entries-replaced')?.people, ['Ada'])
   })
 
   it("do not put a server's faults under the name of another registrar", async () => {
     const entries = [await town.entry('ada', [town.ticket(0)])]
-    const names = Object.fromEntries(DESKS.map((name) => [toHex(keyOf(name)), name]))
+    const names = Object.fromEntries(SERVERS.map((name) => [toHex(keyOf(name)), name]))
     for (const [head, blamed] of [
       [{ names }, 'Sparta'],
       [{}, `Athens (key ${toHex(keyOf('Sparta')).slice(0, 32)})`],
     ] as const) {
-      const { faults } = await mergeDesks(WEIGHTED, (desk) =>
+      const { faults } = await mergeServers(WEIGHTED, (desk) =>
         desk === 'Sparta' ? { entries: [], head: { registrar: 'Athens' } } : { entries, head },
       )
       assert.deepEqual(
@@ -242,11 +242,11 @@ describe('the notes of a merge: the entries of the servers', () => {
     const text = ballotText(belenios.fingerprint, toHex(NEUTRAL))
     const answers = [encryptNumbers(precompute(belenios.publicKey), text, GENERATOR, systemRandom)]
     const unsigned = { uuid: belenios.uuid, electionHash: belenios.hash, credential: NEUTRAL, answers }
-    const challenge = hashToScalar(signatureText(unsigned) + pointToHex(combination([[GENERATOR, 7n]])))
+    const challenge = hashToScalar(signatureText(unsigned) + pointToHex(linearCombination([[GENERATOR, 7n]])))
     const ballot = anyBallotJson({ ...unsigned, signature: { challenge, response: 7n } })
     const neutral: TestTicket = { handed: { election: belenios.uuid, credential: toHex(NEUTRAL), ballot } }
     const entries = [await town.entry('ada', [town.ticket(0)]), await town.entry('eve', [neutral])]
-    const { enrolled, faults } = await mergeDesks(WEIGHTED, () => ({ entries }))
+    const { enrolled, faults } = await mergeServers(WEIGHTED, () => ({ entries }))
     assert.equal(enrolled, 1)
     assert.match(faults[0]!.detail, /neutral element/)
   })
@@ -262,7 +262,7 @@ describe('merging, with the file of a cheating enrolment server', () => {
     const [ada, ben] = [await town.entry('ada', [town.ticket(0)]), await town.entry('ben', [town.ticket(0)])]
     const text = '\n\u001b[2J\u202e'.repeat(10_000)
     const head = { registrar: text, terms: { ...town.terms, issuer: text } }
-    const { enrolled, desks, faults } = await mergeDesks(THREE_VOTERS, (desk) =>
+    const { enrolled, desks, faults } = await mergeServers(THREE_VOTERS, (desk) =>
       desk === 'Sparta' ? { entries: [ben], head } : { entries: [ada] },
     )
     assert.deepEqual([enrolled, desks.length, faults.map(({ code }) => code)], [1, 2, ['other-terms']])

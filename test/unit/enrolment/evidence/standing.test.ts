@@ -3,27 +3,27 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Listed } from '../../../../apps/enrolment/entries/people.ts'
+import type { IndexedVoter } from '../../../../apps/enrolment/entries/people.ts'
 import { readEntries, writeEvidence } from '../../../../apps/enrolment/evidence/file.ts'
-import type { Merged } from '../../../../apps/enrolment/evidence/merge.ts'
-import { type Found, standingEntries } from '../../../../apps/enrolment/evidence/standing.ts'
+import type { MergedEvidence } from '../../../../apps/enrolment/evidence/merge.ts'
+import { type VerifiedEntry, resolveConflicts } from '../../../../apps/enrolment/evidence/standing.ts'
 import { withFewKeyNotes } from '../../../../apps/enrolment/rolls/roll.ts'
 import { readVoterList } from '../../../../apps/office/index.ts'
 import type { Entry, HandedTicket } from '../../../../client/index.ts'
 import { fromHex, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { logInNonce } from '../../../../core/election/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
-import { aDeskKey, anEnrolmentDesk, type TestDesk } from '../../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentSigner, anEnrolmentServer, type TestEnrolmentServer } from '../../../support/enrolment/enrolment-desk.ts'
 import { sharedEnrolment } from '../../../support/enrolment/evidence-files.ts'
 import { anIdentityProvider, type IdentityProvider } from '../../../support/enrolment/identity-provider.ts'
 import { mergeEvidence } from '../../../support/enrolment/merge.ts'
-import { DESKS, type TestEnrolment } from '../../../support/enrolment/merged-desks.ts'
+import { SERVERS, type TestEnrolment } from '../../../support/enrolment/merged-desks.ts'
 import { privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
 
 const NAMES = ['Ada', 'Max', 'Eve']
-const PEOPLE = NAMES.map((name, place) => ({ name, place, weight: 1n }) as Found['person'])
+const PEOPLE = NAMES.map((name, place) => ({ name, place, weight: 1n }) as VerifiedEntry['person'])
 
-function entryWithKey(name: string, key: string, at: number, files: readonly number[]): Found {
+function entryWithKey(name: string, key: string, at: number, files: readonly number[]): VerifiedEntry {
   return {
     person: PEOPLE[NAMES.indexOf(name)]!,
     nonce: key,
@@ -37,11 +37,11 @@ function entryWithKey(name: string, key: string, at: number, files: readonly num
   }
 }
 
-const keysOnRoll = (...all: Found[]): readonly string[] =>
-  standingEntries(all, 3).standing.map(({ person, nonce }) => `${person.name} ${nonce}`)
+const keysOnRoll = (...all: VerifiedEntry[]): readonly string[] =>
+  resolveConflicts(all, 3).standing.map(({ person, nonce }) => `${person.name} ${nonce}`)
 
-const pairsIn = (...all: Found[]): readonly (readonly string[])[] =>
-  standingEntries(all, 3)
+const pairsIn = (...all: VerifiedEntry[]): readonly (readonly string[])[] =>
+  resolveConflicts(all, 3)
     .faults.filter(({ code }) => code === 'key-shared')
     .map(({ people }) => people)
 
@@ -87,11 +87,11 @@ describe('a key that an older log-in of another person lists', () => {
   })
 })
 
-const ADA = { name: 'Ada', place: 0, weight: 1n } as Listed
-const MAX = { name: 'Max', place: 1, weight: 5n } as Listed
+const ADA = { name: 'Ada', place: 0, weight: 1n } as IndexedVoter
+const MAX = { name: 'Max', place: 1, weight: 5n } as IndexedVoter
 const UNUSABLE = { problem: 'no ballot', tickets: [], isProven: false }
 
-function entry(person: Listed, at: number, files: number[], more: Partial<Found> = {}): Found {
+function entry(person: IndexedVoter, at: number, files: number[], more: Partial<VerifiedEntry> = {}): VerifiedEntry {
   return {
     person,
     nonce: 'nonce',
@@ -106,7 +106,7 @@ function entry(person: Listed, at: number, files: number[], more: Partial<Found>
   }
 }
 
-const onRoll = (...all: Found[]) => standingEntries(all, 3).standing.map(({ person }) => person.name)
+const onRoll = (...all: VerifiedEntry[]) => resolveConflicts(all, 3).standing.map(({ person }) => person.name)
 
 // Ada's number of votes is corrected, so her entry is unusable. Max helps the third server, which cheats.
 describe('an unusable entry', () => {
@@ -135,7 +135,7 @@ describe('an unusable entry', () => {
 
   it('removes a later entry whose ticket for other votes it lists, and the report names both people', () => {
     const early = entry(MAX, 1000, [0, 1, 2], { ...UNUSABLE, nonce: 'other' })
-    const { standing, faults } = standingEntries([entry(ADA, 2000, [0]), early], 3)
+    const { standing, faults } = resolveConflicts([entry(ADA, 2000, [0]), early], 3)
     assert.deepEqual(standing, [])
     assert.deepEqual(faults.find(({ code }) => code === 'key-shared')?.people, ['Ada', 'Max'])
   })
@@ -152,7 +152,7 @@ const stripped = (entry: Entry): Entry => ({ ...entry, tickets: entry.tickets.ma
 describe('an entry that a cheating server has altered', () => {
   let town: TestEnrolment
   let provider: IdentityProvider
-  let honest: TestDesk[]
+  let honest: TestEnrolmentServer[]
   let seconds: number
   let ada: Entry
   before(async () => {
@@ -164,9 +164,9 @@ describe('an entry that a cheating server has altered', () => {
     seconds = 2000
     const { network, election, exchanges, opensAt, closesAt } = town.terms
     honest = []
-    for (const name of DESKS.slice(0, 2))
+    for (const name of SERVERS.slice(0, 2))
       honest.push(
-        await anEnrolmentDesk({
+        await anEnrolmentServer({
           provider,
           network,
           exchanges,
@@ -202,20 +202,20 @@ describe('an entry that a cheating server has altered', () => {
     return answers.map(({ status }) => status)
   }
 
-  async function storedAt({ book }: TestDesk): Promise<readonly Entry[]> {
+  async function storedAt({ book }: TestEnrolmentServer): Promise<readonly Entry[]> {
     const entries = []
     for await (const [, { entry }] of book.entries()) entries.push(entry)
     return entries
   }
 
   /** Merges the files of the honest servers with one of Sparta that has these entries. */
-  function merge(...entries: readonly Entry[]): Promise<Merged> {
+  function merge(...entries: readonly Entry[]): Promise<MergedEvidence> {
     const terms = { ...town.terms, issuer: new URL(provider.issuer).href, audiences: ['desk-1'] }
     return inTemporaryDirectory(async (directory) => {
       const files = [await town.evidence(directory, 'Sparta', { entries, head: { terms } })]
       for (const [i, { book }] of honest.entries()) {
-        const registrar = DESKS[i]!
-        const key = aDeskKey(terms.network, terms.election, privateKeyOf(registrar), 1e7)
+        const registrar = SERVERS[i]!
+        const key = anEnrolmentSigner(terms.network, terms.election, privateKeyOf(registrar), 1e7)
         files.push(join(directory, registrar))
         await writeEvidence(files.at(-1)!, { terms, electionName: 'E', registrar }, book, key)
       }
@@ -224,7 +224,7 @@ describe('an entry that a cheating server has altered', () => {
   }
 
   /** Returns the names under which Ada's two tickets are on the rolls. */
-  function holders({ rolls }: Merged): readonly (string | undefined)[] {
+  function holders({ rolls }: MergedEvidence): readonly (string | undefined)[] {
     return ada.tickets.map(
       ({ election, credential }) =>
         rolls.get(election)!.find((one) => toHex(one.credential) === credential)?.person.name,

@@ -2,25 +2,25 @@
 
 import { strict as assert } from 'node:assert'
 import { REFERENCE_MS, REFERENCES_MAX } from '../../../../apps/enrolment/limits.ts'
-import { References } from '../../../../apps/enrolment/log-in/references.ts'
-import { logInAddress, takeToken } from '../../../../client/index.ts'
-import { anEnrolmentDesk } from '../../../support/enrolment/enrolment-desk.ts'
+import { TokenReferences } from '../../../../apps/enrolment/log-in/references.ts'
+import { logInAddress, fetchToken } from '../../../../client/index.ts'
+import { anEnrolmentServer } from '../../../support/enrolment/enrolment-desk.ts'
 import { anIdentityProvider, logInByForm } from '../../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../../support/enrolment/log-in-entries.ts'
 
 describe('the token of a log-in', () => {
   it("is not in an address of the browser's history, and its reference is valid once", async () => {
     const provider = await anIdentityProvider({ ada: { email: 'ada@x.example' } })
-    const desk = await anEnrolmentDesk({ provider, voters: 'name,email\nAda,ada@x.example\n' })
+    const desk = await anEnrolmentServer({ provider, voters: 'name,email\nAda,ada@x.example\n' })
     try {
       const open = anOpenEntry(desk.terms)
       const door = logInAddress(desk.address, open.nonce, 'http://127.0.0.1:9/back', { isByReference: true })
       const { hash } = await logInByForm(door, 'ada')
       assert.match(hash, new RegExp(`^#log-in-reference=${open.nonce}\\.[0-9a-f]{64}$`))
       const logIn = { desk: desk.address, reference: hash.slice(-64) }
-      const body = JSON.stringify(open.with(await takeToken(logIn)))
+      const body = JSON.stringify(open.with(await fetchToken(logIn)))
       assert.equal((await fetch(`${desk.address}entries`, { method: 'POST', body })).status, 200)
-      await assert.rejects(takeToken(logIn), { code: 'desk-failed', message: /used before/ })
+      await assert.rejects(fetchToken(logIn), { code: 'desk-failed', message: /used before/ })
       assert.equal((await fetch(`${desk.address}token`, { method: 'POST', body: 'null' })).status, 400)
     } finally {
       await desk.stop()
@@ -30,7 +30,7 @@ describe('the token of a log-in', () => {
 
   it('waits for a limited time, and among a limited number', () => {
     let now = 0
-    const references = new References(() => now)
+    const references = new TokenReferences(() => now)
     const [first, second, third, fourth] = Array.from({ length: REFERENCES_MAX + 1 }, (_, i) =>
       references.keep(`${i}`),
     )

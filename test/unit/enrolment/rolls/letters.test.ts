@@ -13,7 +13,7 @@ import { compareCredentials } from '../../../../core/election/index.ts'
 import { MAX_MIXED } from '../../../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { sharedEnrolment } from '../../../support/enrolment/evidence-files.ts'
-import { DESKS, type TestEnrolment, type TestTicket } from '../../../support/enrolment/merged-desks.ts'
+import { SERVERS, type TestEnrolment, type TestTicket } from '../../../support/enrolment/merged-desks.ts'
 import { aRoll } from '../../../support/ledger/ledger-builders.ts'
 import { aPrompter } from '../../../support/office/prompter.ts'
 
@@ -134,7 +134,7 @@ describe('a full group of an exchange', () => {
   it('keeps the people who logged in when a registrar fills it with letters, also for them', () =>
     inTemporaryDirectory(async (directory) => {
       const entries = [await town.entry('v0', [town.ticket(0), town.ticket(2)])]
-      const paths = await Promise.all(DESKS.map((desk) => town.evidence(directory, desk, { entries })))
+      const paths = await Promise.all(SERVERS.map((desk) => town.evidence(directory, desk, { entries })))
       const rows = Array.from({ length: MAX_MIXED + 1 }, (_, i) => `v${i},v${i}@x.example`)
       const voters = join(directory, 'voters.csv')
       await writeFile(voters, ['name,email', ...rows].join('\n'))

@@ -4,9 +4,9 @@ import { strict as assert } from 'node:assert'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { decodeJwt } from 'jose'
-import { Book } from '../../../../apps/enrolment/entries/book.ts'
+import { EntryStore } from '../../../../apps/enrolment/entries/book.ts'
 import { capGroups } from '../../../../apps/enrolment/evidence/overfull.ts'
-import type { Found } from '../../../../apps/enrolment/evidence/standing.ts'
+import type { VerifiedEntry } from '../../../../apps/enrolment/evidence/standing.ts'
 import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../../../apps/enrolment/rolls/roll.ts'
 import { BallotSubmitter } from '../../../../apps/enrolment/serving/ballot-submitter.ts'
 import { readVoters } from '../../../../apps/office/reading/voters/voters-in.ts'
@@ -17,20 +17,20 @@ import { MAX_MIXED } from '../../../../core/ledger/index.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { sharedEnrolment } from '../../../support/enrolment/evidence-files.ts'
-import { DESKS, type DeskContents, type TestEnrolment } from '../../../support/enrolment/merged-desks.ts'
+import { SERVERS, type ServerContents, type TestEnrolment } from '../../../support/enrolment/merged-desks.ts'
 import { aPrompter } from '../../../support/office/prompter.ts'
 
 /** Makes the rolls from the entries of each server. Each of these people has five votes. */
 async function rollsFrom(
   directory: string,
   people: readonly string[],
-  desks: readonly DeskContents[],
+  desks: readonly ServerContents[],
   options: Partial<MakeRollOptions> = {},
 ): Promise<MadeRolls> {
   const voters = join(directory, 'voters.csv')
   const rows = people.map((name) => `${name},5,${name.toLowerCase()}@x.example\n`)
   await writeFile(voters, `name,votes,email\n${rows.join('')}`)
-  const files = desks.map((contents, i) => sharedEnrolment().evidence(directory, DESKS[i]!, contents))
+  const files = desks.map((contents, i) => sharedEnrolment().evidence(directory, SERVERS[i]!, contents))
   return makeRolls(
     await Promise.all(files),
     { list: await readVoters(voters, { isInUse: true }), out: join(directory, 'out'), ...options },
@@ -66,7 +66,7 @@ describe('the entries of a person whose number of votes is corrected', () => {
    */
   const rollsOf = (held: readonly Entry[][], options: Partial<MakeRollOptions> = {}, other: Entry[] = []) =>
     inTemporaryDirectory(async (directory) => {
-      const otherFiles = [await town.evidence(directory, DESKS[2]!, { entries: [...other, max] })]
+      const otherFiles = [await town.evidence(directory, SERVERS[2]!, { entries: [...other, max] })]
       const desks = held.map((own) => ({ entries: [...own, max] }))
       const made = await rollsFrom(directory, ['Ada', 'Max'], desks, { otherFiles, ...options })
       const text = (path?: string) => (path === undefined ? '' : readFile(path, 'utf8'))
@@ -178,7 +178,7 @@ describe('the search for an accepted roll: a clerk who has all files of the sign
       }
       const bare = eve.tickets.map(({ election, credential }) => ({ election, credential }))
       const file = (desk: number, entries: Entry[]) =>
-        town.evidence(directory, DESKS[desk]!, { entries, head: { exportedAt: 2e7 } })
+        town.evidence(directory, SERVERS[desk]!, { entries, head: { exportedAt: 2e7 } })
       const honest = [await file(0, [ada, eve]), await file(1, [ada, eve])]
       const cheating = await file(2, [ada, { ...(await asMax(2000)), tickets: bare }, await asMax(2002), zoe])
       const hashOf = async (files: string[], out: string, more: Partial<MakeRollOptions> = {}) => {
@@ -226,7 +226,7 @@ describe('a ballot for an exchange that one server alone holds', () => {
     const data = join(directory, 'data')
     await mkdir(data)
     await writeFile(join(data, 'ballots.json'), ballots)
-    const { book } = await Book.open(memoryDatabase(), () => undefined)
+    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
     await book.enter({ entry: max, at: 1, nonce: max.salt, place: 1, isTold: false })
     return new Promise((done) => {
       const client = {
@@ -288,7 +288,7 @@ describe('the size of a roll: a group of an exchange that a server has filled', 
 
   it('loses the latest entries of the server with the most, and other groups lose none', () => {
     let place = 0
-    const through = (client: string, length: number, group = 0): readonly Found[] =>
+    const through = (client: string, length: number, group = 0): readonly VerifiedEntry[] =>
       Array.from({ length }, () => {
         const tickets = [{ election: town.uuids[group] }, { election: town.uuids[group + 2] }]
         return { client, tickets, issuedAt: place, person: { place: place++ } } as never
@@ -301,7 +301,7 @@ describe('the size of a roll: a group of an exchange that a server has filled', 
 
   it('loses no entry if the exchange and its reserve are large', () => {
     const tickets = [{ election: town.uuids[0] }, { election: town.uuids[2] }]
-    const entries = Array.from({ length: MAX_MIXED + 1 }, (_, place): Found => {
+    const entries = Array.from({ length: MAX_MIXED + 1 }, (_, place): VerifiedEntry => {
       return { client: 'c', tickets, issuedAt: place, person: { place } } as never
     })
     const droppedWith = (large: readonly number[]): number => {

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import type { Series } from '../../../../core/election/rules/index.ts'
+import type { ElectionSeries } from '../../../../core/election/rules/index.ts'
 import {
   buildBlock,
   CLOSING_NOTICE_MS,
@@ -217,10 +217,10 @@ describe('a standstill', () => {
 })
 
 const NAMED = { name: 'Town', nonce: aDraft().uuid }
-const PAPERS: Series = { kind: 'papers', ...NAMED, papers: ['Mayor', 'Council'] }
-const MEETING: Series = { kind: 'meeting', ...NAMED, motions: 128 }
+const PAPERS: ElectionSeries = { kind: 'papers', ...NAMED, papers: ['Mayor', 'Council'] }
+const MEETING: ElectionSeries = { kind: 'meeting', ...NAMED, motions: 128 }
 
-function aMember(chain: TestChain, series: Series, number: number): ReturnType<typeof aDraftWith> {
+function aMember(chain: TestChain, series: ElectionSeries, number: number): ReturnType<typeof aDraftWith> {
   const uuid = memberUuid(seriesId(chain.networkId, keyOf('administrator 1'), aDraft(), series), number)
   return series.kind === 'papers'
     ? aDraftWith({ series, provisions: { closing: RANGE } }, { uuid, name: series.papers[number] ?? 'More' })

@@ -14,7 +14,7 @@ import {
   aSignature,
   atSecond,
   credentialOf,
-  placesOf,
+  rollIndexesOf,
   RANGE,
   ROLL_SIZE,
 } from '../../../support/ledger/changes.ts'
@@ -78,7 +78,7 @@ const REFUSALS: Readonly<Record<Status, RegExp>> = {
 const [voter, spare] = [credentialOf(3), credentialOf(6)]
 const totals = (ballots: number): Act => ({ kind: 'totals', totals: { ballots, counts: [[0n, 1n]] } })
 
-const ACTS: Readonly<Record<Act['kind'], end.Asked>> = {
+const ACTS: Readonly<Record<Act['kind'], end.RequestedAct>> = {
   roll: { kind: 'roll', step: 1 },
   open: { kind: 'open' },
   close: { kind: 'close' },
@@ -122,7 +122,7 @@ function stationsOfLife(version: number): Stations {
   const parts = aPreparation(chain.networkId, draft, aRoll(ROLL_SIZE))
   const [first, second] = parts.signatures.map((one, i) => {
     assert.ok(one.kind === 'rollSignature')
-    return signed(chain.networkId, { ...one, spares: placesOf([6]) }, `registrar ${i + 1}`)
+    return signed(chain.networkId, { ...one, spares: rollIndexesOf([6]) }, `registrar ${i + 1}`)
   })
   const after = (step: (chain: TestChain) => void, from: TestChain = chain): TestChain => {
     step(from)
@@ -184,11 +184,11 @@ for (const version of [5, 6])
         const cells = statuses.map((status) => {
           const isRoll = kind === 'roll'
           const chain = aCopy(isRoll && status === 'draft' ? stations.halfSigned : stations[status])
-          const signature = end.askedBy(chain, 'registrar 1', UUID, act, isRoll)
+          const signature = end.requestedBy(chain, 'registrar 1', UUID, act, isRoll)
           const checked = checkTransaction(chain.state, signature, chain.state.head.time + 1)
           if (!checked.ok && /before protocol version 6/.test(checked.error.detail)) return '-'
           if (!checked.ok) return REFUSALS[status].test(checked.error.detail) ? '-' : checked.error.detail
-          extend(chain, isRoll ? [signature] : [signature, end.askedBy(chain, 'registrar 2', UUID, act)])
+          extend(chain, isRoll ? [signature] : [signature, end.requestedBy(chain, 'registrar 2', UUID, act)])
           return 'x'
         })
         assert.deepEqual(
@@ -203,8 +203,8 @@ for (const version of [5, 6])
 
     it('finds the election closed from its closing on, even before a block closes it', () => {
       const { open } = stations
-      const isTaken = (act: end.Asked, time: number): boolean =>
-        checkTransaction(open.state, end.askedBy(open, 'registrar 1', UUID, act), time).ok
+      const isTaken = (act: end.RequestedAct, time: number): boolean =>
+        checkTransaction(open.state, end.requestedBy(open, 'registrar 1', UUID, act), time).ok
       assert.deepEqual(
         [isTaken(end.RELEASE, atSecond(60) - 1), isTaken(end.RELEASE, atSecond(60))],
         [false, true],

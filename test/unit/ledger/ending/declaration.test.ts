@@ -45,14 +45,14 @@ describe('a declaration', () => {
       assertImpossible(chain, UUID, end.declaring(), /first agree on the paper totals/)
       end.agreeOn(chain, UUID, totals(0))
       end.agreeOn(chain, UUID, end.declaring())
-      assert.equal(end.standingOf(chain, UUID), 'declared')
+      assert.equal(end.statusTextOf(chain, UUID), 'declared')
     }
   })
 
   it('cannot be completed after the paper totals have changed', () => {
     const chain = tallied()
     end.agreeOn(chain, UUID, totals(1))
-    const request = end.asking(chain, UUID, end.declaring())
+    const request = end.requestOfAct(chain, UUID, end.declaring())
     extend(chain, [aRequestSignature(chain, 'registrar 1', request)])
     end.agreeOn(chain, UUID, totals(2), ['registrar 2', 'registrar 3'])
     const second = aRequestSignature(chain, 'registrar 2', request)
@@ -63,7 +63,7 @@ describe('a declaration', () => {
     const chain = tallied()
     end.agreeOn(chain, UUID, totals(1), ['registrar 3'])
     end.agreeOn(chain, UUID, end.declaring())
-    const second = end.askedBy(chain, 'registrar 1', UUID, totals(1))
+    const second = end.requestedBy(chain, 'registrar 1', UUID, totals(1))
     assertRefused(chain, second, 'totals-invalid', 'check', /can never change/)
   })
 
@@ -89,19 +89,19 @@ describe('a result that is not declared', () => {
     )
     changeOffices(chain, ...changes)
     for (const name of end.TWO_REGISTRARS)
-      assertRefused(chain, end.askedBy(chain, name, UUID, totals(7)), 'unknown-registrar', 'check', /removed/)
+      assertRefused(chain, end.requestedBy(chain, name, UUID, totals(7)), 'unknown-registrar', 'check', /removed/)
   })
 
   it('takes paper totals for 180 days, and a declaration for ever', () => {
     const chain = tallied()
     extend(chain, [], atSecond(20) + 180 * DAY_MS - 101)
     end.agreeOn(chain, UUID, totals(1))
-    const late = end.askedBy(chain, 'registrar 1', UUID, totals(2))
+    const late = end.requestedBy(chain, 'registrar 1', UUID, totals(2))
     assertRefused(chain, late, 'totals-invalid', 'check', /180 days/)
     extend(chain, [], atSecond(20) + 1000 * DAY_MS)
     end.agreeOn(chain, UUID, end.declaring())
     assert.deepEqual(
-      [end.standingOf(chain, UUID), agreedTotals(recordOf(chain, UUID))?.ballots],
+      [end.statusTextOf(chain, UUID), agreedTotals(recordOf(chain, UUID))?.ballots],
       ['declared', 1],
     )
   })

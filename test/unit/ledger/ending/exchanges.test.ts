@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { isStalledExchange } from '../../../../core/ledger/record/exchange.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
-import { standingOf } from '../../../support/ledger/endings.ts'
+import { statusTextOf } from '../../../support/ledger/endings.ts'
 import * as x from '../../../support/ledger/exchanges.ts'
 import { aChainOfVersion, extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
 import { assertSurvivesRestart } from './stage.ts'
@@ -15,7 +15,7 @@ function stalled(version: number, used: number) {
   x.openExchange(chain, first, voters)
   x.castInExchange(chain, first, voters.slice(0, used))
   extend(chain, [], first.closesAt + 120_000)
-  return { chain, election, uuid: first.uuid, reserve, voters, status: standingOf(chain, first.uuid) }
+  return { chain, election, uuid: first.uuid, reserve, voters, status: statusTextOf(chain, first.uuid) }
 }
 
 describe('an exchange during which the network stood still', () => {

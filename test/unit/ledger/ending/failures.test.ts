@@ -33,7 +33,7 @@ import { assertImpossible, assertSurvivesRestart, DAY_MS, opened, reach, UUID } 
 
 function failureOf(chain: TestChain): unknown {
   const { ending } = recordOf(chain, UUID)
-  return [end.standingOf(chain, UUID), ending?.failedIn, ending?.cause]
+  return [end.statusTextOf(chain, UUID), ending?.failedIn, ending?.cause]
 }
 
 describe('a count that a trustee never finishes', () => {
@@ -64,7 +64,7 @@ describe('a count that a trustee never finishes', () => {
     extend(chain, aShuffle(chain, UUID, 'validator 1'))
     assert.equal(restsUntil(chain.state), undefined)
     runUntil(chain, atSecond(30))
-    assert.deepEqual([end.standingOf(chain, UUID), restsUntil(chain.state)], ['failed', atSecond(630)])
+    assert.deepEqual([end.statusTextOf(chain, UUID), restsUntil(chain.state)], ['failed', atSecond(630)])
     await assertSurvivesRestart(chain)
   })
 
@@ -74,7 +74,7 @@ describe('a count that a trustee never finishes', () => {
     reach(chain, 1020)
     assert.equal(recordOf(chain, UUID).ending?.count?.failsAt, atSecond(1026))
     end.decryptBy(chain, UUID)
-    assert.equal(end.standingOf(chain, UUID), 'tallied')
+    assert.equal(end.statusTextOf(chain, UUID), 'tallied')
   })
 
   it('can be given up by the registrars after a day in which the network ran', async () => {
@@ -85,7 +85,7 @@ describe('a count that a trustee never finishes', () => {
     const from = atSecond(1020) + DAY_MS
     runUntil(chain, from - 2)
     assertImpossible(chain, UUID, end.CANCEL, /only after a day/)
-    const signatures = end.TWO_REGISTRARS.map((name) => end.askedBy(chain, name, UUID, end.CANCEL))
+    const signatures = end.TWO_REGISTRARS.map((name) => end.requestedBy(chain, name, UUID, end.CANCEL))
     extend(chain, signatures, from)
     const cause = { code: 'countGivenUp', values: ['The board has decided so'] }
     assert.deepEqual(failureOf(chain), ['failed', 'decrypting', cause])

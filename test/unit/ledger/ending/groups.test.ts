@@ -53,7 +53,7 @@ function aGroup(provisions: Provisions = {}, draftsOf: Drafts = end.electorateDr
   const drafts = draftsOf(chain, { ...PROVISIONS, ...provisions })
   const both = frozenPoll(chain, drafts)
   reach(chain, 10)
-  const standings = (uuids = both): string => uuids.map((uuid) => end.standingOf(chain, uuid)).join(', ')
+  const standings = (uuids = both): string => uuids.map((uuid) => end.statusTextOf(chain, uuid)).join(', ')
   return { chain, first: both[0]!, second: both[1]!, both, standings }
 }
 
@@ -87,9 +87,9 @@ for (const [kind, draftsOf] of [
       const { chain, second, both, standings } = aGroup({}, draftsOf)
       end.agreeOn(chain, second, LONGER)
       reach(chain, 20)
-      extend(chain, [end.askedBy(chain, 'registrar 1', both, end.CANCEL)])
+      extend(chain, [end.requestedBy(chain, 'registrar 1', both, end.CANCEL)])
       assert.equal(standings(), 'closed: voting, open')
-      extend(chain, [end.askedBy(chain, 'registrar 2', both, end.CANCEL)])
+      extend(chain, [end.requestedBy(chain, 'registrar 2', both, end.CANCEL)])
       assert.equal(standings(), 'cancelled, cancelled')
     })
   })
@@ -103,7 +103,7 @@ describe('a request for several elections', () => {
 
   it('counts a signature wherever its signer has a seat, and waits for the threshold of each', () => {
     const { chain, both, standings } = aGroup({}, OWN_REGISTRARS)
-    const request = end.asking(chain, both, end.CANCEL)
+    const request = end.requestOfAct(chain, both, end.CANCEL)
     end.agreeOn(chain, both, end.CANCEL, ['registrar 1', 'registrar 3'])
     const records = both.map((uuid) => recordOf(chain, uuid))
     assert.deepEqual(
@@ -122,14 +122,14 @@ describe('a request for several elections', () => {
   it('loses a retracted signature in all of them', () => {
     const { chain, both, standings } = aGroup({}, OWN_REGISTRARS)
     end.agreeOn(chain, both, end.CANCEL, ['registrar 3'])
-    extend(chain, [end.askedBy(chain, 'registrar 3', both, end.CANCEL, true)])
+    extend(chain, [end.requestedBy(chain, 'registrar 3', both, end.CANCEL, true)])
     end.agreeOn(chain, both, end.CANCEL, ['registrar 1', 'registrar 2', 'registrar 4'])
     assert.equal(standings(), 'open, open')
   })
 
   it('changes none of them if its act has become impossible in one', () => {
     const { chain, first, second, both } = aGroup()
-    const request = end.asking(chain, both, LONGER)
+    const request = end.requestOfAct(chain, both, LONGER)
     extend(chain, [aRequestSignature(chain, 'registrar 1', request)])
     end.agreeOn(chain, second, end.CANCEL)
     const last = aRequestSignature(chain, 'registrar 2', request)
@@ -233,7 +233,7 @@ describe('a poll', () => {
     const { chain, first, second } = aGroup({ release: true })
     end.agreeOn(chain, second, { ...LONGER, to: atSecond(22) })
     reach(chain, 20)
-    const early = end.askedBy(chain, 'registrar 1', first, NO_BALLOTS)
+    const early = end.requestedBy(chain, 'registrar 1', first, NO_BALLOTS)
     assertRefused(chain, early, 'totals-invalid', 'check', /still votes/)
     reach(chain, 22)
     end.agreeOn(chain, first, NO_BALLOTS)
@@ -249,7 +249,7 @@ describe('a poll', () => {
     assertImpossible(chain, both, end.declaring(), /count has begun/)
     end.decryptBy(chain, second)
     const lot = { question: 0, order: [1, 0] }
-    const differing: end.Asked = (record) =>
+    const differing: end.RequestedAct = (record) =>
       end.declaring(...(record.draft.uuid === first ? [lot] : []))(record)
     assertImpossible(chain, both, differing, /the same in all/)
     end.agreeOn(chain, both, end.declaring(lot))
@@ -327,7 +327,7 @@ describe('the copy of a member', () => {
     assert.equal(recordOf(chain, first).course?.heldUntil, atSecond(50) + 60 * DAY_MS)
     end.agreeOn(chain, first, end.RELEASE)
     extend(chain, [])
-    assert.equal(end.standingOf(chain, first), 'decrypting')
+    assert.equal(end.statusTextOf(chain, first), 'decrypting')
   })
 
   it('asks what its poll asks, and takes over the withdrawals', () => {

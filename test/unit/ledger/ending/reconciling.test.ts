@@ -47,13 +47,13 @@ function counted(paperBallots: number): TestChain {
   return chain
 }
 
-function assertNeedsReason(chain: TestChain, act: end.Asked): void {
-  const silent = aRequestSignature(chain, 'registrar 1', { ...end.asking(chain, UUID, act), reason: '' })
+function assertNeedsReason(chain: TestChain, act: end.RequestedAct): void {
+  const silent = aRequestSignature(chain, 'registrar 1', { ...end.requestOfAct(chain, UUID, act), reason: '' })
   assertRefused(chain, silent, 'change-invalid', 'check', /reason/)
 }
 
-const byTwo = (chain: TestChain, act: end.Asked): readonly ledger.Transaction[] =>
-  end.TWO_REGISTRARS.map((name) => end.askedBy(chain, name, UUID, act))
+const byTwo = (chain: TestChain, act: end.RequestedAct): readonly ledger.Transaction[] =>
+  end.TWO_REGISTRARS.map((name) => end.requestedBy(chain, name, UUID, act))
 const strikeOf = (voter: number): ledger.Act => ({ kind: 'strike', voters: [credentialOf(voter)], step: 0 })
 
 describe('an election that reconciles its paper', () => {
@@ -68,7 +68,7 @@ describe('an election that reconciles its paper', () => {
     const chain = closed([0, 1, 2, 3], { ...RECONCILING, releaseMs: 5000 })
     end.agreeOn(chain, UUID, end.noOnPaper(2))
     runUntil(chain, atSecond(3600))
-    assert.equal(end.standingOf(chain, UUID), 'closed: release')
+    assert.equal(end.statusTextOf(chain, UUID), 'closed: release')
     assert.equal(ledger.countDeadlineOf(recordOf(chain, UUID)), undefined)
     assert.equal(ledger.restsUntil(chain.state), atSecond(4200))
     end.strikeOff(chain, UUID, 0, 1)
@@ -81,10 +81,10 @@ describe('an election that reconciles its paper', () => {
     const chain = closed([0, 1, 2])
     end.agreeOn(chain, UUID, end.noOnPaper(0))
     const [first, second] = byTwo(chain, end.RELEASE)
-    const alone = (act: ledger.Act) => end.askedBy(chain, 'registrar 3', UUID, act)
+    const alone = (act: ledger.Act) => end.requestedBy(chain, 'registrar 3', UUID, act)
     extend(chain, [first!, alone(strikeOf(0)), second!, alone(strikeOf(1)), alone(end.noOnPaper(1))])
     extend(chain, [])
-    assert.equal(end.standingOf(chain, UUID), 'decrypting')
+    assert.equal(end.statusTextOf(chain, UUID), 'decrypting')
   })
 
   const agreed = { 'a strike': strikeOf(1), 'a reversal': end.unstriking(0), 'new totals': end.noOnPaper(2) }
@@ -95,7 +95,7 @@ describe('an election that reconciles its paper', () => {
       end.agreeOn(chain, UUID, end.noOnPaper(1))
       extend(chain, [...byTwo(chain, end.RELEASE), ...byTwo(chain, act)])
       extend(chain, [])
-      assert.equal(end.standingOf(chain, UUID), 'closed: release')
+      assert.equal(end.statusTextOf(chain, UUID), 'closed: release')
     })
 
   it('finds a wrong strike by its weight, although the numbers agree', () => {
@@ -159,7 +159,7 @@ describe('taking back a strike', () => {
         unstrikes: Array(length).fill({ id: credentialOf(0), time: 0, signers: [] }),
       }
       const keys = Array.from({ length: voters }, (_, i) => new Uint8Array(32).fill(i))
-      return ledger.faultOfAct(later, ledger.unstrikeAct(later, keys.slice(0, 64), keys.slice(64)), 0)
+      return ledger.actError(later, ledger.unstrikeAct(later, keys.slice(0, 64), keys.slice(64)), 0)
     }
     assert.equal(faultWith(128, 1023), undefined)
     assert.match(faultWith(129, 0)!, /129 voters/)
@@ -179,7 +179,7 @@ describe('taking back a strike', () => {
     end.strikeOff(chain, UUID, 0, 1, 2)
     const [half, rest] = byTwo(chain, end.unstriking(0, 1))
     const [withheld] = byTwo(chain, end.unstriking(0, 2))
-    extend(chain, [half!, end.askedBy(chain, 'registrar 1', UUID, end.unstriking(2))])
+    extend(chain, [half!, end.requestedBy(chain, 'registrar 1', UUID, end.unstriking(2))])
     end.agreeOn(chain, UUID, end.unstriking(0))
     end.strikeOff(chain, UUID, 0)
     for (const old of [rest!, withheld!])
@@ -232,10 +232,10 @@ describe('fewer online ballots than the minimum', () => {
       [false, 'failed'],
     ] as const) {
       const chain = closed([0], { paper, leastBallots: 2, releaseMs: 5000 })
-      assert.equal(end.standingOf(chain, UUID), 'closed: ballots')
+      assert.equal(end.statusTextOf(chain, UUID), 'closed: ballots')
       if (!paper) assertImpossible(chain, UUID, end.RELEASE, /needs 2 ballots/)
       runUntil(chain, atSecond(25))
-      assert.equal(end.standingOf(chain, UUID), outcome)
+      assert.equal(end.statusTextOf(chain, UUID), outcome)
     }
   })
 
@@ -304,7 +304,7 @@ describe('a result with uncertain ballots', () => {
     assertImpossible(chain, both, end.CANCEL, /none of them is uncertain/)
     end.agreeOn(chain, both[0], end.noOnPaper(1))
     assertImpossible(chain, both[0], end.CANCEL, /must name all electorates/)
-    const inOne: end.Asked = (one) => ({
+    const inOne: end.RequestedAct = (one) => ({
       ...end.declaring()(one),
       ...(one.paper && { acceptsDifference: true }),
     })

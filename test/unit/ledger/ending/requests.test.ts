@@ -67,7 +67,7 @@ describe('a request', () => {
     const chain = opened({ release: true })
     reach(chain, 20)
     const withReason = (reason: string) =>
-      aRequestSignature(chain, 'registrar 1', { ...end.asking(chain, UUID, end.RELEASE), reason })
+      aRequestSignature(chain, 'registrar 1', { ...end.requestOfAct(chain, UUID, end.RELEASE), reason })
     assertRefused(chain, withReason('two\nlines'), 'change-invalid', 'check', /reason/)
     extend(chain, [withReason('')])
   })
@@ -111,7 +111,7 @@ describe('a request', () => {
     }
     assertImpossible(chain, UUID, later, /signed or retracted 256/)
     end.agreeOn(chain, UUID, end.CANCEL)
-    assert.equal(end.standingOf(chain, UUID), 'cancelled')
+    assert.equal(end.statusTextOf(chain, UUID), 'cancelled')
   })
 })
 
@@ -127,7 +127,7 @@ describe('paper totals', () => {
     assert.equal(recordOf(chain, UUID).requests?.waiting.length, 2)
     assert.deepEqual([state(3, 2), state(3, 1), state(2, 1)], [2, 2, 1])
     assert.deepEqual(recordOf(chain, UUID).ending?.totals?.signers, [2, 1])
-    const again = end.askedBy(chain, 'registrar 1', UUID, totals(1))
+    const again = end.requestedBy(chain, 'registrar 1', UUID, totals(1))
     assertRefused(chain, again, 'totals-invalid', 'check', /agreed already/)
   })
 })
@@ -137,7 +137,7 @@ describe('the signature under a roll', () => {
     const chain = aChain()
     const signature = published(chain, aDraft())
     const retraction = (step: number, isRetraction = true) =>
-      end.askedBy(chain, 'registrar 1', UUID, { kind: 'roll', step }, isRetraction)
+      end.requestedBy(chain, 'registrar 1', UUID, { kind: 'roll', step }, isRetraction)
     assertRefused(chain, retraction(0), 'roll-invalid', 'check', /no signature/)
     extend(chain, [signature(1)])
     assertRefused(chain, retraction(1, false), 'roll-invalid', 'check', /rollSignature/)
@@ -147,6 +147,6 @@ describe('the signature under a roll', () => {
     assertRefused(chain, signature(1), 'wrong-step', 'check')
     assertLastRefused(chain, [signature(1, [], 2), retraction(1)], 'wrong-step')
     extend(chain, [signature(2)])
-    assert.equal(end.standingOf(chain, UUID), 'draft')
+    assert.equal(end.statusTextOf(chain, UUID), 'draft')
   })
 })

@@ -5,7 +5,7 @@ import type { Provisions } from '../../../../core/election/rules/index.ts'
 import { boardEntries, type ElectionDraft, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
 import { atSecond } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
-import { type Asked, askedBy } from '../../../support/ledger/endings.ts'
+import { type RequestedAct, requestedBy } from '../../../support/ledger/endings.ts'
 import {
   aChainOfVersion,
   aDraft,
@@ -45,10 +45,10 @@ export function reach(chain: TestChain, second: number): void {
 export function assertImpossible(
   chain: TestChain,
   uuids: string | readonly string[],
-  act: Asked,
+  act: RequestedAct,
   detail: RegExp,
 ): void {
-  assertRefused(chain, askedBy(chain, 'registrar 1', uuids, act), 'change-invalid', 'check', detail)
+  assertRefused(chain, requestedBy(chain, 'registrar 1', uuids, act), 'change-invalid', 'check', detail)
 }
 
 /** Restarts the chain, and asserts that the election has the same record, and a board that ends at its head. */

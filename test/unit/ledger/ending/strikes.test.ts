@@ -113,7 +113,7 @@ for (const [what, open, list] of [
       const act = end.succeeding('registrar', 'registrar 1', 'registrar 4')
       extend(
         chain,
-        [2, 3].map((seat) => end.askedBy(chain, `registrar ${seat}`, UUID, act)),
+        [2, 3].map((seat) => end.requestedBy(chain, `registrar ${seat}`, UUID, act)),
       )
       extend(chain, [list(chain, 'registrar 2', [1])])
       assert.deepEqual(strikesOf(chain), [2, 0])
@@ -175,7 +175,7 @@ describe('a half-signed strike', () => {
     const chain = opened({ releaseMs: 1000 }, MONTH)
     extend(chain, [aStrike(chain, UUID, 'registrar 1', [0])])
     closeElection(chain, UUID)
-    assert.equal(end.standingOf(chain, UUID), 'closed: strikes')
+    assert.equal(end.statusTextOf(chain, UUID), 'closed: strikes')
     runUntil(chain, MONTH.closesAt! + 1000)
     assert.equal(recordOf(chain, UUID).ending?.unfinishedStrikes, 1)
   })
@@ -183,16 +183,16 @@ describe('a half-signed strike', () => {
   it('drops a release whose signers could not see it, in version 5', () => {
     const chain = opened({ release: true }, {}, 5)
     reach(chain, 20)
-    const release = end.TWO_REGISTRARS.map((name) => end.askedBy(chain, name, UUID, end.RELEASE))
+    const release = end.TWO_REGISTRARS.map((name) => end.requestedBy(chain, name, UUID, end.RELEASE))
     extend(chain, [...release, aStrike(chain, UUID, 'registrar 3', [0])])
     extend(chain, [])
-    assert.equal(end.standingOf(chain, UUID), 'closed: release')
+    assert.equal(end.statusTextOf(chain, UUID), 'closed: release')
   })
 
   it('voids the signatures under a release that were given before it, in version 5', () => {
     const chain = opened({ release: true }, {}, 5)
     reach(chain, 20)
-    const [first, last] = end.TWO_REGISTRARS.map((name) => end.askedBy(chain, name, UUID, end.RELEASE))
+    const [first, last] = end.TWO_REGISTRARS.map((name) => end.requestedBy(chain, name, UUID, end.RELEASE))
     extend(chain, [first!, aStrike(chain, UUID, 'registrar 3', [0])])
     assertRefused(chain, last!, 'change-invalid', 'check', /strikes have changed/)
   })
@@ -218,7 +218,7 @@ describe('a draft without paper ballots', () => {
       assertRefused(chain, list(chain, 'registrar 1', [0]), 'wrong-phase', 'check', /no paper/)
     reach(chain, 20)
     const totals = { ballots: 0, counts: [[0n, 0n]] }
-    const stated = end.askedBy(chain, 'registrar 1', UUID, { kind: 'totals', totals })
+    const stated = end.requestedBy(chain, 'registrar 1', UUID, { kind: 'totals', totals })
     assertRefused(chain, stated, 'totals-invalid', 'check', /no paper/)
   })
 })

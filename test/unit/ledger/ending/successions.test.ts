@@ -5,7 +5,7 @@ import {
   type Act,
   draftBody,
   type ElectionDraft,
-  faultOfAct,
+  actError,
   registrarsOf,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
@@ -49,17 +49,17 @@ describe('a removed registrar', () => {
     const chain = opened()
     end.agreeOn(chain, UUID, end.CANCEL, ['registrar 3'])
     replaceThird(chain)
-    const retraction = end.askedBy(chain, 'registrar 3', UUID, end.CANCEL, true)
+    const retraction = end.requestedBy(chain, 'registrar 3', UUID, end.CANCEL, true)
     assertRefused(chain, retraction, 'unknown-registrar', 'check', /removed/)
     end.agreeOn(chain, UUID, end.CANCEL, ['registrar 1'])
-    assert.equal(end.standingOf(chain, UUID), 'open')
+    assert.equal(end.statusTextOf(chain, UUID), 'open')
     end.agreeOn(chain, UUID, end.CANCEL, ['registrar 2'])
-    assert.equal(end.standingOf(chain, UUID), 'cancelled')
+    assert.equal(end.statusTextOf(chain, UUID), 'cancelled')
   })
 
   it('T46 does not get its void signature back if the validators admit it again', () => {
     const chain = opened({}, { closesAt: atSecond(9000) })
-    const request = end.asking(chain, UUID, end.CANCEL)
+    const request = end.requestOfAct(chain, UUID, end.CANCEL)
     const signature = aRequestSignature(chain, 'registrar 3', request)
     extend(chain, [signature])
     changeOffices(chain, aChange('registrar', { leaving: 'registrar 3' }))
@@ -74,7 +74,7 @@ describe('a removed registrar', () => {
     extend(chain, [signature(3)])
     replaceThird(chain)
     extend(chain, [signature(1)])
-    assert.equal(end.standingOf(chain, UUID), 'draft')
+    assert.equal(end.statusTextOf(chain, UUID), 'draft')
     extend(chain, [signature(2)])
     assert.deepEqual(recordOf(chain, UUID).roll?.signers, registrars(1, 2))
   })
@@ -85,7 +85,7 @@ describe("a registrar's successor", () => {
     const chain = opened()
     assertImpossible(chain, UUID, THIRD_TO_FOURTH, /have not removed/)
     replaceThird(chain)
-    assertRefused(chain, end.askedBy(chain, 'registrar 4', UUID, end.CANCEL), 'unknown-registrar', 'check')
+    assertRefused(chain, end.requestedBy(chain, 'registrar 4', UUID, end.CANCEL), 'unknown-registrar', 'check')
     for (const [leaving, joining, detail] of [
       [3, 5, /have not admitted/],
       [3, 2, /has or had a seat/],
@@ -125,11 +125,11 @@ describe("a registrar's successor", () => {
     upgradeTo(chain, 6)
     assertRefused(
       chain,
-      end.askedBy(chain, 'administrator 1', UUID, THIRD_TO_FOURTH),
+      end.requestedBy(chain, 'administrator 1', UUID, THIRD_TO_FOURTH),
       'unknown-registrar',
       'check',
     )
-    const request = { ...end.asking(chain, UUID, THIRD_TO_FOURTH), reason: 'Again' }
+    const request = { ...end.requestOfAct(chain, UUID, THIRD_TO_FOURTH), reason: 'Again' }
     extend(chain, [aRequestSignature(chain, 'registrar 1', request)])
     assert.deepEqual(registrarsOf(recordOf(chain, UUID)), registrars(1, 2, 4))
   })
@@ -140,7 +140,7 @@ describe("a registrar's successor", () => {
     const both = frozenPoll(chain, drafts)
     const ward = both[1]!
     const assertStranger = (name: string, act: Act = THIRD_TO_FOURTH, uuids = [ward]): void =>
-      assertRefused(chain, end.askedBy(chain, name, uuids, act), 'unknown-registrar', 'check')
+      assertRefused(chain, end.requestedBy(chain, name, uuids, act), 'unknown-registrar', 'check')
     assertStranger('administrator 1')
     replaceThird(chain)
     changeOffices(chain, aChange('administrator', { joining: 'administrator 2' }))
@@ -149,7 +149,7 @@ describe("a registrar's successor", () => {
     assertStranger('administrator 1', THIRD_TO_FOURTH, both)
     end.agreeOn(chain, both, THIRD_TO_FOURTH)
     assert.deepEqual(registrarsOf(recordOf(chain, ward)), registrars(3))
-    const signature = end.askedBy(chain, 'administrator 1', ward, THIRD_TO_FOURTH)
+    const signature = end.requestedBy(chain, 'administrator 1', ward, THIRD_TO_FOURTH)
     changeOffices(chain, aChange('administrator', { leaving: 'administrator 1' }))
     assertRefused(chain, signature, 'unknown-administrator', 'check', /removed/)
     changeOffices(chain, aChange('administrator', { joining: 'administrator 1' }))
@@ -157,7 +157,7 @@ describe("a registrar's successor", () => {
     restart(chain)
     assertRefused(chain, signature, 'unknown-registrar', 'check')
     end.agreeOn(chain, ward, end.CANCEL, ['registrar 4'])
-    assert.equal(end.standingOf(chain, ward), 'cancelled')
+    assert.equal(end.statusTextOf(chain, ward), 'cancelled')
   })
 
   it('inherits no roll and no signature', () => {
@@ -190,7 +190,7 @@ describe("a registrar's successor", () => {
     const faults = [MAX_SUCCESSIONS - 1, MAX_SUCCESSIONS].map((length) => {
       const successions = new Array(length).fill(record.requests!.successions[0])
       const next = end.succeeding('registrar', 'registrar 4', 'registrar 5')
-      return faultOfAct({ ...record, requests: { ...record.requests!, successions } }, next, atSecond(11))
+      return actError({ ...record, requests: { ...record.requests!, successions } }, next, atSecond(11))
     })
     assert.deepEqual(faults, [undefined, '64 seats have got successors already'])
   })
@@ -212,7 +212,7 @@ describe('a meeting whose officers change', () => {
     assertNoDraft(chain, draftBy(chain, end.meetingDraft(chain, 2)), /present administrator, registrars/)
     frozenWith(chain, second)
     end.agreeOn(chain, first, { kind: 'open' }, ['registrar 4', 'registrar 2'])
-    assert.equal(end.standingOf(chain, first), 'open')
+    assert.equal(end.statusTextOf(chain, first), 'open')
   })
 
   it('words no motion while too few registrars are left', () => {
@@ -274,7 +274,7 @@ describe('a removed trustee', () => {
     assertRefused(chain, draftBy(chain, later('Third1Bridge22')), 'draft-invalid', 'check', /removed/)
     reach(chain, 20)
     end.decryptBy(chain, UUID, ['trustee 1', 'trustee 2'])
-    assert.equal(end.standingOf(chain, UUID), 'tallied')
+    assert.equal(end.statusTextOf(chain, UUID), 'tallied')
   })
 })
 
@@ -293,6 +293,6 @@ describe('a removed administrator', () => {
     for (const name of [leaving, joining]) assertRefused(chain, by(name), 'unknown-administrator', 'check')
     end.agreeOn(chain, UUID, end.succeeding('administrator', leaving, joining))
     extend(chain, [by(joining)])
-    assert.equal(end.standingOf(chain, UUID), 'cancelled')
+    assert.equal(end.statusTextOf(chain, UUID), 'cancelled')
   })
 })

@@ -1,7 +1,7 @@
 /** When the count of a single election begins: rules C1 and C2. */
 import { strict as assert } from 'node:assert'
 import type { Provisions } from '../../../../core/election/rules/index.ts'
-import { type Awaited, closingOf, restsUntil, type Transaction } from '../../../../core/ledger/index.ts'
+import { type CountAwaits, closingOf, restsUntil, type Transaction } from '../../../../core/ledger/index.ts'
 import { atSecond, aVote, credentialOf, frozenWith, RANGE } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import * as end from '../../../support/ledger/endings.ts'
@@ -18,7 +18,7 @@ import {
 import { assertLastRefused, assertRefused } from '../../../support/ledger/refusals.ts'
 import { aNetwork, assertImpossible, DAY_MS, opened, reach, UUID } from './stage.ts'
 
-const standing = (chain: TestChain): string => end.standingOf(chain, UUID)
+const standing = (chain: TestChain): string => end.statusTextOf(chain, UUID)
 const deadlineOf = (chain: TestChain): number => recordOf(chain, UUID).course!.heldUntil!
 
 interface Reason {
@@ -36,7 +36,7 @@ const closeWith = (create: (chain: TestChain) => Transaction) => (chain: TestCha
 }
 const release = (chain: TestChain): void => end.agreeOn(chain, UUID, end.RELEASE)
 
-const REASONS: Readonly<Partial<Record<Awaited, Reason>>> = {
+const REASONS: Readonly<Partial<Record<CountAwaits, Reason>>> = {
   ballots: {
     provisions: { leastBallots: 2 },
     close: closeWith((chain) => aVote(chain, UUID, 0)),
@@ -49,8 +49,8 @@ const REASONS: Readonly<Partial<Record<Awaited, Reason>>> = {
     lift: (chain) => extend(chain, [aStrike(chain, UUID, 'registrar 3', [0], true)]),
   },
   request: {
-    close: closeWith((chain) => end.askedBy(chain, 'registrar 3', UUID, end.CANCEL)),
-    lift: (chain) => extend(chain, [end.askedBy(chain, 'registrar 3', UUID, end.CANCEL, true)]),
+    close: closeWith((chain) => end.requestedBy(chain, 'registrar 3', UUID, end.CANCEL)),
+    lift: (chain) => extend(chain, [end.requestedBy(chain, 'registrar 3', UUID, end.CANCEL, true)]),
   },
   standstill: { close: (chain) => reach(chain, 29), lift: release },
 }
@@ -101,9 +101,9 @@ describe('a closed election', () => {
 
   it('does not wait for a release that lacks signatures, or for a request that has expired', () => {
     const chain = opened()
-    const request = { ...end.asking(chain, UUID, end.CANCEL), expiresAt: atSecond(22) }
+    const request = { ...end.requestOfAct(chain, UUID, end.CANCEL), expiresAt: atSecond(22) }
     extend(chain, [aRequestSignature(chain, 'registrar 3', request)])
-    extend(chain, [end.askedBy(chain, 'registrar 3', UUID, end.RELEASE)], atSecond(20))
+    extend(chain, [end.requestedBy(chain, 'registrar 3', UUID, end.RELEASE)], atSecond(20))
     extend(chain, [], atSecond(22) - 1)
     assert.equal(standing(chain), 'closed: request')
     reach(chain, 22)
@@ -115,7 +115,7 @@ describe('a closed election', () => {
     reach(chain, 20)
     const reopening = { kind: 'move', from: atSecond(20), to: atSecond(24) } as const
     const acts = [end.RELEASE, reopening].flatMap((act) =>
-      end.TWO_REGISTRARS.map((name) => end.askedBy(chain, name, UUID, act)),
+      end.TWO_REGISTRARS.map((name) => end.requestedBy(chain, name, UUID, act)),
     )
     extend(chain, [...acts, aVote(chain, UUID, 0)])
     assert.equal(standing(chain), 'open')
@@ -160,7 +160,7 @@ describe('a standstill over the closing', () => {
   it('T48 lets the cancellation that waited in the pools come before the count', () => {
     const chain = opened({}, { closesAt: atSecond(28_800) })
     end.castVotes(chain, UUID, 0)
-    const waited = end.TWO_REGISTRARS.map((name) => end.askedBy(chain, name, UUID, end.CANCEL))
+    const waited = end.TWO_REGISTRARS.map((name) => end.requestedBy(chain, name, UUID, end.CANCEL))
     extend(chain, waited, atSecond(40_000))
     assert.equal(standing(chain), 'cancelled')
     assertRefused(chain, aDecryption(chain, UUID, 'validator 1'), 'wrong-phase', 'check')
@@ -196,7 +196,7 @@ describe('a release', () => {
     assert.equal(restsUntil(chain.state), undefined)
   })
 
-  const CHANGES: Readonly<Record<string, end.Asked>> = {
+  const CHANGES: Readonly<Record<string, end.RequestedAct>> = {
     strike: { kind: 'strike', voters: [credentialOf(0)], step: 0 },
     'change of plans': { kind: 'withdraw', question: 0, answer: 0 },
   }
@@ -205,7 +205,7 @@ describe('a release', () => {
       const chain = opened({ release: true, withdrawals: true })
       reach(chain, 20)
       const [released, changed] = [end.RELEASE, act].map((one) =>
-        end.TWO_REGISTRARS.map((name) => end.askedBy(chain, name, UUID, one)),
+        end.TWO_REGISTRARS.map((name) => end.requestedBy(chain, name, UUID, one)),
       )
       assertLastRefused(chain, [released![0]!, ...changed!, released![1]!], 'change-invalid', /have changed/)
       extend(chain, [...released!, ...changed!])
@@ -216,10 +216,10 @@ describe('a release', () => {
   it('is not undone by a request of one registrar, or by paper totals', () => {
     const chain = opened({ release: true })
     reach(chain, 20)
-    extend(chain, [end.askedBy(chain, 'registrar 1', UUID, end.RELEASE)])
+    extend(chain, [end.requestedBy(chain, 'registrar 1', UUID, end.RELEASE)])
     end.agreeOn(chain, UUID, { kind: 'totals', totals: { ballots: 0, counts: [[0n, 0n]] } })
-    extend(chain, [end.askedBy(chain, 'registrar 3', UUID, end.CANCEL)])
-    const [second, third] = [2, 3].map((seat) => end.askedBy(chain, `registrar ${seat}`, UUID, end.RELEASE))
+    extend(chain, [end.requestedBy(chain, 'registrar 3', UUID, end.CANCEL)])
+    const [second, third] = [2, 3].map((seat) => end.requestedBy(chain, `registrar ${seat}`, UUID, end.RELEASE))
     assertLastRefused(chain, [second!, third!], 'change-invalid', /released already/)
     extend(chain, [second!])
     extend(chain, [])
@@ -262,7 +262,7 @@ describe('a release', () => {
       end.castVotes(chain, uuid, 0, 1, 2)
       end.agreeOn(chain, uuid, { kind: 'close' })
       extend(chain, [], closingOf(recordOf(chain, uuid)))
-      return end.standingOf(chain, uuid)
+      return end.statusTextOf(chain, uuid)
     })
     assert.deepEqual(standings, ['decrypting', 'closed: release'])
   })

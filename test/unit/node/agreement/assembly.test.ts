@@ -3,7 +3,7 @@ import { fromHex, toHex, unwrap } from '../../../../core/base/index.ts'
 import { acceleratorBytes } from '../../../../core/election/index.ts'
 import { type Decoded, identified, type ReferringBlock } from '../../../../core/ledger/index.ts'
 import { decodeIds, NetworkError } from '../../../../network/index.ts'
-import { Assembly } from '../../../../node/agreement/assembly.ts'
+import { BlockAssembly } from '../../../../node/agreement/assembly.ts'
 import {
   ASSEMBLY_HEDGE_MS,
   ASSEMBLY_TIMEOUT_MS,
@@ -11,7 +11,7 @@ import {
   MAX_ASSEMBLIES_PER_PEER,
 } from '../../../../node/agreement/limits.ts'
 import { SILENT } from '../../../../node/index.ts'
-import { offeredAnswer } from '../../../../node/peers/offered-answer.ts'
+import { offeredResponse } from '../../../../node/peers/offered-answer.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 import { aDraft, aPreparation, aRoll } from '../../../support/ledger/ledger-builders.ts'
 import { aBlockOfBallots } from '../../../support/ledger/referring-blocks.ts'
@@ -20,7 +20,7 @@ import { createMemoryHub } from '../../../support/network/memory-hub.ts'
 type Answer = (ids: readonly string[]) => AsyncGenerator<Uint8Array>
 
 interface Stage {
-  readonly assembly: Assembly
+  readonly assembly: BlockAssembly
   readonly clock: ManualClock
   readonly failures: unknown[]
   /** Starts a node that answers like this; the requests that it gets. */
@@ -43,7 +43,7 @@ async function aStage(
   })
   await transport.start()
   const failures: unknown[] = []
-  const assembly = new Assembly({
+  const assembly = new BlockAssembly({
     clock,
     transport,
     logger: SILENT,
@@ -112,7 +112,7 @@ describe('the assembly of blocks', () => {
     const { assembly, peer } = await aStage(without(first!, second!), election)
     const accelerator = new Uint8Array(acceleratorBytes(election.questions))
     const offer: Answer = (ids) =>
-      offeredAnswer(
+      offeredResponse(
         ids.map((id) => fromHex(id)!),
         async (id) => {
           const known = find(toHex(id))!
@@ -348,7 +348,7 @@ describe('the assembly of blocks', () => {
     let isBusy = true
     const offer: Answer = async function* () {
       if (isBusy) throw new NetworkError('refused', 'busy: too many requests at once, try again later')
-      yield* offeredAnswer([fromHex(first!.id)!], async () => ({ bytes: first!.bytes }))
+      yield* offeredResponse([fromHex(first!.id)!], async () => ({ bytes: first!.bytes }))
     }
     await peer('bearer', offer, 'offered')
     assert.equal(await assembly.complete(referring, 'bearer'), undefined)

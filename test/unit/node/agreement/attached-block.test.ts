@@ -13,14 +13,14 @@ import {
   encodeEnvelope,
   type GossipHandler,
   type Topic,
-  type Verdict,
+  type ValidationResult,
 } from '../../../../network/index.ts'
 import { REPEAT_INTERVAL_MS } from '../../../../node/agreement/limits.ts'
 import { SILENT } from '../../../../node/index.ts'
 import { START_WAIT_MS } from '../../../../node/sync/limits.ts'
 import { aForgedBlock, aProposal } from '../../../support/ledger/forged-blocks.ts'
 import { aBlockOfBallots } from '../../../support/ledger/referring-blocks.ts'
-import { aNodeNetwork, leastHeight, nameOf } from '../../../support/node/node-network.ts'
+import { aNodeNetwork, minHeight, nameOf } from '../../../support/node/node-network.ts'
 import { messageOf, signedBy } from '../../../support/node/statements.ts'
 
 /** A running node, and what the proposer of its first round can send to it. */
@@ -41,7 +41,7 @@ async function aStage() {
     time: network.clock.now(),
     transactionsRoot: transactionsRoot(transactions),
   })
-  const propose = (header: BlockHeader, transactions: Uint8Array[], repeat = 1): Promise<Verdict> => {
+  const propose = (header: BlockHeader, transactions: Uint8Array[], repeat = 1): Promise<ValidationResult> => {
     const statement = { kind: 'proposal', height: 1, round: 0, blockId: toHex(blockId(header)) } as const
     const message = messageOf(signedBy(networkId, 1, statement))
     const block = encodeBlock({ header, transactions })
@@ -110,7 +110,7 @@ describe('a proposer that contradicts itself and then stays silent', () => {
       tell(index, prepare(second!))
     }
 
-    await network.runUntil(() => leastHeight(network) > 0, 60_000, 'the first block')
+    await network.runUntil(() => minHeight(network) > 0, 60_000, 'the first block')
     for (const { failures } of running.values()) assert.deepEqual(failures, [])
     await network.stopAll()
   })

@@ -4,7 +4,7 @@ import type { Statement } from '../../../../consensus/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { decodeEnvelope, encodeEnvelope, peerNameOf } from '../../../../network/index.ts'
 import { PEER_MESSAGES_BURST, REPEAT_INTERVAL_MS } from '../../../../node/agreement/limits.ts'
-import { PeerBudgets } from '../../../../node/agreement/peer-budgets.ts'
+import { PeerRateLimits } from '../../../../node/agreement/peer-budgets.ts'
 import { SILENT } from '../../../../node/index.ts'
 import { START_WAIT_MS } from '../../../../node/sync/limits.ts'
 import { aGenesis } from '../../../support/ledger/ledger-builders.ts'
@@ -81,7 +81,7 @@ describe('a validator that has forwarded more than its budget', () => {
       ...one,
       addresses: [`/dns/a.example/tcp/1/p2p/${peers[index]}`],
     }))
-    const budgets = new PeerBudgets(
+    const budgets = new PeerRateLimits(
       {
         genesis: () => ({ ...founded, validators }),
         nameOf: ({ validator }) => toHex(validators[validator]!.publicKey),

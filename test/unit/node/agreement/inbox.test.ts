@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import type { AuthenticMessage } from '../../../../consensus/index.ts'
 import type { WholeBlock } from '../../../../core/ledger/index.ts'
-import { Inbox } from '../../../../node/agreement/inbox.ts'
+import { FutureMessages } from '../../../../node/agreement/inbox.ts'
 import {
   MAX_HEIGHTS_AHEAD,
   MAX_INBOX_BYTES_PER_VALIDATOR,
@@ -32,7 +32,7 @@ function aBlock(bytes: number): WholeBlock {
 
 describe('the inbox of later heights', () => {
   it('gives the messages of a height once, and forgets those of earlier heights', () => {
-    const inbox = new Inbox()
+    const inbox = new FutureMessages()
     for (const height of [5, 6, 7]) inbox.put(aMessage(0, height), undefined, 5)
     assert.deepEqual(
       inbox.take(6).map(({ message }) => message.signed.statement.height),
@@ -44,7 +44,7 @@ describe('the inbox of later heights', () => {
   })
 
   it('keeps heights up to its limit and none beyond', () => {
-    const inbox = new Inbox()
+    const inbox = new FutureMessages()
     inbox.put(aMessage(0, 5 + MAX_HEIGHTS_AHEAD), undefined, 5)
     inbox.put(aMessage(0, 6 + MAX_HEIGHTS_AHEAD), undefined, 5)
     assert.equal(inbox.take(5 + MAX_HEIGHTS_AHEAD).length, 1)
@@ -52,7 +52,7 @@ describe('the inbox of later heights', () => {
   })
 
   it('gives no validator more room than its own', () => {
-    const inbox = new Inbox()
+    const inbox = new FutureMessages()
     for (let round = 0; round <= MAX_INBOX_PER_VALIDATOR; round++) {
       inbox.put(aMessage(0, 6, round), undefined, 5)
     }
@@ -63,14 +63,14 @@ describe('the inbox of later heights', () => {
   })
 
   it('keeps one copy of a statement, so that copies cannot take the space of its author', () => {
-    const inbox = new Inbox()
+    const inbox = new FutureMessages()
     for (let copy = 0; copy < MAX_INBOX_PER_VALIDATOR; copy++) inbox.put(aMessage(0, 6), undefined, 5)
     inbox.put(aMessage(0, 6, 1), undefined, 5)
     assert.equal(inbox.take(6).length, 2)
   })
 
   it('keeps blocks up to a number of bytes a validator', () => {
-    const inbox = new Inbox()
+    const inbox = new FutureMessages()
     const half = aBlock(MAX_INBOX_BYTES_PER_VALIDATOR / 2)
     inbox.put(aMessage(0, 6, 0), half, 5)
     inbox.put(aMessage(0, 6, 1), half, 5)

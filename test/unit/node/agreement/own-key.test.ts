@@ -8,7 +8,7 @@ import {
 } from '../../../../consensus/index.ts'
 import { publicKeyOf, sha256, sign } from '../../../../core/crypto/index.ts'
 import type { Transport } from '../../../../network/index.ts'
-import { OwnKeyWatch } from '../../../../node/agreement/own-key.ts'
+import { TwinDetector } from '../../../../node/agreement/own-key.ts'
 import { type NodeError, SILENT } from '../../../../node/index.ts'
 import { type LastSigned, memoryLastSigned } from '../../../../storage/index.ts'
 import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'
@@ -45,7 +45,7 @@ async function aRecord(): Promise<LastSigned> {
 }
 
 interface Watched {
-  readonly ownKey: OwnKeyWatch
+  readonly ownKey: TwinDetector
   readonly transport: Transport
   readonly failures: NodeError[]
   /** Starts a peer that answers like this. */
@@ -57,7 +57,7 @@ async function aWatch(record: LastSigned, role: 'validator' | 'observer' = 'vali
   const transport = hub.transport('us')
   await transport.start()
   const failures: NodeError[] = []
-  const ownKey = new OwnKeyWatch(
+  const ownKey = new TwinDetector(
     {
       networkId: NETWORK,
       validatorSets: fixedValidatorSets(GENESIS, role === 'observer' ? undefined : KEYS[SELF]),
@@ -80,7 +80,7 @@ async function aWatch(record: LastSigned, role: 'validator' | 'observer' = 'vali
 }
 
 /** Asks one after the other. */
-async function ask(ownKey: OwnKeyWatch, peers: readonly string[]): Promise<void> {
+async function ask(ownKey: TwinDetector, peers: readonly string[]): Promise<void> {
   for (const peer of peers) await ownKey.ask(peer, new AbortController().signal)
 }
 

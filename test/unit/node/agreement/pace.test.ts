@@ -9,14 +9,14 @@ import {
   FULL_BLOCK_SHARE,
   RECENT_BALLOTS_MS,
 } from '../../../../node/agreement/limits.ts'
-import { dueAt, intervalAfter, Pace } from '../../../../node/agreement/pace.ts'
+import { dueAt, intervalAfter, BlockPacer } from '../../../../node/agreement/pace.ts'
 import type { ExecutedBlock } from '../../../../node/chain/chain.ts'
 import { aDraft, aPreparation, aRoll } from '../../../support/ledger/ledger-builders.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 
 interface Paced {
   readonly on: NodeChain
-  readonly pace: Pace
+  readonly pace: BlockPacer
   /** Height and milliseconds since the block before. */
   readonly works: readonly (readonly [number, number])[]
   readonly waiting: { isThere: boolean }
@@ -26,7 +26,7 @@ async function aPace(): Promise<Paced> {
   const on = await aNodeChain()
   const works: [number, number][] = []
   const waiting = { isThere: false }
-  const pace = new Pace(() => on.genesis.parameters, {
+  const pace = new BlockPacer(() => on.genesis.parameters, {
     clock: on.clock,
     chain: on.chain,
     workDueAt: () => (waiting.isThere ? 0 : Number.POSITIVE_INFINITY),

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import type { AuthenticMessage, Certificate, Draft, Effect } from '../../../../consensus/index.ts'
-import { PendingRequests } from '../../../../node/agreement/pending-requests.ts'
+import { PendingEffects } from '../../../../node/agreement/pending-requests.ts'
 
 const ID = 'ab'.repeat(32)
 const OTHER = 'cd'.repeat(32)
@@ -18,13 +18,13 @@ function prepareOf(validator: number, blockId: string = ID): AuthenticMessage {
   return { kind: 'prepare', signed } as unknown as AuthenticMessage
 }
 
-function pending(...effects: readonly Effect[]): PendingRequests {
-  const requests = new PendingRequests(SELF)
+function pending(...effects: readonly Effect[]): PendingEffects {
+  const requests = new PendingEffects(SELF)
   for (const effect of effects) requests.add(effect)
   return requests
 }
 
-const types = (requests: PendingRequests): readonly string[] => requests.all().map(({ type }) => type)
+const types = (requests: PendingEffects): readonly string[] => requests.all().map(({ type }) => type)
 const ANY = (): boolean => true
 
 describe('what the core is owed', () => {

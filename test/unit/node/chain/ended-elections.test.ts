@@ -9,8 +9,8 @@ import * as limits from '../../../../node/chain/limits.ts'
 import { ListCache } from '../../../../node/chain/list-cache.ts'
 import type { ListDamage } from '../../../../node/chain/list-loader.ts'
 import { NO_METER } from '../../../../node/meter.ts'
-import { answerRequests, type ResponderDependencies } from '../../../../node/peers/responder.ts'
-import { Pool } from '../../../../node/pool/pool.ts'
+import { registerRpcHandlers, type RpcDependencies } from '../../../../node/peers/responder.ts'
+import { Mempool } from '../../../../node/pool/pool.ts'
 import { checkChain } from '../../../../node/repair/check-chain.ts'
 import type { ChainStore } from '../../../../storage/index.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
@@ -22,7 +22,7 @@ import {
   ballotOn,
   type NodeChain,
   openElectionsOn,
-  placeOf,
+  chainViewOf,
 } from '../../../support/node/node-chain.ts'
 
 /** A chain with tallied elections. In each, the first two of three voters have voted. */
@@ -34,7 +34,7 @@ async function anOldChain(count = 1) {
   await on.extend(ballots.map(({ transaction }) => transaction))
   await on.extend([], drafts[0]!.closesAt)
   for (const name of ['validator 1', 'validator 2'])
-    await on.extend(uuids.map((uuid) => aDecryption(placeOf(on) as TestChain, uuid, name)))
+    await on.extend(uuids.map((uuid) => aDecryption(chainViewOf(on) as TestChain, uuid, name)))
   assert.deepEqual(ledger.evictedUuids(on.chain.state()), uuids)
   return { on, uuids, uuid: uuids[0]!, cast: castOf(ballots[0]!) }
 }
@@ -66,7 +66,7 @@ async function restarted(on: NodeChain, flipped?: Uint8Array) {
     update: async () => undefined,
   }
   const chain = await Chain.open(on, { ...on, store, startCache, onDamage: (damage) => damages.push(damage) })
-  const pool = new Pool({}, { ...on, chain, meter: NO_METER })
+  const pool = new Mempool({}, { ...on, chain, meter: NO_METER })
   /** Stalls the disk until the returned function is called. */
   const stall = (): (() => void) => {
     let resume = (): void => undefined
@@ -80,11 +80,11 @@ async function restarted(on: NodeChain, flipped?: Uint8Array) {
 
 function requester(on: NodeChain): (protocol: network.Protocol, body: Uint8Array) => Promise<Uint8Array[]> {
   const handlers = new Map<string, network.RequestHandler>()
-  answerRequests({
+  registerRpcHandlers({
     ...on,
     agreement: { slackMs: () => 0 },
     transport: { handle: handlers.set.bind(handlers) },
-  } as unknown as ResponderDependencies)
+  } as unknown as RpcDependencies)
   return async (protocol, body) => {
     const chunks: Uint8Array[] = []
     for await (const chunk of handlers.get(protocol)!('a client', body, new AbortController().signal))
@@ -128,7 +128,7 @@ describe('a node with ended elections', () => {
     const loading = chain.snapshot(uuid)
     const figures = ledger.resultFigures(ledger.electionRecord(chain.state(), uuid)!)
     const acts = ['registrar 1', 'registrar 2'].map((name) =>
-      anAct(placeOf(on), uuid, name, { kind: 'declare', figures, lots: [] }),
+      anAct(chainViewOf(on), uuid, name, { kind: 'declare', figures, lots: [] }),
     )
     const { block } = await chain.build(acts.map(ledger.identified), chain.state().head.time + 1)
     await chain.commit(block, aCertificate(on.networkId, block, [0, 1]))

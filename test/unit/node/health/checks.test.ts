@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { MAX_CLOCK_LEAD_MS } from '../../../../node/agreement/limits.ts'
-import { type Check, type CheckName, checksOf, isReady } from '../../../../node/health/checks.ts'
+import { type HealthCheck, type HealthCheckName, checksOf, isReady } from '../../../../node/health/checks.ts'
 import {
   HIGH_CLOCK_OFFSET_MS,
   HIGH_LAG_MS,
@@ -11,9 +11,9 @@ import {
 } from '../../../../node/health/limits.ts'
 import { honestHeight } from '../../../../node/health/vitals.ts'
 import { MAX_SUBMITTED_JOBS } from '../../../../node/verifier/limits.ts'
-import { type Ailments, someVitals } from '../../../support/node/vitals.ts'
+import { type VitalsOverrides, someVitals } from '../../../support/node/vitals.ts'
 
-const stateOf = (name: CheckName, vitals: Ailments): Check['state'] | undefined =>
+const stateOf = (name: HealthCheckName, vitals: VitalsOverrides): HealthCheck['state'] | undefined =>
   checksOf(someVitals(vitals)).find((check) => check.name === name)?.state
 
 describe('the checks of a node', () => {

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { stoppedLines } from '../../../../apps/cli/governance/releases.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 import { RELEASE_RETRY_MS } from '../../../../node/health/limits.ts'
-import { Releases } from '../../../../node/health/releases.ts'
+import { PeerReleases } from '../../../../node/health/releases.ts'
 import { SILENT } from '../../../../node/index.ts'
 import { STATUS_INTERVAL_MS } from '../../../../node/sync/limits.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
@@ -11,7 +11,7 @@ import { aNodeNetwork, nameOf } from '../../../support/node/node-network.ts'
 import { aPresence } from '../../../support/node/vitals.ts'
 
 interface Scene {
-  readonly releases: Releases
+  readonly releases: PeerReleases
   /** The peers that were asked, in order. */
   readonly asked: readonly string[]
   lookAfter(ms: number): Promise<void>
@@ -37,7 +37,7 @@ async function aScene(reports: Readonly<Record<string, unknown>>): Promise<Scene
     request: own.request.bind(own),
     isKept: (peer: string) => peer !== 'client',
   }
-  const releases = new Releases({ transport, clock })
+  const releases = new PeerReleases({ transport, clock })
   const lookAfter = async (ms: number): Promise<void> => {
     await clock.advance(ms)
     releases.look()
@@ -79,7 +79,7 @@ describe('the releases of peers', () => {
     const own = network.hub.transport(nameOf(0))
     let connectedAt = 0
     const knownAtRequests: (string | undefined)[] = []
-    const releases: Releases = new Releases({
+    const releases: PeerReleases = new PeerReleases({
       clock: network.clock,
       transport: {
         peers: () => own.peers().map((peer) => ({ ...peer, connectedAt })),

@@ -2,8 +2,8 @@ import { strict as assert } from 'node:assert'
 import type { HeightReport } from '../../../../consensus/index.ts'
 import { lateIn } from '../../../../node/health/heights.ts'
 import { SLOW_HEIGHT_MEMORY_MS } from '../../../../node/health/limits.ts'
-import { type Scene, type Situation, situationsOf } from '../../../../node/health/situations.ts'
-import { type Ailments, someVitals } from '../../../support/node/vitals.ts'
+import { type ConditionInputs, type NodeCondition, conditionsOf } from '../../../../node/health/situations.ts'
+import { type VitalsOverrides, someVitals } from '../../../support/node/vitals.ts'
 
 const TIMING = {
   heartbeatMs: 1000,
@@ -17,11 +17,11 @@ function aReport(changes: Partial<HeightReport> = {}): HeightReport {
   return { height: 101, round: 0, proposer: 1, phase: 'waiting-for-work', rounds: [], ...changes }
 }
 
-function situations(ailments: Ailments, scene: Partial<Scene> = {}): readonly Situation[] {
-  return situationsOf({ timing: TIMING, vitals: someVitals(ailments), report: aReport(), ...scene })
+function situations(ailments: VitalsOverrides, scene: Partial<ConditionInputs> = {}): readonly NodeCondition[] {
+  return conditionsOf({ timing: TIMING, vitals: someVitals(ailments), report: aReport(), ...scene })
 }
 
-const texts = (found: readonly Situation[]): readonly string[] => found.map(({ text }) => text)
+const texts = (found: readonly NodeCondition[]): readonly string[] => found.map(({ text }) => text)
 
 describe('why a node waits, in words', () => {
   it('is nothing where nothing is amiss', () => {
@@ -56,7 +56,7 @@ describe('why a node waits, in words', () => {
         one.index === 3 ? { ...one, standsAt: 7, ...(answersForMs && { answersForMs }) } : one,
       )
       return (
-        texts(situationsOf({ timing: TIMING, vitals: { ...vitals, validators }, report: aReport() }))[0] ?? ''
+        texts(conditionsOf({ timing: TIMING, vitals: { ...vitals, validators }, report: aReport() }))[0] ?? ''
       )
     }
 
@@ -82,7 +82,7 @@ describe('why a node waits, in words', () => {
   it('without a vote of its own says whom it waits for, and not that the network goes on', () => {
     const restored = 'this home was restored from a backup'
     const vitals = someVitals({ silent: [3] })
-    assert.deepEqual(texts(situationsOf({ timing: TIMING, vitals, report: aReport(), restored })), [restored])
+    assert.deepEqual(texts(conditionsOf({ timing: TIMING, vitals, report: aReport(), restored })), [restored])
   })
 
   it('says that this node is cut off where nobody at all is connected or heard', () => {

@@ -8,7 +8,7 @@ import {
   NIGHTLY_BACKUP_AGE_MS,
   URGENT_UPGRADE_MS,
 } from '../../../../node/health/limits.ts'
-import { type HomeFacts, type NodeFacts, type Task, tasksOf } from '../../../../node/health/tasks.ts'
+import { type HomeFacts, type NodeFacts, type OperatorTask, tasksOf } from '../../../../node/health/tasks.ts'
 import { aPresence } from '../../../support/node/vitals.ts'
 
 const DAY_MS = 86_400_000
@@ -40,7 +40,7 @@ const HOME: HomeFacts = {
 
 type Changes = Partial<NodeFacts> & { readonly home?: Partial<HomeFacts> }
 
-const tasks = ({ home, ...node }: Changes): readonly Task[] =>
+const tasks = ({ home, ...node }: Changes): readonly OperatorTask[] =>
   tasksOf({ ...NODE, ...node }, { ...HOME, ...home }, NOW)
 
 const waiting = (reason: 'restored' | 'few-voters' | 'no-copy', name = 'The bridge'): Changes => ({

@@ -3,13 +3,13 @@ import { watchReadiness } from '../../../../node/health/checks.ts'
 import { HEALTH_INTERVAL_MS, RESTING_HEALTH_INTERVAL_MS } from '../../../../node/health/limits.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { aCollectedLog } from '../../../support/node/collected-log.ts'
-import { type Ailments, someVitals } from '../../../support/node/vitals.ts'
+import { type VitalsOverrides, someVitals } from '../../../support/node/vitals.ts'
 
 describe('the watch over readiness', () => {
   it('writes a line when it begins and when it changes, and none in between', async () => {
     const clock = createManualClock(0)
     const { logger, lines } = aCollectedLog()
-    let ailments: Ailments = {}
+    let ailments: VitalsOverrides = {}
     const stop = watchReadiness({ clock, logger }, () => someVitals(ailments))
     await clock.advance(5 * HEALTH_INTERVAL_MS)
     ailments = { progressAgeMs: 60_000, silent: [2, 3] }
@@ -38,7 +38,7 @@ describe('the watch over readiness', () => {
     ] as const) {
       const clock = createManualClock(0)
       const { logger, lines } = aCollectedLog()
-      let ailments: Ailments = alone
+      let ailments: VitalsOverrides = alone
       const stop = watchReadiness({ clock, logger }, () => someVitals(ailments))
       await clock.advance(5 * HEALTH_INTERVAL_MS)
       ailments = { peers: 0 }

@@ -2,14 +2,14 @@ import { strict as assert } from 'node:assert'
 import { fromJson, utf8 } from '../../../../core/base/index.ts'
 import {
   DECRYPTED_PATH,
-  type Decryption,
+  type RecordedDecryption,
   memoryDecryptions,
   openDecryptions,
   type WaitingDecryption,
 } from '../../../../node/home/trustee-decryptions.ts'
-import { type Files, memoryFiles } from '../../../../storage/index.ts'
+import { type DurableFiles, memoryFiles } from '../../../../storage/index.ts'
 
-const ONE: Decryption = {
+const ONE: RecordedDecryption = {
   network: 'aa',
   election: 'xVDErXArD7asnG',
   trustee: 'bb',
@@ -76,10 +76,10 @@ describe('the record of what a trustee has decrypted', () => {
 
 describe('a shared record of decryptions that is full', () => {
   const PATH = `home/${DECRYPTED_PATH}`
-  const NEW: Decryption = { ...ONE, election: 'WnyhTPYF4WmyKH' }
+  const NEW: RecordedDecryption = { ...ONE, election: 'WnyhTPYF4WmyKH' }
 
   /** Creates a record of a little more than this size. One long entry stands for many elections. */
-  async function aRecordOf(mebibytes: number, ...more: readonly object[]): Promise<Files> {
+  async function aRecordOf(mebibytes: number, ...more: readonly object[]): Promise<DurableFiles> {
     const files = memoryFiles()
     const filler = { ...ONE, election: 'x'.repeat(mebibytes << 20) }
     await files.replace(PATH, utf8(JSON.stringify({ version: 1, decryptions: [ONE, filler, ...more] })))

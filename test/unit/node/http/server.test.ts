@@ -3,15 +3,15 @@ import { writeFile } from 'node:fs/promises'
 import { get } from 'node:http'
 import { join } from 'node:path'
 import { MAX_HTTP_TOKEN_LENGTH } from '../../../../node/http/limits.ts'
-import { type Endpoint, type HttpServer, jsonAnswer, startHttpServer } from '../../../../node/http/server.ts'
+import { type OperatorEndpoint, type HttpServer, jsonResponse, startHttpServer } from '../../../../node/http/server.ts'
 import { readHttpToken } from '../../../../node/keys/keys.ts'
 import { MIN_PASSPHRASE_LENGTH } from '../../../../node/keys/limits.ts'
 import { failsWith } from '../../../support/basics/failures.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 const LOOPBACK = { host: '127.0.0.1', port: 0, isLoopback: true }
-const ENDPOINTS: readonly Endpoint[] = [
-  { path: '/status', answer: (query) => jsonAnswer(query, 'bad' in query ? 503 : 200) },
+const ENDPOINTS: readonly OperatorEndpoint[] = [
+  { path: '/status', answer: (query) => jsonResponse(query, 'bad' in query ? 503 : 200) },
 ]
 
 async function serving<T>(token: string | undefined, use: (server: HttpServer) => Promise<T>): Promise<T> {

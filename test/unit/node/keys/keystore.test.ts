@@ -4,7 +4,7 @@ import {
   decodeKeystore,
   decryptKey,
   encryptKey,
-  faultOfPassphrase,
+  passphraseError,
   isKeystore,
   type Keystore,
   normalisePassphrase,
@@ -145,10 +145,10 @@ describe('a passphrase', () => {
   })
 
   it('has at least 8 characters and at most 1024 when it is set, on one line', () => {
-    assert.equal(faultOfPassphrase('\u{1f5f3}'.repeat(MIN_PASSPHRASE_LENGTH)), undefined)
-    assert.match(faultOfPassphrase('\u{1f5f3}'.repeat(MIN_PASSPHRASE_LENGTH - 1)) ?? '', /this one has 7/)
-    assert.equal(faultOfPassphrase('x'.repeat(MAX_PASSPHRASE_LENGTH)), undefined)
-    assert.match(faultOfPassphrase('x'.repeat(MAX_PASSPHRASE_LENGTH + 1)) ?? '', /8 to 1024/)
-    assert.match(faultOfPassphrase('first line\nsecond line') ?? '', /one line/)
+    assert.equal(passphraseError('\u{1f5f3}'.repeat(MIN_PASSPHRASE_LENGTH)), undefined)
+    assert.match(passphraseError('\u{1f5f3}'.repeat(MIN_PASSPHRASE_LENGTH - 1)) ?? '', /this one has 7/)
+    assert.equal(passphraseError('x'.repeat(MAX_PASSPHRASE_LENGTH)), undefined)
+    assert.match(passphraseError('x'.repeat(MAX_PASSPHRASE_LENGTH + 1)) ?? '', /8 to 1024/)
+    assert.match(passphraseError('first line\nsecond line') ?? '', /one line/)
   })
 })

@@ -3,7 +3,7 @@ import { chmod, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { genesisFile } from '../../../../core/ledger/index.ts'
 import { createHome, createKeys, type NodeKeys, openHome, readHome, saveKey } from '../../../../node/index.ts'
-import type { Protection } from '../../../../node/keys/keystore.ts'
+import type { KeyProtection } from '../../../../node/keys/keystore.ts'
 import { MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
 import { protectHome, protectKey } from '../../../../node/keys/protect.ts'
 import { failsWith } from '../../../support/basics/failures.ts'
@@ -12,17 +12,17 @@ import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/le
 
 const KEYS: Required<NodeKeys> = createKeys(seededRandom('home'))
 const NAMES = ['network.key', 'validator.key', 'trustee.seed'] as const
-const FIRST: Protection = { passphrase: 'the first passphrase', scryptN: MIN_SCRYPT_N }
-const SECOND: Protection = { passphrase: 'the second passphrase', scryptN: MIN_SCRYPT_N }
-const asked = (protection: Protection) => (): Promise<string> => Promise.resolve(protection.passphrase)
+const FIRST: KeyProtection = { passphrase: 'the first passphrase', scryptN: MIN_SCRYPT_N }
+const SECOND: KeyProtection = { passphrase: 'the second passphrase', scryptN: MIN_SCRYPT_N }
+const asked = (protection: KeyProtection) => (): Promise<string> => Promise.resolve(protection.passphrase)
 
 /**
  * Makes a home, lets `use` work on it, and checks that its keys are still there under the protection that it
  * names.
  */
 async function withHome(
-  protection: Protection | undefined,
-  use: (home: string) => Promise<Protection | undefined>,
+  protection: KeyProtection | undefined,
+  use: (home: string) => Promise<KeyProtection | undefined>,
 ): Promise<void> {
   await inTemporaryDirectory(async (directory) => {
     const home = join(directory, 'home')

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import type { ProtocolStanding } from '../../../../node/chain/protocol-upgrade.ts'
+import type { ProtocolStatus } from '../../../../node/chain/protocol-upgrade.ts'
 import { Instruments } from '../../../../node/metrics/instruments.ts'
 import { createReadings } from '../../../../node/metrics/readings.ts'
 import { readSamples } from '../../../support/node/metrics.ts'
@@ -11,7 +11,7 @@ describe('what is read of a node', () => {
     const { node } = network.running.get(0)!
     const instruments = new Instruments()
     const read = createReadings(instruments)
-    const protocolAt = async (protocol: ProtocolStanding): Promise<Readonly<Record<string, number>>> => {
+    const protocolAt = async (protocol: ProtocolStatus): Promise<Readonly<Record<string, number>>> => {
       read({
         report: { ...node.diagnostics(), protocol },
         vitals: node.vitals(),

@@ -2,10 +2,10 @@ import { strict as assert } from 'node:assert'
 import { concatAll, unwrap } from '../../../../core/base/index.ts'
 import { type ArchiveEntry, writeArchive } from '../../../../core/election/index.ts'
 import { archiveTimestamp, boardEntries, electionRecord } from '../../../../core/ledger/index.ts'
-import { decodeCertifiedAnswer, encodeUuid, type RequestHandler } from '../../../../network/index.ts'
+import { decodeCertifiedResponse, encodeUuid, type RequestHandler } from '../../../../network/index.ts'
 import { createBallotArchive } from '../../../../node/chain/ballot-archive.ts'
 import { ARCHIVE_PATIENCE_MS, MAX_ARCHIVES_AT_ONCE } from '../../../../node/peers/limits.ts'
-import { answerRequests, type ResponderDependencies } from '../../../../node/peers/responder.ts'
+import { registerRpcHandlers, type RpcDependencies } from '../../../../node/peers/responder.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 
 const BLOCKS = 4
@@ -33,11 +33,11 @@ async function aServedElection(blocks = BLOCKS): Promise<Served> {
     read.push(height)
     return on.store.block(height)
   }
-  const store = { ...on.store, block, places: (id: Uint8Array) => on.store.places(id) }
+  const store = { ...on.store, block, places: (id: Uint8Array) => on.store.locations(id) }
   const handlers = new Map<string, RequestHandler>()
   const transport = { handle: (protocol: string, handler: RequestHandler) => handlers.set(protocol, handler) }
   const source = { ...on, ballots: createBallotArchive(store), transport }
-  answerRequests(source as unknown as ResponderDependencies)
+  registerRpcHandlers(source as unknown as RpcDependencies)
   const ask: Served['ask'] = (signal = new AbortController().signal, host = undefined) =>
     handlers.get('archive')!('a reader', encodeUuid(uuid), signal, host) as AsyncGenerator<Uint8Array>
   return { on, uuid, read, ask }
@@ -68,7 +68,7 @@ describe('the archive that a node serves', () => {
     const { on, uuid, read, ask } = await aServedElection()
     const expected = await wholeArchive(on, uuid)
     const answer = ask()
-    unwrap(decodeCertifiedAnswer(await next(answer)))
+    unwrap(decodeCertifiedResponse(await next(answer)))
     const pieces = [await next(answer)]
     assert.equal(new Set(read).size, 1, 'one block of four was needed so far')
     await cast(on, uuid, [BLOCKS * BALLOTS_A_BLOCK])

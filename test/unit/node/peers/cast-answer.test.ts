@@ -8,7 +8,7 @@ import {
   encodeTransaction,
   verifyBallot,
 } from '../../../../core/ledger/index.ts'
-import { decodeCertifiedAnswer, decodeOutcomes, encodeCastRequest } from '../../../../network/index.ts'
+import { decodeCertifiedResponse, decodeOutcomes, encodeCastRequest } from '../../../../network/index.ts'
 import { CAST_LOOK_MS } from '../../../../node/peers/limits.ts'
 import { aBallot, named } from '../../../support/ledger/ledger-builders.ts'
 import { anOpenElection, aRunningNetwork, electionAt } from '../../../support/node/node-network.ts'
@@ -36,7 +36,7 @@ async function aScene() {
         encodeTransaction(named(network.running.get(0)!.node.chain.state(), { kind: 'ballot', ballot })),
     })
     const isProof = (chunk: Uint8Array): boolean => {
-      const { head, proof } = unwrap(decodeCertifiedAnswer(chunk))
+      const { head, proof } = unwrap(decodeCertifiedResponse(chunk))
       const { stateRoot } = unwrap(decodeHeader(head.header))
       return unwrap(verifyBallot(stateRoot, about, unwrap(decodeBallotProof(proof))))?.onBoard !== undefined
     }

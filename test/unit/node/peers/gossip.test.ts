@@ -6,7 +6,7 @@ import { encodeTransaction, identified, type Transaction } from '../../../../cor
 import { decodeTransactionBatch, encodeTransactionBatch, peerNameOf } from '../../../../network/index.ts'
 import { receiveGossip } from '../../../../node/peers/gossip.ts'
 import { MAX_ACCELERATOR_RATIO } from '../../../../node/peers/limits.ts'
-import { type Held, outcomesOf } from '../../../../node/pool/held.ts'
+import { type HeldTransaction, outcomesOf } from '../../../../node/pool/held.ts'
 import { aBallot, anElection, aQuestion } from '../../../support/election/builders.ts'
 import {
   aDraft,
@@ -107,7 +107,7 @@ describe('a message that every node refuses', () => {
 describe('a ballot that comes with a wrong accelerator, and from an honest node at the same time', () => {
   it('is held only against the sender of the wrong accelerator', async () => {
     const outcome = { code: 'busy', detail: 'the slot is full', hasWrongAccelerator: true }
-    const held = { entry: {}, outcome } as Held
+    const held = { entry: {}, outcome } as HeldTransaction
     const [first, repeated] = await outcomesOf([held, { repeats: held }], { isFinal: async () => false })
     assert.equal(first?.hasWrongAccelerator, true)
     assert.deepEqual(repeated, { code: 'busy', detail: 'the slot is full' })

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { fromHex, unwrap } from '../../../../core/base/index.ts'
 import { encodeTransaction } from '../../../../core/ledger/index.ts'
-import { decodePlacedBallot, encodeLeftOutRequest } from '../../../../network/index.ts'
-import { leftOutAnswer } from '../../../../node/peers/left-out-answer.ts'
+import { decodeIndexedBallot, encodeLeftOutRequest } from '../../../../network/index.ts'
+import { leftOutResponse } from '../../../../node/peers/left-out-answer.ts'
 import {
   aBallot,
   aChain,
@@ -47,14 +47,14 @@ function anElection() {
     signal = new AbortController().signal,
   ): Promise<readonly number[]> => {
     const found: number[] = []
-    for await (const chunk of leftOutAnswer(
+    for await (const chunk of leftOutResponse(
       encodeLeftOutRequest({ uuid, from }),
       source,
       signal,
       'a host',
       2,
     ))
-      found.push(unwrap(decodePlacedBallot(chunk)).position)
+      found.push(unwrap(decodeIndexedBallot(chunk)).position)
     return found
   }
   return { positions, close: () => closeElection(chain, uuid), pauses: () => pauses }

@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert'
 import { memoryLightStore } from '../../../../client/index.ts'
 import { lightBlockOf } from '../../../../client/light/block.ts'
-import { verifyStep } from '../../../../client/light/verify.ts'
+import { verifyHeader } from '../../../../client/light/verify.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { blockId } from '../../../../core/ledger/index.ts'
 import { decodeLightBlock, type LightRequest } from '../../../../network/index.ts'
-import { lightAnswer } from '../../../../node/peers/light-answer.ts'
+import { lightResponse } from '../../../../node/peers/light-answer.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 
 const LENGTH = 5
@@ -18,7 +18,7 @@ async function aLongChain(): Promise<NodeChain> {
 
 async function answered(on: NodeChain, request: LightRequest) {
   const blocks = []
-  for await (const chunk of lightAnswer(request, on))
+  for await (const chunk of lightResponse(request, on))
     blocks.push(unwrap(lightBlockOf(unwrap(decodeLightBlock(chunk)))))
   return blocks
 }
@@ -34,7 +34,7 @@ describe("a node's answer to a light client", () => {
         blocks.map(({ header }) => header.height),
         [to === 0 ? LENGTH : to],
       )
-      unwrap(verifyStep(trusted, blocks[0]!))
+      unwrap(verifyHeader(trusted, blocks[0]!))
     }
     assert.deepEqual(blockId((await answered(on, { from: 4, to: 0 }))[0]!.header), on.chain.state().head.id)
   })
@@ -49,7 +49,7 @@ describe("a node's answer to a light client", () => {
       },
     }
     const count = async (request: LightRequest): Promise<void> => {
-      for await (const _ of lightAnswer(request, { chain: on.chain, store }));
+      for await (const _ of lightResponse(request, { chain: on.chain, store }));
     }
     await count({ from: 0, to: 0 })
     assert.deepEqual(read, [])

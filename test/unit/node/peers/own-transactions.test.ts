@@ -13,23 +13,23 @@ import {
   SETTLED_PER_REPUBLISHED,
 } from '../../../../node/peers/limits.ts'
 import { OwnTransactions } from '../../../../node/peers/own-transactions.ts'
-import type { PoolEntry } from '../../../../node/pool/entry.ts'
+import type { MempoolEntry } from '../../../../node/pool/entry.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 import { aNodeChain, ballotOn, openElectionOn } from '../../../support/node/node-chain.ts'
 
 /** What waits, and the batches that were sent. */
 interface Outlet {
   readonly clock: ManualClock
-  readonly waiting: Map<string, PoolEntry>
+  readonly waiting: Map<string, MempoolEntry>
   readonly sent: (readonly OfferedTransaction[])[]
   readonly ours: OwnTransactions
   /** The pool accepts a transaction. */
-  readonly add: (entry: PoolEntry) => void
+  readonly add: (entry: MempoolEntry) => void
 }
 
 function anOutlet(): Outlet {
   const clock = createManualClock(1_735_689_600_000)
-  const waiting = new Map<string, PoolEntry>()
+  const waiting = new Map<string, MempoolEntry>()
   const sent: (readonly OfferedTransaction[])[] = []
   let add: Outlet['add'] = () => {}
   const pool: ConstructorParameters<typeof OwnTransactions>[0]['pool'] = {
@@ -54,7 +54,7 @@ function offer({ waiting, add }: Outlet, count: number, size = 100): void {
     const bytes = new Uint8Array(size)
     new DataView(bytes.buffer).setUint32(0, waiting.size)
     // Nobody looks at more of an entry here.
-    const entry = { id: `${waiting.size}`, bytes, isOurs: true } as PoolEntry
+    const entry = { id: `${waiting.size}`, bytes, isOurs: true } as MempoolEntry
     waiting.set(entry.id, entry)
     add(entry)
   }

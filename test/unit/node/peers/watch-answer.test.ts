@@ -4,7 +4,7 @@ import { unwrap } from '../../../../core/base/index.ts'
 import { base58Digits } from '../../../../core/election/index.ts'
 import { memberUuid } from '../../../../core/ledger/index.ts'
 import {
-  type Changes,
+  type WatchResponse,
   decodeChanges,
   encodeWatchRequest,
   MAX_WATCHED_CHANGES,
@@ -13,7 +13,7 @@ import {
   WATCH_MS,
   type WatchRequest,
 } from '../../../../network/index.ts'
-import { HALL_LEAD_MS, MAX_REMEMBERED_CHANGES, PROOFS_AT_ONCE } from '../../../../node/peers/limits.ts'
+import { HALL_LEAD_MS, MAX_RECENT_CHANGES, PROOFS_AT_ONCE } from '../../../../node/peers/limits.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import {
   ADA,
@@ -30,7 +30,7 @@ import { anOpenElection, aRunningNetwork, castThrough } from '../../../support/n
 
 /** A request. `answer` appears when the node has answered. */
 interface Asked {
-  answer?: Changes
+  answer?: WatchResponse
 }
 
 function asked(chunks: AsyncIterable<Uint8Array>): Asked {
@@ -218,7 +218,7 @@ describe('the answer to watch', () => {
     const chain = aChain(aGenesis({ administrators: 20 }))
     const node = aNode(chain)
     const perBlock = 64
-    for (let i = 0; i < MAX_REMEMBERED_CHANGES / perBlock; i++)
+    for (let i = 0; i < MAX_RECENT_CHANGES / perBlock; i++)
       await node.after(() =>
         fill(chain, numberedDrafts(1 + i * perBlock, perBlock, {}, `administrator ${i + 1}`)),
       )

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { publicCredential } from '../../../../core/election/index.ts'
 import { choiceElectionOf, type Decoded, electionRecord, identified } from '../../../../core/ledger/index.ts'
-import type { PoolOptions } from '../../../../node/pool/pool.ts'
+import type { MempoolOptions } from '../../../../node/pool/pool.ts'
 import { quickBallots } from '../../../support/election/quick-ballots.ts'
 import {
   aDraft,
@@ -40,7 +40,7 @@ interface Voting {
 async function aVoting(
   minutes: number,
   final: number,
-  pool: PoolOptions = {},
+  pool: MempoolOptions = {},
   protocolVersion = 4,
 ): Promise<Voting> {
   const on = await aNodeChain({ genesis: aGenesis({ protocolVersion }), pool })

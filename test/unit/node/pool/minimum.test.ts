@@ -17,8 +17,8 @@ import {
   PEER_TRANSACTIONS_BURST,
   SUBMISSION_LOOK_MS,
 } from '../../../../node/pool/limits.ts'
-import { Pool, type PoolOptions } from '../../../../node/pool/pool.ts'
-import { Submissions } from '../../../../node/pool/submissions.ts'
+import { Mempool, type MempoolOptions } from '../../../../node/pool/pool.ts'
+import { SubmissionQueue } from '../../../../node/pool/submissions.ts'
 import { MAX_SUBMITTED_JOBS } from '../../../../node/verifier/limits.ts'
 import type { BallotVerifier } from '../../../../node/verifier/verifier.ts'
 import { quickBallots } from '../../../support/election/quick-ballots.ts'
@@ -105,15 +105,15 @@ const offered = (all: readonly Transaction[]) => all.map((one) => ({ bytes: enco
 /**
  * Returns a new pool and its line. Its verifier takes all proofs for right, and can hold back its verdicts.
  */
-function aNode({ chain, clock }: NodeChain, options: PoolOptions = {}, maxJobs = 2048) {
+function aNode({ chain, clock }: NodeChain, options: MempoolOptions = {}, maxJobs = 2048) {
   const inline = createInlineVerifier({ clock, maxJobs, verify: () => ({ ok: true, value: undefined }) })
   let released = Promise.resolve()
   const verifier: BallotVerifier = {
     ...inline,
     verify: (jobs, urgency) => inline.verify(jobs, urgency).then((all) => released.then(() => all)),
   }
-  const pool = new Pool(options, { chain, clock, verifier, meter: NO_METER })
-  const line = new Submissions({ clock, chain, pool })
+  const pool = new Mempool(options, { chain, clock, verifier, meter: NO_METER })
+  const line = new SubmissionQueue({ clock, chain, pool })
   return {
     pool,
     hold: (): (() => void) => {

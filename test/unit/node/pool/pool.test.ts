@@ -8,7 +8,7 @@ import {
 import { NO_METER } from '../../../../node/meter.ts'
 import { isNeverValid } from '../../../../node/pool/entry.ts'
 import {
-  MAX_POOL_PER_SLOT,
+  MAX_MEMPOOL_PER_SLOT,
   PEER_TRANSACTIONS_BURST,
   WRONG_ACCELERATOR_TRANSACTIONS,
 } from '../../../../node/pool/limits.ts'
@@ -190,10 +190,10 @@ describe('the pool', () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 2)
     const codes: string[] = []
-    for (let i = 0; i <= MAX_POOL_PER_SLOT; i++) {
+    for (let i = 0; i <= MAX_MEMPOOL_PER_SLOT; i++) {
       codes.push((await on.pool.add(ballotOn(on, uuid, 0, `ballot ${i}`).bytes, 'a', false)).code)
     }
-    assert.equal(codes.filter((code) => code === 'accepted').length, MAX_POOL_PER_SLOT)
+    assert.equal(codes.filter((code) => code === 'accepted').length, MAX_MEMPOOL_PER_SLOT)
     assert.equal(codes.at(-1), 'busy')
     assert.equal((await on.pool.add(ballotOn(on, uuid, 1).bytes, 'a', false)).code, 'accepted')
   })
@@ -204,7 +204,7 @@ describe('the pool', () => {
     await on.extend([aPreparation(on.networkId, draft, aRoll(2)).draft])
     const at = anAttempt(on.networkId, draft)
     const codes: string[] = []
-    for (let i = 0; i <= MAX_POOL_PER_SLOT; i++) {
+    for (let i = 0; i <= MAX_MEMPOOL_PER_SLOT; i++) {
       // Made anew, a certificate has other random numbers in its signature.
       const bytes = encodeTransaction(certificateBy(at, 'trustee 1', `attempt ${i}`))
       codes.push((await on.pool.add(bytes, 'a', false)).code)
@@ -222,7 +222,7 @@ describe('the pool', () => {
       (await on.pool.add(encodeTransaction(transaction), 'a', false)).code
     const place = { networkId: on.networkId, state: on.chain.state() }
     const codes: string[] = []
-    for (let i = 0; i <= MAX_POOL_PER_SLOT; i++)
+    for (let i = 0; i <= MAX_MEMPOOL_PER_SLOT; i++)
       codes.push(await offer(aMotion(place, 'validator 1', { from: 5000 + i })))
     assert.deepEqual(codes, ['accepted', 'accepted', 'accepted', 'busy'])
     const motion = aMotion(place, 'validator 2', { from: 6000 })
@@ -406,11 +406,11 @@ describe('the pool', () => {
   it('T10 holds a credential to its limit inside one batch, too', async () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 1)
-    const many = Array.from({ length: MAX_POOL_PER_SLOT + 2 }, (_, seed) => ({
+    const many = Array.from({ length: MAX_MEMPOOL_PER_SLOT + 2 }, (_, seed) => ({
       bytes: ballotOn(on, uuid, 0, `seed ${seed}`).bytes,
     }))
     const outcomes = await on.pool.addMany(many, 'a', false)
-    assert.equal(outcomes.filter(({ code }) => code === 'accepted').length, MAX_POOL_PER_SLOT)
+    assert.equal(outcomes.filter(({ code }) => code === 'accepted').length, MAX_MEMPOOL_PER_SLOT)
     assert.equal(outcomes.filter(({ code }) => code === 'busy').length, 2)
   })
 

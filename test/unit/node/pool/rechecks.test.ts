@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert'
 import { type Act, identified } from '../../../../core/ledger/index.ts'
-import type { PoolEntry } from '../../../../node/pool/entry.ts'
+import type { MempoolEntry } from '../../../../node/pool/entry.ts'
 import { MAX_RECHECKS } from '../../../../node/pool/limits.ts'
-import { Rechecks } from '../../../../node/pool/rechecks.ts'
+import { MempoolRechecks } from '../../../../node/pool/rechecks.ts'
 import { aDraft, keyOf } from '../../../support/ledger/ledger-builders.ts'
 
-function requests(count: number, act: Act): readonly PoolEntry[] {
+function requests(count: number, act: Act): readonly MempoolEntry[] {
   const { uuid } = aDraft()
   const by = { registrar: keyOf('registrar 1'), isRetraction: false, signature: new Uint8Array(64) }
   return Array.from({ length: count }, (_, expiresAt) => ({
@@ -23,7 +23,7 @@ describe('the checks of waiting requests after a block', () => {
   for (const [kind, act] of Object.entries(ACTS))
     it(`have the limit of a ${kind}, and begin with those that were left out`, () => {
       const most = MAX_RECHECKS.get(kind)!
-      const [rechecks, entries] = [new Rechecks(), requests(most + 1, act)]
+      const [rechecks, entries] = [new MempoolRechecks(), requests(most + 1, act)]
       assert.deepEqual(rechecks.due(entries), entries.slice(0, most))
       assert.equal(rechecks.due(entries)[0], entries[most])
     })

@@ -1,13 +1,13 @@
 import { strict as assert } from 'node:assert'
 import { identified } from '../../../../core/ledger/index.ts'
-import type { PoolEntry } from '../../../../node/pool/entry.ts'
-import { PoolShares } from '../../../../node/pool/shares.ts'
+import type { MempoolEntry } from '../../../../node/pool/entry.ts'
+import { MempoolShares } from '../../../../node/pool/shares.ts'
 import { aDraft, keyOf, signed } from '../../../support/ledger/ledger-builders.ts'
 
 const NETWORK: Uint8Array = new Uint8Array(32)
 
 /** A registrar's signature, as the pool has it. */
-function anEntry(uuid: string, number: number): PoolEntry {
+function anEntry(uuid: string, number: number): MempoolEntry {
   const registrar = keyOf('registrar 1')
   const rollHash = new Uint8Array(32).fill(number)
   const transaction = signed(NETWORK, { kind: 'rollSignature', uuid, registrar, rollHash }, 'registrar 1')
@@ -15,7 +15,7 @@ function anEntry(uuid: string, number: number): PoolEntry {
 }
 
 /** A trustee's commitment, as the pool has it. */
-function aTrusteesEntry(uuid: string, name: string): PoolEntry {
+function aTrusteesEntry(uuid: string, name: string): MempoolEntry {
   const body = { uuid, trustee: keyOf(name), attempt: 1, commitment: new Uint8Array(32) }
   const transaction = signed(NETWORK, { kind: 'ceremonyCommitment', ...body }, name)
   return { ...identified(transaction), isOurs: false, slot: undefined }
@@ -27,7 +27,7 @@ describe('the shares of a pool', () => {
   const [empty, nearlyFull] = [90, 10]
 
   it('T10 may have eight times what is left, of transactions and of bytes', () => {
-    const shares = new PoolShares(keyOf)
+    const shares = new MempoolShares(keyOf)
     for (let i = 0; i < 80; i++) shares.add(anEntry(uuid, i))
     const free = 80 * anEntry(uuid, 0).bytes.length
     const room = (count: number, bytes: number): readonly boolean[] =>
@@ -47,7 +47,7 @@ describe('the shares of a pool', () => {
   }
   for (const [what, crowding] of Object.entries(crowds))
     it(`T10 give a trustee the second block, although ${what}`, () => {
-      const shares = new PoolShares((election) => keyOf(election.split(' ')[0]!))
+      const shares = new MempoolShares((election) => keyOf(election.split(' ')[0]!))
       const [first] = Array.from({ length: 20 }, (_, i) => shares.add(crowding(i)))
       const honest = aTrusteesEntry('own victim', 'honest')
       shares.add(honest)
@@ -57,7 +57,7 @@ describe('the shares of a pool', () => {
     })
 
   it("T10 give one administrator's invented trustees one turn and one group's space together", () => {
-    const shares = new PoolShares((election) => keyOf(election.split(' ')[0]!))
+    const shares = new MempoolShares((election) => keyOf(election.split(' ')[0]!))
     for (let i = 0; i < 24; i++) shares.add(aTrusteesEntry(`other ${i}`, `invented ${i}`))
     const honest = [anEntry(uuid, 1), anEntry(uuid, 2)]
     for (const entry of honest) shares.add(entry)
@@ -69,7 +69,7 @@ describe('the shares of a pool', () => {
   })
 
   it('T10 keep the place of a transaction that did not fit, although a later one of its group did', () => {
-    const shares = new PoolShares((election) => keyOf(election.split(' ')[0]!))
+    const shares = new MempoolShares((election) => keyOf(election.split(' ')[0]!))
     const large = aTrusteesEntry('own victim', 'honest')
     shares.add(large)
     shares.add(aTrusteesEntry('other 1', 'cheat'))
@@ -81,7 +81,7 @@ describe('the shares of a pool', () => {
 
   it('T10 do not keep the first place for a transaction that must wait', () => {
     const [early, later] = [anEntry(uuid, 1), anEntry(uuid, 2)]
-    const shares = new PoolShares(keyOf, (entry) => entry === early)
+    const shares = new MempoolShares(keyOf, (entry) => entry === early)
     shares.add(early)
     const taken = shares.add(later)
     shares.add(anEntry(uuid, 3))
@@ -93,7 +93,7 @@ describe('the shares of a pool', () => {
   })
 
   it('have no place any more when nothing of theirs is left', () => {
-    const shares = new PoolShares(keyOf)
+    const shares = new MempoolShares(keyOf)
     const entry = anEntry(uuid, 1)
     const link = shares.add(entry)
     assert.deepEqual([...shares.inTurn()], [entry])
@@ -106,7 +106,7 @@ describe('the shares of a pool', () => {
 
 describe('the turns of trustees, if a proposer begins each of its blocks with its own', () => {
   it("push back the administrator's other trustees only once", () => {
-    const shares = new PoolShares(keyOf)
+    const shares = new MempoolShares(keyOf)
     const [honest, other] = [aTrusteesEntry('own', 'honest'), aTrusteesEntry('other', 'cheat')]
     for (const entry of [honest, other]) shares.add(entry)
     const cheat = aTrusteesEntry('own', 'cheat')

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { createUuid } from '../../../../core/election/index.ts'
 import type { Transaction } from '../../../../core/ledger/index.ts'
-import { MAX_POOL_PER_SLOT } from '../../../../node/pool/limits.ts'
+import { MAX_MEMPOOL_PER_SLOT } from '../../../../node/pool/limits.ts'
 import { aCeremonyRun } from '../../../support/ledger/ceremony-builders.ts'
 import { evidenceAgainst } from '../../../support/ledger/evidence-builders.ts'
 import { aChange, aMotionFor } from '../../../support/ledger/governance-builders.ts'
@@ -72,7 +72,7 @@ describe('unverified transactions in the pool', () => {
     it(`do not keep out ${what}`, async () => {
       const on = await aNodeChain()
       const honest = await create(on)
-      const forgeries = Array.from({ length: MAX_POOL_PER_SLOT }, (_, number) => forged(honest, number))
+      const forgeries = Array.from({ length: MAX_MEMPOOL_PER_SLOT }, (_, number) => forged(honest, number))
       assert.equal(await offerBehind(on, forgeries, honest), 'accepted')
     })
 

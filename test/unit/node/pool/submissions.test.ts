@@ -1,19 +1,19 @@
 import { strict as assert } from 'node:assert'
 import type { OfferedTransaction } from '../../../../network/index.ts'
-import type { Committed } from '../../../../node/chain/chain.ts'
-import type { PoolOutcome } from '../../../../node/pool/entry.ts'
+import type { CommittedBlock } from '../../../../node/chain/chain.ts'
+import type { MempoolOutcome } from '../../../../node/pool/entry.ts'
 import {
   MIN_WAITING_TRANSACTIONS,
   SUBMISSION_LOOK_MS,
   SUBMISSION_PATIENCE_MS,
-  SUBMISSION_TURN,
+  SUBMISSION_QUANTUM,
   WAITING_BLOCKS,
   WAITING_BLOCKS_MEMORY,
 } from '../../../../node/pool/limits.ts'
-import { Submissions } from '../../../../node/pool/submissions.ts'
+import { SubmissionQueue } from '../../../../node/pool/submissions.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 
-const TAKEN: PoolOutcome = { code: 'accepted', detail: '' }
+const TAKEN: MempoolOutcome = { code: 'accepted', detail: '' }
 
 /** A line before a pool that accepts everything at once. */
 function aLine() {
@@ -32,31 +32,31 @@ function aLine() {
       return all.map(() => TAKEN)
     },
   }
-  let commit: (committed: Committed) => void = () => {}
+  let commit: (committed: CommittedBlock) => void = () => {}
   const chain = {
     onCommit: (listener: typeof commit) => {
       commit = listener
     },
   }
-  const submissions = new Submissions({ clock, chain, pool })
+  const submissions = new SubmissionQueue({ clock, chain, pool })
   /** A block takes this many transactions out of the pool. */
   const block = (count: number): void => {
     pool.ballots -= count
-    commit({ block: { transactions: Array(count).fill({}) } } as unknown as Committed)
+    commit({ block: { transactions: Array(count).fill({}) } } as unknown as CommittedBlock)
   }
   return { clock, pool, taken, submissions, block }
 }
 
 const batch = (count: number): readonly OfferedTransaction[] =>
   Array.from({ length: count }, () => ({ bytes: new Uint8Array(1) }))
-const codes = (outcomes: readonly PoolOutcome[]): readonly string[] => [
+const codes = (outcomes: readonly MempoolOutcome[]): readonly string[] => [
   ...new Set(outcomes.map(({ code }) => code)),
 ]
 
 describe('the line of clients', () => {
   it('passes a request on at once while few transactions wait', async () => {
     const { submissions, taken, clock } = aLine()
-    const many = 3 * SUBMISSION_TURN
+    const many = 3 * SUBMISSION_QUANTUM
     assert.deepEqual(await submissions.take(batch(many), 'a'), Array(many).fill(TAKEN))
     assert.deepEqual(taken, [{ from: 'a', count: many }], 'all together')
     assert.equal(clock.nextTimer(), undefined)
@@ -65,7 +65,7 @@ describe('the line of clients', () => {
   it('lets a client wait for the next block instead of refusing it', async () => {
     const { submissions, pool, clock, block } = aLine()
     pool.ballots = MIN_WAITING_TRANSACTIONS
-    let outcomes: readonly PoolOutcome[] | undefined
+    let outcomes: readonly MempoolOutcome[] | undefined
     void submissions.take(batch(5), 'a').then((all) => {
       outcomes = all
     })
@@ -91,12 +91,12 @@ describe('the line of clients', () => {
   it('serves a voter before the rest of a large request', async () => {
     const { submissions, pool, taken, clock, block } = aLine()
     pool.ballots = MIN_WAITING_TRANSACTIONS
-    void submissions.take(batch(10 * SUBMISSION_TURN), 'many')
+    void submissions.take(batch(10 * SUBMISSION_QUANTUM), 'many')
     void submissions.take(batch(1), 'voter')
-    block(SUBMISSION_TURN + 1)
+    block(SUBMISSION_QUANTUM + 1)
     await clock.advance(SUBMISSION_LOOK_MS)
     assert.deepEqual(taken, [
-      { from: 'many', count: SUBMISSION_TURN },
+      { from: 'many', count: SUBMISSION_QUANTUM },
       { from: 'voter', count: 1 },
     ])
   })

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
 import { decodeCertifiedBlock } from '../../../../network/index.ts'
 import { checkChain } from '../../../../node/repair/check-chain.ts'
-import { MAX_REPORTED_FAULTS } from '../../../../node/repair/limits.ts'
+import { MAX_REPORTED_ERRORS } from '../../../../node/repair/limits.ts'
 import { BUCKET, keyIn, uint64 } from '../../../../storage/buckets.ts'
 import { openChainStore } from '../../../../storage/index.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
@@ -11,7 +11,7 @@ import { aLongChain } from '../../../support/ledger/made-chain.ts'
 
 describe('the check of a chain', () => {
   it('tells so many faults that a person reads them, and counts the rest', async () => {
-    const height = MAX_REPORTED_FAULTS + 10
+    const height = MAX_REPORTED_ERRORS + 10
     const { chain, payloads } = aLongChain(aGenesis({ validators: 4 }), height)
     const { genesis, networkId, image } = chain
     const database = memoryDatabase()
@@ -30,10 +30,10 @@ describe('the check of a chain', () => {
     }
     const sound = await checkChain(store, chain)
     assert.deepEqual([sound.height, sound.faults, sound.count], [height, [], 0])
-    const lost = Array.from({ length: MAX_REPORTED_FAULTS + 1 }, (_, index) => index + 1)
+    const lost = Array.from({ length: MAX_REPORTED_ERRORS + 1 }, (_, index) => index + 1)
     await database.write(lost.map((at) => ({ type: 'remove', key: keyIn(BUCKET.certificate, uint64(at)) })))
     const { faults, count } = await checkChain(store, { genesis, networkId })
-    assert.deepEqual([faults.length, count], [MAX_REPORTED_FAULTS, lost.length])
+    assert.deepEqual([faults.length, count], [MAX_REPORTED_ERRORS, lost.length])
     assert.equal(faults[0], 'the certificate of height 1 is missing')
   })
 })

@@ -2,25 +2,25 @@ import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
 import { MAX_ROUND } from '../../../../consensus/index.ts'
 import type {
-  DatabaseFinding,
-  Guards,
-  JournalFinding,
-  LastSignedFinding,
+  DatabaseCondition,
+  GuardConditions,
+  WalCondition,
+  LastSignedCondition,
 } from '../../../../node/repair/findings.ts'
-import type { Other } from '../../../../node/repair/others.ts'
+import type { OtherNode } from '../../../../node/repair/others.ts'
 import {
-  type Choices,
-  type Plan,
+  type RepairChoices,
+  type RepairPlan,
   planRepair,
   type RepairStep,
-  type Situation,
+  type HomeState,
 } from '../../../../node/repair/plan.ts'
 import { barrierAt } from '../../../../node/repair/signed-slots.ts'
 import { compareSlots, type SignedSlot } from '../../../../storage/index.ts'
 
-type Findings = Guards & { readonly database: DatabaseFinding }
-type PlanOptions = Choices &
-  Partial<Pick<Situation, 'isRestored' | 'others' | 'hasRun' | 'runsAt'>> & {
+type Findings = GuardConditions & { readonly database: DatabaseCondition }
+type PlanOptions = RepairChoices &
+  Partial<Pick<HomeState, 'isRestored' | 'others' | 'hasRun' | 'runsAt'>> & {
     readonly count?: number
     readonly isJoinDecided?: boolean
     readonly noted?: number
@@ -34,10 +34,10 @@ const slotAt = (height: number): SignedSlot => ({
   slot: { height, round: 2, step: 2 },
   hash: new Uint8Array(32).fill(1),
 })
-const journal: JournalFinding = { is: 'sound', height: HEAD + 1, implies: slotAt(HEAD + 1) }
-const lastSigned: LastSignedFinding = { is: 'sound', recorded: slotAt(HEAD + 1) }
+const journal: WalCondition = { is: 'sound', height: HEAD + 1, implies: slotAt(HEAD + 1) }
+const lastSigned: LastSignedCondition = { is: 'sound', recorded: slotAt(HEAD + 1) }
 
-function planOf({ database, ...guards }: Findings, options: PlanOptions): Plan {
+function planOf({ database, ...guards }: Findings, options: PlanOptions): RepairPlan {
   const {
     count = 4,
     isJoinDecided = false,
@@ -100,7 +100,7 @@ describe('the plan of a repair', () => {
   })
 
   it('T31 bars the height under way where the journal is lost, damaged, full or that of an older backup', () => {
-    const lost: readonly JournalFinding[] = [
+    const lost: readonly WalCondition[] = [
       missing,
       { ...damaged, height: undefined },
       { ...damaged, height: HEAD + 1 },
@@ -117,15 +117,15 @@ describe('the plan of a repair', () => {
   it('T31 bars the height that a sound guard names where the database is behind it', () => {
     const behind = { is: 'sound', height: 3 } as const
     assert.deepEqual(stepsOf({ database: behind, journal: missing, lastSigned }), [barred(HEAD + 1)])
-    const header: JournalFinding = { ...damaged, height: HEAD + 1 }
+    const header: WalCondition = { ...damaged, height: HEAD + 1 }
     assert.deepEqual(stepsOf({ database: behind, journal: header, lastSigned: missing }), [barred(HEAD + 1)])
   })
 
   it('T31 asks the others where both guards are lost, because the database may be another one', () => {
     assert.deepEqual(stepsOf({ database, journal: missing, lastSigned: missing }), [ASK])
-    const older: JournalFinding = { is: 'sound', height: HEAD - 1, implies: slotAt(HEAD - 1) }
+    const older: WalCondition = { is: 'sound', height: HEAD - 1, implies: slotAt(HEAD - 1) }
     assert.deepEqual(stepsOf({ database, journal: older, lastSigned: missing }), [ASK])
-    const header: JournalFinding = { ...damaged, height: HEAD - 1 }
+    const header: WalCondition = { ...damaged, height: HEAD - 1 }
     assert.deepEqual(stepsOf({ database, journal: header, lastSigned: missing }), [ASK])
   })
 
@@ -171,7 +171,7 @@ describe('the plan of a repair', () => {
     const heights = fc.integer({ min: 1, max: 9 })
     const slots = fc.record({ height: heights, round: fc.nat(3), step: fc.nat(3) })
     const signed = slots.map((slot) => ({ slot, hash: new Uint8Array(32) }))
-    const journals: fc.Arbitrary<JournalFinding> = fc.oneof(
+    const journals: fc.Arbitrary<WalCondition> = fc.oneof(
       fc.constant(missing),
       fc.record({
         is: fc.constant('damaged' as const),
@@ -213,7 +213,7 @@ describe('the plan of a lone validator', () => {
     { count: 1, isRestored: true },
   ] as const
   const commit = { ...slotAt(HEAD + 1), slot: { height: HEAD + 1, round: 0, step: 3 } }
-  const at = (height: number, is: 'same-chain' | 'other-chain' = 'same-chain'): Other => ({
+  const at = (height: number, is: 'same-chain' | 'other-chain' = 'same-chain'): OtherNode => ({
     address: `${is} ${height}`,
     is,
     height,

@@ -6,7 +6,7 @@ import { genesisFile, networkIdOf } from '../../../../core/ledger/index.ts'
 import { decodeReachedRequest, encodeReached, type Transport } from '../../../../network/index.ts'
 import { slotOf } from '../../../../node/agreement/consensus-message.ts'
 import { SILENT } from '../../../../node/index.ts'
-import { mayTellHeight, Recovery } from '../../../../node/repair/recovery.ts'
+import { mayReportHeight, SigningRecovery } from '../../../../node/repair/recovery.ts'
 import type { VotingStart } from '../../../../node/repair/restored-home.ts'
 import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'
 import { aCertificate } from '../../../support/ledger/forged-blocks.ts'
@@ -36,7 +36,7 @@ interface Answer {
 }
 
 interface Scene {
-  readonly recovery: Recovery
+  readonly recovery: SigningRecovery
   readonly opened: readonly number[]
   readonly beginnings: readonly VotingStart[]
   readonly transport: Transport
@@ -50,7 +50,7 @@ async function aScene({ goesFirst = false, lastHeard }: Circumstances = {}): Pro
   const beginnings: VotingStart[] = []
   const transport = hub.transport('restored')
   await transport.start()
-  const recovery = new Recovery(
+  const recovery = new SigningRecovery(
     { networkId, validatorSets: fixedValidatorSets(genesis, privateKeyOf(nameOf(SELF))) },
     {
       chain: { height: () => 0 },
@@ -172,9 +172,9 @@ describe('the recovery of a restored validator', () => {
 
   it('is told by validators that are not behind what they have signed', () => {
     const last = { height: 10, round: 0, step: 3 }
-    assert.ok(mayTellHeight(undefined, 0))
-    assert.ok(mayTellHeight(last, 9))
-    assert.ok(!mayTellHeight(last, 8))
+    assert.ok(mayReportHeight(undefined, 0))
+    assert.ok(mayReportHeight(last, 9))
+    assert.ok(!mayReportHeight(last, 8))
   })
 
   it('rests on signatures under bytes that have no other meaning', () => {

@@ -14,7 +14,7 @@ import { SILENT, sleep } from '../../../../node/index.ts'
 import { BLOCKS_TIMEOUT_MS, START_WAIT_MS } from '../../../../node/sync/limits.ts'
 import { aDraft, aPreparation, aRoll } from '../../../support/ledger/ledger-builders.ts'
 import type { MemoryTransport } from '../../../support/network/memory-transport.ts'
-import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../../../support/node/node-network.ts'
+import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../../../support/node/node-network.ts'
 import { messageOf, signedBy } from '../../../support/node/statements.ts'
 
 const HONEST = [0, 1, 2]
@@ -63,7 +63,7 @@ describe('T30 a faulty proposer that lets only some validators finalise its bloc
     })
     await faulty.start()
     for (const index of HONEST) await startKeepingAll(index)
-    await network.runUntil(() => leastHeight(network) === 2, 20_000, 'its turn')
+    await network.runUntil(() => minHeight(network) === 2, 20_000, 'its turn')
     const { chain } = network.running.get(0)!.node
     const height = 3
     const build = (time: number): WholeBlock =>
@@ -110,7 +110,7 @@ describe('T30 a faulty validator that serves old blocks and claims more', () => 
     network = aNodeNetwork(4, SILENT, () => 10, { heartbeatMs: 1000 })
     const { clock, hub, networkId } = network
     for (const index of [...HONEST, FAULTY]) await startKeepingAll(index)
-    await network.runUntil(() => leastHeight(network) > 0, 20_000, 'the first block')
+    await network.runUntil(() => minHeight(network) > 0, 20_000, 'the first block')
     const from = network.height(2) + 1
     await leave()
     const blocks = new Map<number, Uint8Array>()

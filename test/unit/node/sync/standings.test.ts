@@ -2,14 +2,14 @@ import { strict as assert } from 'node:assert'
 import { meteredTransport } from '../../../../node/metrics/events.ts'
 import { Instruments } from '../../../../node/metrics/instruments.ts'
 import { STATUS_SILENCE_MS } from '../../../../node/sync/limits.ts'
-import { Standings } from '../../../../node/sync/standings.ts'
+import { PeerHeights } from '../../../../node/sync/standings.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { createMemoryHub } from '../../../support/network/memory-hub.ts'
 
 describe('since when a peer answers', () => {
   const scene = () => {
     const clock = createManualClock(0)
-    const standings = new Standings({ clock, transport: createMemoryHub().transport('one') })
+    const standings = new PeerHeights({ clock, transport: createMemoryHub().transport('one') })
     const answer = (): void => standings.answered('peer', { height: 7, time: 0 }, 0)
     return { clock, standings, answer }
   }
@@ -46,7 +46,7 @@ describe('T32 the peers that are asked for final blocks', () => {
     await transport.start()
     for (const name of ['a stranger', 'another stranger', 'faulty validator', 'honest validator'])
       await hub.transport(name).start()
-    const standings = new Standings({ clock, transport: meteredTransport(transport, new Instruments()) })
+    const standings = new PeerHeights({ clock, transport: meteredTransport(transport, new Instruments()) })
     standings.claimForAll(1)
     const first = standings.above(0).slice(0, 2)
     assert.deepEqual(

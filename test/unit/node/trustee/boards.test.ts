@@ -32,10 +32,10 @@ import {
   waitingParts,
 } from '../../../support/trustees/on-chain.ts'
 import {
-  type Adversary,
+  type TrusteeAdversary,
   hidingMandatory,
   resigned,
-  standingOf,
+  electionSeenBy,
   tampering,
 } from '../../../support/trustees/tampering.ts'
 
@@ -45,7 +45,7 @@ const RETRY_MS = 5000
 type Answer = (true_: Transaction | undefined) => Promise<Transaction | undefined>
 
 const answering =
-  (answer: Answer): Adversary =>
+  (answer: Answer): TrusteeAdversary =>
   ({ board }) => ({ ...board, transaction: async (id) => answer(await board.transaction(id)) })
 
 /** A chain on which A, B and C have dealt, where A gets such answers. */
@@ -169,7 +169,7 @@ describe('a trustee whose board fails', () => {
 })
 
 /** Publishes keys that do not follow from the seed, signed with it. */
-const otherKeys: Adversary = (corrupted) =>
+const otherKeys: TrusteeAdversary = (corrupted) =>
   tampering({ ...corrupted, board: hidingMandatory(corrupted.board) }, async (transaction) => {
     const { name } = corrupted
     const random = seededRandom(`another program of ${name}`)
@@ -187,7 +187,7 @@ const otherKeys: Adversary = (corrupted) =>
       })
     }
     if (transaction.kind !== 'ceremonyCertificate') return transaction
-    const { record, ceremony } = await standingOf(corrupted, transaction.uuid)
+    const { record, ceremony } = await electionSeenBy(corrupted, transaction.uuid)
     const keys = { signing: scalar('signing'), decryption: scalar('decryption') }
     const certificate = createCertificate(contextOf(record.draft, ceremony), 1, keys, random)
     return resigned(corrupted, { ...transaction, certificate: encodeTrusteeCertificate(certificate) })

@@ -16,10 +16,10 @@ import {
   finaliseWaiting,
   passTo,
   recordOn,
-  standingOn,
+  electionWithCeremonyOn,
   startTrusteeOn,
 } from '../../../support/trustees/on-chain.ts'
-import { answersTo } from '../../../support/trustees/shown.ts'
+import { responsesTo } from '../../../support/trustees/shown.ts'
 
 /** A closed election whose only trustee wants ten voters, and has done what it may. */
 async function aClosedElection(
@@ -43,7 +43,7 @@ async function aClosedElection(
   await passTo(on, draft.closesAt)
   await finaliseWaiting(on)
   await trustee.stop()
-  return { on, view: standingOn(on, draft.uuid) }
+  return { on, view: electionWithCeremonyOn(on, draft.uuid) }
 }
 
 const withVoters = ({ record, ceremony }: ElectionWithCeremony, voted: number): ElectionWithCeremony => ({
@@ -63,8 +63,8 @@ describe('the minimum of voters: a trustee that wants ten voters', () => {
   it('does not decrypt a tally that it has checked when a quorum then certifies more voters for it', async () => {
     const { on, view } = await aClosedElection(true)
     const showing = { minVoters: 10, board: recounting(on) }
-    assert.deepEqual(await answersTo(on, 'A', [view, withVoters(view, 10)], showing), [])
-    assert.equal((await answersTo(on, 'A', [view], { board: recounting(on) })).length, 1)
+    assert.deepEqual(await responsesTo(on, 'A', [view, withVoters(view, 10)], showing), [])
+    assert.equal((await responsesTo(on, 'A', [view], { board: recounting(on) })).length, 1)
   })
 
   it('decrypts an empty tally, which reveals no vote', async () => {
@@ -76,14 +76,14 @@ describe('the minimum of voters: a trustee that wants ten voters', () => {
     for (const isRanked of [false, true]) {
       const { on, view } = await aClosedElection(isRanked)
       const showing = { minVoters: 10, board: recounting(on) }
-      assert.deepEqual(await answersTo(on, 'A', [view, withVoters(view, 0)], showing), [])
+      assert.deepEqual(await responsesTo(on, 'A', [view, withVoters(view, 0)], showing), [])
     }
   })
 
   it('does not ask its operator about a number of voters that it has not checked', async () => {
     const { on, view } = await aClosedElection(false)
     const decryptions = memoryDecryptions()
-    await answersTo(on, 'A', [withVoters(view, 9)], { minVoters: 10, decryptions, board: recounting(on) })
+    await responsesTo(on, 'A', [withVoters(view, 9)], { minVoters: 10, decryptions, board: recounting(on) })
     assert.deepEqual(await decryptions.waiting(), [])
   })
 })
@@ -93,7 +93,7 @@ describe('a trustee without a validator', () => {
     const { on, view } = await aClosedElection(false)
     const impossible = { ...view, record: { ...view.record, electionHash: new Uint8Array(32) } }
     const failures: unknown[] = []
-    const sent = await answersTo(on, 'A', [impossible, view], { onFailure: (error) => failures.push(error) })
+    const sent = await responsesTo(on, 'A', [impossible, view], { onFailure: (error) => failures.push(error) })
     assert.deepEqual([failures, sent.length], [[], 1])
   })
 })

@@ -8,7 +8,7 @@ import { base58Digits, createUuid } from '../../../../core/election/index.ts'
 import type { ElectionDraft } from '../../../../core/ledger/index.ts'
 import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../../node/index.ts'
-import { Lanes } from '../../../../node/trustee/lanes.ts'
+import { JobLanes } from '../../../../node/trustee/lanes.ts'
 import { MAX_TRUSTEE_LANES, TRUSTEE_READ_WAIT_MS } from '../../../../node/trustee/limits.ts'
 import { Publications } from '../../../../node/trustee/publications.ts'
 import { TallyChecks } from '../../../../node/trustee/tally-checks.ts'
@@ -28,11 +28,11 @@ import {
   aDraftOn,
   finaliseWaiting,
   passTo,
-  standingOn,
+  electionWithCeremonyOn,
   startTrusteeOn,
   waitingOn,
 } from '../../../support/trustees/on-chain.ts'
-import { answersTo } from '../../../support/trustees/shown.ts'
+import { responsesTo } from '../../../support/trustees/shown.ts'
 
 const [HONEST, HOSTILE] = ['administrator 1', 'administrator 2']
 const never = (): Promise<never> => new Promise(() => {})
@@ -82,7 +82,7 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
         },
       },
     })
-    for (const { uuid } of drafts) checks.rows(standingOn(on, uuid))
+    for (const { uuid } of drafts) checks.rows(electionWithCeremonyOn(on, uuid))
     await on.clock.settle()
     assert.deepEqual(begun, [drafts[0]!.uuid, drafts[2]!.uuid])
   })
@@ -112,7 +112,7 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
       elections: async () => ({ elections, administrators, total: 2 }),
       election: async (uuid: string) => {
         asked.push(uuid)
-        return uuid === elections[0]!.uuid ? never() : { ...standingOn(on, uuid), height: 1 }
+        return uuid === elections[0]!.uuid ? never() : { ...electionWithCeremonyOn(on, uuid), height: 1 }
       },
     } as unknown as Client
     const dependencies = { client, clock: on.clock, checkTally: never, onPeers: () => {} }
@@ -128,7 +128,7 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
   })
 
   it('lets administrators take turns if too many have work, also after a failure', async () => {
-    const [lanes, clock] = [new Lanes(), createManualClock(0)]
+    const [lanes, clock] = [new JobLanes(), createManualClock(0)]
     const begun: string[] = []
     for (let i = 1; i < MAX_TRUSTEE_LANES; i++) void lanes.run(`endless ${i}`, never)
     const work = (by: string) => async () => {
@@ -165,7 +165,7 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
 
   it('answers under one draft only, if a quorum shows an election under two administrators at once', async () => {
     const on = await aChainOfTwo()
-    const real = standingOn(on, (await drafted(on, HONEST)).uuid)
+    const real = electionWithCeremonyOn(on, (await drafted(on, HONEST)).uuid)
     const draft = { ...real.record.draft, name: 'Another' }
     const twin = { ...real, record: { ...real.record, draft, administrator: keyOf(HOSTILE) } }
     const decryptions = memoryDecryptions()
@@ -176,7 +176,7 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
       return known
     }
     const board = { elections: async () => [real, twin] }
-    assert.equal((await answersTo(on, 'A', [real], { board, decryptions })).length, 1)
+    assert.equal((await responsesTo(on, 'A', [real], { board, decryptions })).length, 1)
   })
 })
 
@@ -184,7 +184,7 @@ describe('the order of work: a trustee without a validator', () => {
   it("answers one administrator's draft before the many earlier drafts of another", async () => {
     const on = await aNodeChain()
     const { draft } = await aDraftOn(on, heldBy(0, [], ['A']))
-    const { record, ceremony } = standingOn(on, draft.uuid)
+    const { record, ceremony } = electionWithCeremonyOn(on, draft.uuid)
     const flood = Array.from({ length: 40 }, (_, i) => ({
       record: {
         ...record,
@@ -194,7 +194,7 @@ describe('the order of work: a trustee without a validator', () => {
       ceremony,
     }))
     const elections = async () => [...flood, { record, ceremony }]
-    const sent = await answersTo(on, 'A', [{ record, ceremony }], { board: { elections } })
+    const sent = await responsesTo(on, 'A', [{ record, ceremony }], { board: { elections } })
     assert.equal(sent.length, 41)
     assert.equal(
       sent.findIndex((one) => 'uuid' in one && one.uuid === draft.uuid),

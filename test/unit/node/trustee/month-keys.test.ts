@@ -11,7 +11,7 @@ import {
   monthText,
   type TrusteeKeys,
 } from '../../../../node/keys/trustee-months.ts'
-import { EnvelopeAnswers } from '../../../../node/trustee/envelopes.ts'
+import { EnvelopeHandler } from '../../../../node/trustee/envelopes.ts'
 import { attemptSecrets } from '../../../../node/trustee/secrets.ts'
 import { GENESIS_TIME, privateKeyOf, seededRandom, signed } from '../../../support/ledger/ledger-builders.ts'
 import { aDraftWithReturnCodes, RETURN_SECRET } from '../../../support/ledger/return-codes.ts'
@@ -27,7 +27,7 @@ import {
   forgetWaiting,
   passTo,
   recordOn,
-  standingOn,
+  electionWithCeremonyOn,
   startTrusteeOn,
   waitingOn,
 } from '../../../support/trustees/on-chain.ts'
@@ -43,7 +43,7 @@ function keysOf(name: string, forgotten = 0, isBackedUp = true): TrusteeKeys {
 
 /** Returns the source of a trustee's secrets, or the code of the refusal. */
 function sourceOf(on: NodeChain, { uuid }: ElectionDraft, place: number, keys: TrusteeKeys): string {
-  const secrets = attemptSecrets({ networkId: on.networkId, ...keys }, place, standingOn(on, uuid))
+  const secrets = attemptSecrets({ networkId: on.networkId, ...keys }, place, electionWithCeremonyOn(on, uuid))
   return secrets.ok ? secrets.value.source : secrets.error.code
 }
 
@@ -138,11 +138,11 @@ describe('a trustee with month keys', () => {
       aDraftWithReturnCodes({ ...heldBy(2, ['A', 'B']), ...times }),
     )
     await letTrusteesWork(on, registrars)
-    const key = returnKeyBody(networkId, standingOn(on, draft.uuid), RETURN_SECRET, seededRandom('key'))
+    const key = returnKeyBody(networkId, electionWithCeremonyOn(on, draft.uuid), RETURN_SECRET, seededRandom('key'))
     await on.extend([signed(networkId, key, 'registrar 1')])
     const { logger, lines } = aCollectedLog()
     const ask = (keys: TrusteeKeys): Promise<Uint8Array> =>
-      new EnvelopeAnswers(
+      new EnvelopeHandler(
         { networkId, ...keys },
         { chain, ballots, sealer: createInlineSealer('A'), random: seededRandom('A'), logger },
       ).answer({ uuid: draft.uuid }, 'a host', new AbortController().signal)

@@ -44,10 +44,10 @@ import {
   finaliseWaiting,
   passTo,
   recordOn,
-  standingOn,
+  electionWithCeremonyOn,
   startTrusteeOn,
 } from '../../../support/trustees/on-chain.ts'
-import { answersTo } from '../../../support/trustees/shown.ts'
+import { responsesTo } from '../../../support/trustees/shown.ts'
 
 const NAMES = ['A', 'B', 'C']
 
@@ -64,15 +64,15 @@ async function aCeremony(steps: number, changes: Partial<ElectionDraft> = {}, ea
   const { draft, registrars } = await aDraftOn(on, { ...heldBy(2, NAMES), ...changes })
   await on.extend(registrars)
   const names = [...draft.mandatoryTrustees, ...draft.trustees].map(({ name }) => name)
-  const views = [standingOn(on, draft.uuid)]
+  const views = [electionWithCeremonyOn(on, draft.uuid)]
   for (let step = 0; step < steps; step++) {
     const parts: Transaction[] = []
     for (const name of names)
       parts.push(
-        ...(step < earlier ? earlierPart(on, draft.uuid, name) : await answersTo(on, name, views.slice(-1))),
+        ...(step < earlier ? earlierPart(on, draft.uuid, name) : await responsesTo(on, name, views.slice(-1))),
       )
     await on.extend(parts)
-    views.push(standingOn(on, draft.uuid))
+    views.push(electionWithCeremonyOn(on, draft.uuid))
   }
   return { on, draft, views }
 }
@@ -138,7 +138,7 @@ describe('a trustee that has lost its record', () => {
       { record: { ...record, administrator: keyOf('quorum') }, ceremony },
       { record, ceremony: { ...ceremony, members: ceremony.members.slice(0, 2) } },
     ])
-      for (const one of await answersTo(on, 'A', [view]))
+      for (const one of await responsesTo(on, 'A', [view]))
         if (one.kind === 'ceremonyCertificate') keys.add(toHex(one.certificate.subarray(0, 64)))
     assert.equal(keys.size, 3)
   })
@@ -147,20 +147,20 @@ describe('a trustee that has lost its record', () => {
     const { on, views } = await aCeremony(2)
     const { certificate } = (await aCeremony(1, heldBy(2, ['A', 'quorum', 'C']))).views[1]!.ceremony
       .members[1]!
-    assert.deepEqual(await answersTo(on, 'A', [withMember(views[2]!, 1, { certificate: certificate! })]), [])
+    assert.deepEqual(await responsesTo(on, 'A', [withMember(views[2]!, 1, { certificate: certificate! })]), [])
   })
 
   it('does not complain about a share that its dealer has not signed', async () => {
     const stage = await aCeremony(3)
     const { view, transactions } = await withCopiedShare(stage, 'quorum')
-    assert.deepEqual(await answersTo(stage.on, 'A', [view], { transactions }), [])
+    assert.deepEqual(await responsesTo(stage.on, 'A', [view], { transactions }), [])
   })
 
   it('does not complain once the election has opened by its own clock', async () => {
     const stage = await aCeremony(4)
     const { view, transactions } = await withCopiedShare(stage, 'C')
     await passTo(stage.on, stage.draft.opensAt)
-    assert.deepEqual(await answersTo(stage.on, 'A', [view], { transactions }), [])
+    assert.deepEqual(await responsesTo(stage.on, 'A', [view], { transactions }), [])
   })
 
   it('neither shuffles nor decrypts under a draft with other trustees', async () => {
@@ -171,9 +171,9 @@ describe('a trustee that has lost its record', () => {
       const { on, draft } = await aCeremony(4, changes)
       await passTo(on, draft.opensAt)
       await passTo(on, draft.closesAt)
-      const view = standingOn(on, draft.uuid)
-      assert.deepEqual(await answersTo(on, 'A', [withSeatTaken(view)]), [])
-      assert.deepEqual(kinds(await answersTo(on, 'A', [view])), [kind])
+      const view = electionWithCeremonyOn(on, draft.uuid)
+      assert.deepEqual(await responsesTo(on, 'A', [withSeatTaken(view)]), [])
+      assert.deepEqual(kinds(await responsesTo(on, 'A', [view])), [kind])
     }
   })
 })
@@ -185,7 +185,7 @@ describe('a trustee with its record', () => {
     const fewer = { ...view, ceremony: { ...view.ceremony, members: view.ceremony.members.slice(0, 2) } }
     const counts = []
     for (const shown of [view, withSeatTaken(view), fewer, view])
-      counts.push((await answersTo(on, 'A', [shown], { decryptions })).length)
+      counts.push((await responsesTo(on, 'A', [shown], { decryptions })).length)
     assert.deepEqual(counts, [1, 0, 0, 1])
   })
 
@@ -197,8 +197,8 @@ describe('a trustee with its record', () => {
       [bad, stage.views[3]!, 'ceremonyComplaint'],
     ] as const) {
       const showing = { transactions, decryptions: memoryDecryptions() }
-      assert.deepEqual(kinds(await answersTo(stage.on, 'A', [first], showing)), [kind])
-      assert.deepEqual(await answersTo(stage.on, 'A', [second], showing), [])
+      assert.deepEqual(kinds(await responsesTo(stage.on, 'A', [first], showing)), [kind])
+      assert.deepEqual(await responsesTo(stage.on, 'A', [second], showing), [])
     }
   })
 })
@@ -209,7 +209,7 @@ describe('an election whose ceremony an earlier release began', () => {
       const { on, draft } = await aCeremony(steps, heldBy(2, NAMES, ['M']), steps)
       for (const name of [...NAMES, 'M']) startTrusteeOn(on, name)
       for (let step = steps; step < 4; step++) await finaliseWaiting(on)
-      assert.deepEqual(standingOn(on, draft.uuid).ceremony.faults, [])
+      assert.deepEqual(electionWithCeremonyOn(on, draft.uuid).ceremony.faults, [])
       await passTo(on, draft.opensAt)
       await on.extend([cast(aBallot(choiceElectionOf(recordOn(on, draft.uuid))!, 0))])
       await passTo(on, draft.closesAt)
@@ -220,23 +220,23 @@ describe('an election whose ceremony an earlier release began', () => {
   it('is dealt its earlier polynomial by a trustee without a validator only if the operator allows it', async () => {
     const { on, views } = await aCeremony(2, heldBy(1, [...NAMES, 'quorum']), 2)
     const decryptions = memoryDecryptions()
-    assert.deepEqual(await answersTo(on, 'A', [views[2]!], { decryptions }), [])
+    assert.deepEqual(await responsesTo(on, 'A', [views[2]!], { decryptions }), [])
     const [waiting] = await decryptions.waiting()
     assert.equal(waiting?.reason, 'earlier-release')
     await decryptions.allow(waiting, waiting.hash)
-    assert.deepEqual(kinds(await answersTo(on, 'A', [views[2]!], { decryptions })), ['ceremonyDealing'])
+    assert.deepEqual(kinds(await responsesTo(on, 'A', [views[2]!], { decryptions })), ['ceremonyDealing'])
   })
 
   it('keeps the draft that the trustee saw first, and its ceremony is not held again', async () => {
     const { on, draft, views } = await aCeremony(4, {}, 3)
     const decryptions = memoryDecryptions()
-    await answersTo(on, 'A', [views[4]!], { decryptions, board: { resting: () => [views[4]!.record] } })
+    await responsesTo(on, 'A', [views[4]!], { decryptions, board: { resting: () => [views[4]!.record] } })
     await passTo(on, draft.opensAt)
     await passTo(on, draft.closesAt)
-    const view = standingOn(on, draft.uuid)
-    assert.deepEqual(await answersTo(on, 'A', [withSeatTaken(view), views[2]!], { decryptions }), [])
+    const view = electionWithCeremonyOn(on, draft.uuid)
+    assert.deepEqual(await responsesTo(on, 'A', [withSeatTaken(view), views[2]!], { decryptions }), [])
     assert.deepEqual(await decryptions.waiting(), [])
-    assert.deepEqual(kinds(await answersTo(on, 'A', [view], { decryptions })), ['partialDecryption'])
+    assert.deepEqual(kinds(await responsesTo(on, 'A', [view], { decryptions })), ['partialDecryption'])
   })
 })
 
@@ -291,7 +291,7 @@ describe('a trustee without a validator', () => {
       const checkTally: TrusteeBoard['checkTally'] = async () =>
         ok(flatRows(rowsToShuffle(chain.state, uuid)!))
       const view = { record, ceremony: ceremonyOn(on, uuid) }
-      sent.push((await answersTo(on, 'C', [view], { board: { checkTally } })).length)
+      sent.push((await responsesTo(on, 'C', [view], { board: { checkTally } })).length)
     }
     assert.deepEqual(sent, [1, 0])
   })

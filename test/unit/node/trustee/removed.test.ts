@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { TRUSTEE_RETRY_MS } from '../../../../node/trustee/limits.ts'
 import { aMotionFor, anApproval } from '../../../support/ledger/governance-builders.ts'
 import { aGenesis } from '../../../support/ledger/ledger-builders.ts'
-import { aNodeChain, type NodeChain, placeOf } from '../../../support/node/node-chain.ts'
+import { aNodeChain, type NodeChain, chainViewOf } from '../../../support/node/node-chain.ts'
 import { heldBy, trusteeNamed } from '../../../support/trustees/material.ts'
 import { aDraftOn, startTrusteeOn } from '../../../support/trustees/on-chain.ts'
 
@@ -16,7 +16,7 @@ async function aCeremony(isRemoved: boolean): Promise<NodeChain> {
   if (!isRemoved) return on
   const changes = [{ office: 'trustee', leaving: trusteeNamed('A').publicKey }] as const
   const from = on.chain.height() + 6
-  const motion = aMotionFor(placeOf(on), 'validator 1', { kind: 'offices', changes, from })
+  const motion = aMotionFor(chainViewOf(on), 'validator 1', { kind: 'offices', changes, from })
   await on.extend([motion, anApproval(on, 'validator 2', motion)])
   while (on.chain.height() < from) await on.extend([])
   return on

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { shuffleFault } from '../../../../core/election/internal.ts'
+import { shuffleError } from '../../../../core/election/internal.ts'
 import { type FlatRows, reviewedBy, reviewInput, reviewJob } from '../../../../core/ledger/index.ts'
 import { fileScratch, memoryScratch } from '../../../../node/scratch.ts'
 import { mixOnThread } from '../../../../node/trustee/mixer.ts'
@@ -37,7 +37,7 @@ describe('a thread that reviews a count', () => {
       const rows = [aFlatRow(count)]
       const job = { kind: 'shuffle', election: election.json, rows } as const
       const shuffle = await mixOnThread(job, new AbortController().signal)
-      assert.equal(shuffleFault(election, rows, shuffle), undefined)
+      assert.equal(shuffleError(election, rows, shuffle), undefined)
     }
   })
 })

@@ -26,7 +26,7 @@ import {
   waitingParts,
 } from '../../../support/trustees/on-chain.ts'
 import { secretsIn, secretsOf } from '../../../support/trustees/secrets.ts'
-import type { Adversary } from '../../../support/trustees/tampering.ts'
+import type { TrusteeAdversary } from '../../../support/trustees/tampering.ts'
 
 const ABC = heldBy(2, ['A', 'B', 'C'])
 const STEPS = ['certificates', 'commitments', 'dealings', 'keys'] as const
@@ -76,7 +76,7 @@ function outcomeOn(
 }
 
 /** A board that is full when it is offered something for the first time. */
-const fullOnce: Adversary = ({ board }) => {
+const fullOnce: TrusteeAdversary = ({ board }) => {
   let isFull = true
   return {
     ...board,

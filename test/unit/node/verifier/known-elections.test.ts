@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { createElection } from '../../../../core/election/index.ts'
-import { KnownElections } from '../../../../node/verifier/known-elections.ts'
+import { VerifierElectionCache } from '../../../../node/verifier/known-elections.ts'
 import { anElection, aQuestion } from '../../../support/election/builders.ts'
 
 const KIB = 1024
@@ -10,7 +10,7 @@ const large = createElection({ ...small, questions: [aQuestion({ answers, min: 1
 
 describe('the elections that a thread remembers', () => {
   it('are forgotten when there is no room, first those that were not used for the longest time', () => {
-    const known = new KnownElections<number>(80 * KIB)
+    const known = new VerifierElectionCache<number>(80 * KIB)
     for (const number of [1, 2, 3]) known.add(`${number}`, small, number)
     assert.equal(known.get('1'), 1)
     known.add('4', small, 4)
@@ -21,7 +21,7 @@ describe('the elections that a thread remembers', () => {
   })
 
   it('need more room the more answers they have, and the newest one is always kept', () => {
-    const known = new KnownElections<string>(100 * KIB)
+    const known = new VerifierElectionCache<string>(100 * KIB)
     known.add('small', small, 'small')
     known.add('large', large, 'large')
     assert.equal(known.get('small'), undefined)

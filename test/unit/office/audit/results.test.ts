@@ -6,7 +6,7 @@ import { reportPage } from '../../../../apps/office/output/report/page.ts'
 import { auditedResult } from '../../../../apps/office/reading/archives/results.ts'
 import { auditArchive } from '../../../../core/election/index.ts'
 import type { NumbersQuestion } from '../../../../core/election/internal.ts'
-import { htmlFaults } from '../../../support/desk/html.ts'
+import { htmlErrors } from '../../../support/desk/html.ts'
 import { aCountedArchive } from '../../../support/election/counted-election.ts'
 
 const archive = readFileSync('test/vectors/belenios/every-type-of-question.bel')
@@ -60,7 +60,7 @@ describe('the results in an audit', () => {
   it('explain every kind of count in a report that is valid HTML, and never show an unusual number, which can mark a ballot', async () => {
     const counted = aCountedArchive()
     const page = reportPage({ board: { facts: archiveFacts(counted), audit: auditArchive(counted) } })
-    assert.deepEqual(await htmlFaults(page), [])
+    assert.deepEqual(await htmlErrors(page), [])
     for (const text of ['Winners: ', 'More ballots prefer', 'Middle grade', 'Points', 'over 10'])
       assert.ok(page.includes(text), text)
     assert.doesNotMatch(page, />119</)

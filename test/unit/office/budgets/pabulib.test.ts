@@ -7,7 +7,7 @@ import {
   countBudget,
 } from '../../../../apps/office/reading/budgets/count-budget.ts'
 import { NUMBER_MAX, PROJECTS_MAX } from '../../../../apps/office/reading/budgets/limits.ts'
-import { type Budget, readPabulib } from '../../../../apps/office/reading/budgets/read.ts'
+import { type PabulibBudget, readPabulib } from '../../../../apps/office/reading/budgets/read.ts'
 import {
   countedPabulib,
   type ElectionBudget,
@@ -43,7 +43,7 @@ function aFile(projects: string, votes: string, type = 'approval'): string {
   return `${meta} PROJECTS project_id;${projects} VOTES voter_id;${votes}`.replaceAll(' ', '\n')
 }
 
-const read = (text: string): Budget => orFail(readPabulib(text))
+const read = (text: string): PabulibBudget => orFail(readPabulib(text))
 const count = (text: string, options: BudgetOptions = {}): BudgetCount => countBudget(read(text), options)
 const fundedIn = ({ budget, verdict }: BudgetCount): string =>
   verdict.funded.map((one) => budget.ids[one]).join('')

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
-import type { Rankings } from '../../../../apps/office/reading/ballots/rankings.ts'
+import type { FileRankings } from '../../../../apps/office/reading/ballots/rankings.ts'
 import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/reading/ballots/read.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { anOds, anXlsx } from '../../../support/office/workbooks.ts'
 
-const read = (text: string, options: ReadRankingsOptions = {}): Rankings =>
+const read = (text: string, options: ReadRankingsOptions = {}): FileRankings =>
   unwrap(readRankings(new TextEncoder().encode(text), options))
 
 function faultOf(text: string, options: ReadRankingsOptions = {}): string {

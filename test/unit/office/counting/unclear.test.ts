@@ -2,10 +2,10 @@
 import { strict as assert } from 'node:assert'
 import {
   type KnownOptions,
-  prepared,
+  prepareKnownBallots,
   readKnownBallots,
 } from '../../../../apps/office/reading/ballots/known.ts'
-import { refusing } from '../../../../apps/office/reading/ballots/rankings.ts'
+import { catchRejection } from '../../../../apps/office/reading/ballots/rankings.ts'
 import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/reading/ballots/read.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 
@@ -16,7 +16,7 @@ function reading(text: string, given: Options = {}): string {
   const options = { method: 'stv', ...given } as const
   const read = readRankings(utf8(text.replaceAll(' / ', '\n')), options)
   const known = read.ok
-    ? refusing(() => prepared(read.value, { answers: read.value.answers, ...options }))
+    ? catchRejection(() => prepareKnownBallots(read.value, { answers: read.value.answers, ...options }))
     : read
   if (!known.ok) return `refused: ${known.error.detail}`
   const { answers, ballots, spoiled, account, warnings } = known.value

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { draftPreview } from '../../../../apps/office/plans/drafts/preview.ts'
 import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
-import { collected } from '../../../../apps/office/reading/drafts/problems.ts'
+import { collectProblems } from '../../../../apps/office/reading/drafts/problems.ts'
 import { ruledIn } from '../../../../apps/office/reading/drafts/rules.ts'
 import { decide, ENGLISH_VERDICTS, resultView } from '../../../../client/verdict/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
@@ -21,7 +21,7 @@ const COUNCIL = { seats: 21, method: 'dhondt' }
 const BUDGET = { budget: 1, currency: 'EUR', costs: [1, 1, 1], tooCostly: 'skip' }
 
 const read = (rule: object, version?: number) =>
-  collected((draft) => ruledIn({ questions: [{ ...QUESTION, ...rule }] }, draft, version))
+  collectProblems((draft) => ruledIn({ questions: [{ ...QUESTION, ...rule }] }, draft, version))
 
 function faultOf(rule: object, version?: number): string {
   const result = read(rule, version)

@@ -9,7 +9,7 @@ import {
 import { withoutExchange } from '../../../../apps/office/reading/drafts/exchange-field.ts'
 import {
   type ExchangePlan,
-  type ExchangeSurroundings,
+  type ExchangePlanContext,
   planExchanges,
 } from '../../../../apps/office/reading/drafts/exchange-plan.ts'
 import { ok, toHex, unwrap } from '../../../../core/base/index.ts'
@@ -33,7 +33,7 @@ const ELECTION = aDraft({
 })
 const { parameters } = aGenesis()
 
-const plan = (field: unknown, more: Partial<ExchangeSurroundings> = {}, opensAt = OPENS) => {
+const plan = (field: unknown, more: Partial<ExchangePlanContext> = {}, opensAt = OPENS) => {
   const read = withoutExchange({ exchange: field })
   if (!read.ok) return read
   const election = { ...ELECTION, opensAt, closesAt: opensAt + DAY }

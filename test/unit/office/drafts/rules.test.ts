@@ -6,8 +6,8 @@ import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
 import { checkEligible } from '../../../../apps/office/reading/drafts/eligible.ts'
 import { identifiedDrafts, readPollDraft } from '../../../../apps/office/reading/drafts/poll-file.ts'
 import { readStructured } from '../../../../apps/office/reading/tables/structured.ts'
-import { type Refusal, type Result, unwrap, utf8 } from '../../../../core/base/index.ts'
-import type { Rules } from '../../../../core/election/rules/index.ts'
+import { type CodedError, type Result, unwrap, utf8 } from '../../../../core/base/index.ts'
+import type { ElectionRules } from '../../../../core/election/rules/index.ts'
 import type { WithCompanion } from '../../../../core/ledger/index.ts'
 import { draftBody } from '../../../../core/ledger/index.ts'
 import { aGenesis, aTrustee } from '../../../support/ledger/ledger-builders.ts'
@@ -26,9 +26,9 @@ const fileOf = (question: string, more = ''): unknown =>
   )
 const read = (question: string, more = ''): ReturnType<typeof readDraft> =>
   readDraft(fileOf(question, more), AROUND)
-const rulesOf = (question: string, more = ''): Rules | undefined => rulesIn(unwrap(read(question, more)))
+const rulesOf = (question: string, more = ''): ElectionRules | undefined => rulesIn(unwrap(read(question, more)))
 const ruleOf = (question: string): unknown => rulesOf(question)?.questions[0]
-const faultOf = (result: Result<unknown, Refusal>): string => (result.ok ? 'accepted' : result.error.detail)
+const faultOf = (result: Result<unknown, CodedError>): string => (result.ok ? 'accepted' : result.error.detail)
 const atLeast = (numerator: number, denominator: number): object => ({
   comparison: 'at-least',
   numerator,

@@ -13,7 +13,7 @@ import {
   type Transaction,
 } from '../../../../core/ledger/index.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
-import { atADesk, type Browser, PASSPHRASE } from '../../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, PASSPHRASE } from '../../../support/desk/desk.ts'
 import { aDraftAtTheDesk, WRITTEN } from '../../../support/desk/desk-drafts.ts'
 import {
   aChain,
@@ -164,7 +164,7 @@ describe('the owner of a poll: a poll among whose ids another administrator draf
   const network = { administrators: 2 }
   const groups = { lists: 'several', groups: 'Athens\nPiraeus\nMarathon' }
   const warning = new RegExp(`That election is not yours.*${toHex(keyOf('administrator 2'))}`, 's')
-  const publish = (browser: Browser, election: string): ReturnType<Browser['send']> =>
+  const publish = (browser: DeskBrowser, election: string): ReturnType<DeskBrowser['send']> =>
     browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
 
   it('is not published if a group was taken, and the desk names the key', () =>

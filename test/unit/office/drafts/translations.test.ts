@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { readFile, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { accompanied, saveTranslations } from '../../../../apps/office/reading/drafts/translations.ts'
+import { attachCompanion, saveTranslations } from '../../../../apps/office/reading/drafts/translations.ts'
 import { readDescription, readTranslations } from '../../../../client/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import {
@@ -23,7 +23,7 @@ const TRANSLATIONS = { de: { 'The bridge': 'Die Brücke', Yes: 'Ja' }, 'pt-BR': 
 describe('translations of an election', () => {
   it('are certified by the description, saved in the home, and served from there', () =>
     inTemporaryDirectory(async (home) => {
-      const { description } = unwrap(accompanied(DRAFT, { translations: TRANSLATIONS }, 3))
+      const { description } = unwrap(attachCompanion(DRAFT, { translations: TRANSLATIONS }, 3))
       const { text, file = '' } = readDescription(description)
       assert.equal(text, DRAFT.description)
       const path = (await saveTranslations({ ...DRAFT, translations: TRANSLATIONS }, home)) ?? ''
@@ -55,7 +55,7 @@ describe('translations of an election', () => {
 
   it('are refused if the election has no such text, or a language does not exist', () => {
     const refusal = (translations: Readonly<Record<string, Readonly<Record<string, string>>>>): string => {
-      const result = accompanied(DRAFT, { translations }, 4)
+      const result = attachCompanion(DRAFT, { translations }, 4)
       return result.ok ? '' : result.error.detail
     }
     assert.match(refusal({ de: { yes: 'Ja' } }), /no text "yes"/)
@@ -64,7 +64,7 @@ describe('translations of an election', () => {
   })
 
   it('leave a description without any as it is', () => {
-    assert.deepEqual(unwrap(accompanied(DRAFT, {}, 4)), DRAFT)
+    assert.deepEqual(unwrap(attachCompanion(DRAFT, {}, 4)), DRAFT)
     assert.deepEqual(readDescription('Translations: none'), { text: 'Translations: none' })
   })
 })
@@ -73,21 +73,21 @@ describe('the attachments of a draft', () => {
   const administrator = keyOf('administrator 1')
 
   it('form one companion in version 4, which no description shows', () => {
-    const draft = unwrap(accompanied(DRAFT, COMPANION, 4))
+    const draft = unwrap(attachCompanion(DRAFT, COMPANION, 4))
     assert.deepEqual(companionOf(draftBody(draft, administrator)), COMPANION)
     assert.deepEqual(readDescription(draft.description), { text: DRAFT.description })
   })
 
   it('have no rules and no time zone before version 4', () => {
-    const refused = accompanied(DRAFT, COMPANION, 3)
+    const refused = attachCompanion(DRAFT, COMPANION, 3)
     assert.match(refused.ok ? '' : refused.error.detail, /need protocol version 4.*psephos governance/)
-    assert.deepEqual(unwrap(accompanied(DRAFT, { timeZone: 'UTC' }, 3)), DRAFT)
+    assert.deepEqual(unwrap(attachCompanion(DRAFT, { timeZone: 'UTC' }, 3)), DRAFT)
   })
 
   it('keep translations in a file if they are a byte too large for the companion', () => {
     const { rules } = COMPANION
     const sized = (length: number) =>
-      unwrap(accompanied(DRAFT, { rules, translations: { de: { Yes: 'a'.repeat(length) } } }, 4))
+      unwrap(attachCompanion(DRAFT, { rules, translations: { de: { Yes: 'a'.repeat(length) } } }, 4))
     const room = 1 + MAX_COMPANION_BYTES - sized(1).companion!.length
     assert.equal(readDescription(sized(room).description).file, undefined)
     const large = sized(room + 1)
@@ -99,16 +99,16 @@ describe('the attachments of a draft', () => {
 
   it('drop a time zone, but never rules, if the description has no room for their line', () => {
     const full = { ...DRAFT, description: 'a'.repeat(8192) }
-    assert.deepEqual(unwrap(accompanied(full, { timeZone: 'UTC' }, 4)), full)
-    assert.ok(!accompanied(full, { rules: COMPANION.rules }, 4).ok)
+    assert.deepEqual(unwrap(attachCompanion(full, { timeZone: 'UTC' }, 4)), full)
+    assert.ok(!attachCompanion(full, { rules: COMPANION.rules }, 4).ok)
   })
 
   it('cannot be named by hand', () => {
-    assert.ok(!accompanied({ ...DRAFT, description: withCompanionLine('Text', '') }, {}, 4).ok)
+    assert.ok(!attachCompanion({ ...DRAFT, description: withCompanionLine('Text', '') }, {}, 4).ok)
   })
 
   it('cannot hide a translation file from registrars behind a repeated line', () => {
-    const { description } = unwrap(accompanied(DRAFT, { translations: TRANSLATIONS }, 3))
+    const { description } = unwrap(attachCompanion(DRAFT, { translations: TRANSLATIONS }, 3))
     const twice = withCompanionLine(withCompanionLine(description, 'one'), 'other')
     assert.deepEqual(readDescription(twice), readDescription(splitDescription(twice).text))
   })

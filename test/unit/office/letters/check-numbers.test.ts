@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { hasTelephone } from '../../../../apps/office/output/letters/back.ts'
 import { templatesWith } from '../../../../apps/office/output/letters/texts.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
-import { htmlFaults } from '../../../support/desk/html.ts'
+import { htmlErrors } from '../../../support/desk/html.ts'
 import { aPrinter, CONTACT, rowsIn, YES_NO } from '../../../support/office/check-numbers.ts'
 
 const LIST = 'name,street,postcode,city\nAda,Long Road 8,10557,Athens\nBo,Long Road 9,10557,Athens\n'
@@ -54,7 +54,7 @@ describe('letters with check numbers', () => {
     const paper = { questions: [YES_NO, council], translations: { 'en-GB': { Yes: 'No' } } }
     return withLetters(paper, async (letters) => {
       const file = await letters(...PAGE, ...CONTACT, '--language', 'en-GB')
-      assert.deepEqual(await htmlFaults(file), [])
+      assert.deepEqual(await htmlErrors(file), [])
       const [ada, bo] = rowsIn(file)
       assert.deepEqual(
         ada!.map(([label]) => label),

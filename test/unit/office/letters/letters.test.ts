@@ -20,7 +20,7 @@ import { issueCredentials } from '../../../../apps/office/register/codes/credent
 import { unwrap } from '../../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../../core/election/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
-import { htmlFaults, tagsOf } from '../../../support/desk/html.ts'
+import { htmlErrors, tagsOf } from '../../../support/desk/html.ts'
 import { aPerson, type CommandRun, runCommand } from '../../cli/command-line.ts'
 
 const UUID = 'TheBridgeVote27'
@@ -46,7 +46,7 @@ describe('the page of letters', () => {
   it('is valid HTML in every language that psephos has, with every field in it', async () => {
     for (const language of Object.keys(templatesWith({}))) {
       const page = aPage(language, '')
-      assert.deepEqual(await htmlFaults(page), [])
+      assert.deepEqual(await htmlErrors(page), [])
       for (const text of [
         '>Ada<',
         `>${CREDENTIAL}<`,
@@ -65,7 +65,7 @@ describe('the page of letters', () => {
     const page = aPage('en', HOSTILE)
     assert.deepEqual(tagsOf(page), tagsOf(aPage('en', '')))
     assert.doesNotMatch(page, /[^\P{C}\n]/u)
-    assert.deepEqual(await htmlFaults(page), [])
+    assert.deepEqual(await htmlErrors(page), [])
     const template = `# {election}\n{credential}`
     assert.deepEqual(tagsOf(aPage('en', '', `${template}${HOSTILE}`)), tagsOf(aPage('en', '', template)))
   })

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { textOf } from '../../../../apps/office/message.ts'
 import { pagedLetter } from '../../../../apps/office/output/letters/back.ts'
-import { faultOfQuestions, returnCodesFault } from '../../../../apps/office/reading/drafts/return-codes.ts'
+import { questionsError, returnCodesError } from '../../../../apps/office/reading/drafts/return-codes.ts'
 
 const asking = (answers: readonly string[]) => [{ question: 'Who?', answers, blank: false, min: 1, max: 1 }]
 const flag = (region: string): string =>
@@ -21,10 +21,10 @@ const TWINS = {
 describe('the texts beside check numbers', () => {
   for (const [what, answers] of Object.entries(TWINS))
     it(`are refused if they differ only in ${what}`, () =>
-      assert.match(textOf(faultOfQuestions(asking(answers))!.words), /occurs twice/))
+      assert.match(textOf(questionsError(asking(answers))!.words), /occurs twice/))
 
   it('may have a private character if the rest differs', () =>
-    assert.equal(faultOfQuestions(asking(['\ue000田', '\ue000山'])), undefined))
+    assert.equal(questionsError(asking(['\ue000田', '\ue000山'])), undefined))
 
   it('are printed without direction marks', () => {
     const back = { papers: [{ name: 'Pool', questions: asking(['نعم\u200f', 'لا']) }] }
@@ -35,7 +35,7 @@ describe('the texts beside check numbers', () => {
   it('are refused if the name of the election is blank', () => {
     for (const name of [' ', '\u3164', '\u070f']) {
       const draft = { name, questions: asking(['Yes', 'No']), trustees: [], trusteeThreshold: 2 }
-      assert.match(textOf(returnCodesFault(draft, [])!), /Give the election a name/)
+      assert.match(textOf(returnCodesError(draft, [])!), /Give the election a name/)
     }
   })
 })

@@ -11,7 +11,7 @@ import { templatesWith } from '../../../../apps/office/output/letters/texts.ts'
 import { readPages } from '../../../../apps/office/register/codes/voters-page.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
-import { htmlFaults, tagsOf } from '../../../support/desk/html.ts'
+import { htmlErrors, tagsOf } from '../../../support/desk/html.ts'
 import { type CommandRun, runCommand } from '../../cli/command-line.ts'
 
 const UUID = 'TheBridgeVote27'
@@ -43,7 +43,7 @@ describe("a letter that leads to a voters' page", () => {
     )
     for (const language of Object.keys(templatesWith({}))) {
       const page = aPage(language, '030 555 0100')
-      assert.deepEqual(await htmlFaults(page), [])
+      assert.deepEqual(await htmlErrors(page), [])
       const texts = ['>Ada<', '>L3ZAs-KRownQ-HAFQG-wxSFgx<', '<svg ', 'The bridge', UUID, 'in May', 'in June']
       const places = ['>https://vote.example.org<', '>https://votes.uni.example/bridge/<', '030 555 0100']
       for (const text of [...texts, ...places]) assert.ok(page.includes(text), `${language}: ${text}`)
@@ -63,7 +63,7 @@ describe("a letter that leads to a voters' page", () => {
   it('shows a hostile contact as a text', async () => {
     const page = aPage('en', HOSTILE)
     assert.deepEqual(tagsOf(page), tagsOf(aPage('en', '')))
-    assert.deepEqual(await htmlFaults(page), [])
+    assert.deepEqual(await htmlErrors(page), [])
   })
 })
 

@@ -2,10 +2,10 @@
 import { strict as assert } from 'node:assert'
 import { inspect } from 'node:util'
 import { grantOf, isTenant } from '../../../../apps/office/output/mail/grants.ts'
-import { TOKEN_ANSWER_BYTES_MAX, TOKEN_MARGIN_MS } from '../../../../apps/office/output/mail/limits.ts'
+import { TOKEN_RESPONSE_BYTES_MAX, TOKEN_MARGIN_MS } from '../../../../apps/office/output/mail/limits.ts'
 import { MailConnection, type MailServer } from '../../../../apps/office/output/mail/server.ts'
 import { AccessToken } from '../../../../apps/office/output/mail/token.ts'
-import { aMailServer, refusal, type TestMailServer } from '../../../support/office/mail-server.ts'
+import { aMailServer, smtpRejection, type TestMailServer } from '../../../support/office/mail-server.ts'
 import { MAILBOX, type TokenIssuer, WAYS, withTokenIssuer } from '../../../support/office/oauth-mail.ts'
 
 type Send = (changes?: { readonly user?: string; readonly secret?: string }) => Promise<unknown>
@@ -74,7 +74,7 @@ describe('signing in to a mail server by OAuth', () => {
         [0, '', 'mail-token-unreachable', /fetch failed: .*HTTPS_PROXY/],
         [
           200,
-          { access_token: 'a'.repeat(TOKEN_ANSWER_BYTES_MAX) },
+          { access_token: 'a'.repeat(TOKEN_RESPONSE_BYTES_MAX) },
           'mail-token-unreachable',
           /without an OAuth/,
         ],
@@ -102,7 +102,7 @@ describe('signing in to a mail server by OAuth', () => {
           authMethods: [method],
           // `heard` gets the line only after this hook.
           onAuth: (_auth, _session, done) =>
-            void setImmediate(() => done(refusal(535, `5.7.8 "${sent()}" is wrong`))),
+            void setImmediate(() => done(smtpRejection(535, `5.7.8 "${sent()}" is wrong`))),
         })
         const settings = { ...server.settings, user: MAILBOX, ...(method === 'XOAUTH2' && { oauth }) }
         const error = String(await failure(settings).finally(() => server.stop()))
@@ -122,7 +122,7 @@ describe('signing in to a mail server by OAuth', () => {
       'client secret',
       (send) => assert.rejects(send(), { code: 'mail-sign-in-off', message: /"security defaults"/ }),
       {
-        onAuth: (_auth, _session, done) => done(refusal(535, '5.7.139 SmtpClientAuthentication is disabled')),
+        onAuth: (_auth, _session, done) => done(smtpRejection(535, '5.7.139 SmtpClientAuthentication is disabled')),
       },
     ))
 

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { Codes, readRecipients } from '../../../../apps/office/output/mail/recipients.ts'
+import { RecipientCodes, readRecipients } from '../../../../apps/office/output/mail/recipients.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { tableOf, writeIssued } from '../../../../apps/office/register/codes/credentials.ts'
 import { issueHere } from '../../../../apps/office/register/codes/issue.ts'
@@ -38,7 +38,7 @@ describe('the recipients of e-mails', () => {
       const file = join(directory, 'credentials.csv')
       const [heading, ...lines] = (await readFile(file, 'utf8')).trimEnd().split(/\r?\n/)
       await writeFile(file, [heading, ...lines.reverse()].join('\n'))
-      const codes = await Codes.open(UUID, directory)
+      const codes = await RecipientCodes.open(UUID, directory)
       for (const recipient of recipients)
         assert.equal(
           toHex(publicCredential(credentialSecret(UUID, await codes.of(recipient)))),

@@ -10,21 +10,21 @@ import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
-import { MailBook } from '../../../../apps/office/output/mail/book.ts'
-import type { Recipient } from '../../../../apps/office/output/mail/recipients.ts'
-import { type Ends, type MailingJob, sendMailing } from '../../../../apps/office/output/mail/send.ts'
+import { MailLog } from '../../../../apps/office/output/mail/book.ts'
+import type { MailRecipient } from '../../../../apps/office/output/mail/recipients.ts'
+import { type StopSignals, type MailingJob, sendMailing } from '../../../../apps/office/output/mail/send.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
-import { aMailServer, refusal, type TestMailServer } from '../../../support/office/mail-server.ts'
+import { aMailServer, smtpRejection, type TestMailServer } from '../../../support/office/mail-server.ts'
 import { WITH_LOADER } from '../../../support/source/loader.ts'
 
-const voters = (count: number): readonly Recipient[] =>
+const voters = (count: number): readonly MailRecipient[] =>
   Array.from({ length: count }, (_, i) => {
     const name = `voter ${i + 1}`
     return { name, voter: String(i + 1).padStart(64, '0'), address: `v${i + 1}@athens.example` }
   })
 
 const never = new AbortController().signal
-const ENDS: Ends = { pause: never, stop: never }
+const ENDS: StopSignals = { pause: never, stop: never }
 
 /**
  * Calls `use` with a server and a function that makes a job for it. Each job reads the book from the disk, as
@@ -34,7 +34,7 @@ function withServer(
   options: Parameters<typeof aMailServer>[0],
   use: (
     server: TestMailServer,
-    jobFor: (recipients: readonly Recipient[], more?: Partial<MailingJob>) => MailingJob,
+    jobFor: (recipients: readonly MailRecipient[], more?: Partial<MailingJob>) => MailingJob,
     path: string,
   ) => Promise<void>,
 ): Promise<void> {
@@ -47,7 +47,7 @@ function withServer(
         server,
         (recipients, more) => ({
           mailing: 'notice',
-          book: new MailBook(path),
+          book: new MailLog(path),
           recipients,
           mailTo,
           server: server.settings,
@@ -63,8 +63,8 @@ function withServer(
 }
 
 /** How many voters have which state. */
-async function countsOf(path: string, recipients: readonly Recipient[]): Promise<Record<string, number>> {
-  const record = await new MailBook(path).read()
+async function countsOf(path: string, recipients: readonly MailRecipient[]): Promise<Record<string, number>> {
+  const record = await new MailLog(path).read()
   const counts: Record<string, number> = {}
   for (const { voter } of recipients) {
     const { what } = record.stateOf('notice', voter)
@@ -143,13 +143,13 @@ describe('a mailing', () => {
 
   it('goes to 200 voters over few connections, and keeps the reason of each refusal', () =>
     withServer(
-      { refuses: (address) => (/^v\d*7@/.test(address) ? refusal(550, 'no such user') : undefined) },
+      { refuses: (address) => (/^v\d*7@/.test(address) ? smtpRejection(550, 'no such user') : undefined) },
       async (server, jobFor, path) => {
         const list = voters(200)
         await sendMailing(jobFor(list), ENDS)
         assert.deepEqual(await countsOf(path, list), { handed: 180, refused: 20 })
         assert.equal(new Set(receivers(server)).size, 180)
-        const record = await new MailBook(path).read()
+        const record = await new MailLog(path).read()
         assert.match(record.stateOf('notice', list[6]!.voter).reason!, /550 .*no such user/)
         assert.equal(record.unreached, 20)
         assert.equal(server.connections(), 21, 'a new connection after each refusal')
@@ -227,7 +227,7 @@ describe('a mailing', () => {
     }))
 
   it('ends when the trouble is the server and not single addresses', async () => {
-    await withServer({ refuses: () => refusal(554, 'relay denied') }, async (server, jobFor, path) => {
+    await withServer({ refuses: () => smtpRejection(554, 'relay denied') }, async (server, jobFor, path) => {
       const list = voters(25)
       await assert.rejects(sendMailing(jobFor(list), ENDS), {
         code: 'mail-all-refused',
@@ -249,7 +249,7 @@ describe('a mailing', () => {
     ['5.2.2 mailbox full', { refused: 2 }],
   ] as const)
     it(`blames an address after the message only if the answer names it: ${answer}`, () =>
-      withServer({ reacts: () => Promise.reject(refusal(550, answer)) }, async (_server, jobFor, path) => {
+      withServer({ reacts: () => Promise.reject(smtpRejection(550, answer)) }, async (_server, jobFor, path) => {
         await sendMailing(jobFor(voters(2)), ENDS)
         assert.deepEqual(await countsOf(path, voters(2)), counts)
       }))
@@ -265,7 +265,7 @@ describe('a mailing', () => {
       '5.3.4 Message size exceeds fixed limit',
     ]
     const list = voters(answers.length)
-    return withServer({ refuses: () => refusal(550, answers.pop()!) }, async (_server, jobFor, path) => {
+    return withServer({ refuses: () => smtpRejection(550, answers.pop()!) }, async (_server, jobFor, path) => {
       await sendMailing(jobFor(list), ENDS)
       assert.deepEqual(await countsOf(path, list), { waiting: list.length })
     })
@@ -273,7 +273,7 @@ describe('a mailing', () => {
 
   it('reaches the other voters although the server puts off the first ten in every pass', () =>
     withServer(
-      { refuses: (address) => (/^v(\d|10)@/.test(address) ? refusal(450, 'no such domain') : undefined) },
+      { refuses: (address) => (/^v(\d|10)@/.test(address) ? smtpRejection(450, 'no such domain') : undefined) },
       async (_server, jobFor, path) => {
         const list = voters(13)
         for (const _ of [1, 2])
@@ -284,13 +284,13 @@ describe('a mailing', () => {
 
   it('leaves those for later whom the server cannot take now, and those without an address', () =>
     withServer(
-      { refuses: (address) => (address.startsWith('v2@') ? refusal(451, 'greylisted') : undefined) },
+      { refuses: (address) => (address.startsWith('v2@') ? smtpRejection(451, 'greylisted') : undefined) },
       async (server, jobFor, path) => {
         const [first, second, third] = voters(3)
         const { address: _, ...without } = third!
         await sendMailing(jobFor([first!, second!, without]), ENDS)
         assert.deepEqual(await countsOf(path, [first!, second!, without]), { handed: 1, waiting: 2 })
-        const record = await new MailBook(path).read()
+        const record = await new MailLog(path).read()
         assert.match(record.stateOf('notice', second!.voter).reason!, /greylisted/)
         assert.equal(server.mails.length, 1)
       },

@@ -8,7 +8,7 @@ import {
   type MailServer,
 } from '../../../../apps/office/output/mail/server.ts'
 import { addressesIn, addressKey } from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
-import { aMailServer, refusal, type TestMailServer } from '../../../support/office/mail-server.ts'
+import { aMailServer, smtpRejection, type TestMailServer } from '../../../support/office/mail-server.ts'
 
 const MAIL = { subject: 'Vote', text: 'Good day' }
 
@@ -78,7 +78,7 @@ describe('the mail server of an office', () => {
       _session: unknown,
       done: (error: Error | null, response?: { user: string }) => void,
     ): void =>
-      username === 'ada' && password === 'secret' ? done(null, { user: 'ada' }) : done(refusal(535, 'wrong'))
+      username === 'ada' && password === 'secret' ? done(null, { user: 'ada' }) : done(smtpRejection(535, 'wrong'))
     return withServer({ authOptional: false, allowInsecureAuth: true, onAuth }, async ({ settings }) => {
       assert.equal(await send({ ...settings, user: 'ada' }, 'secret'), 'handed')
       await assert.rejects(send({ ...settings, user: 'ada' }, 'Secret'), { code: 'mail-login-refused' })
@@ -134,7 +134,7 @@ describe('the mail server of an office', () => {
     [550, '5.1.1 <SubmissionQuotaExceeded@athens.example>: User unknown', 'refused'],
   ] as const)
     it(`means ${expected} by "${words}"`, () =>
-      withServer({ reacts: () => Promise.reject(refusal(number, words)) }, async ({ settings }) =>
+      withServer({ reacts: () => Promise.reject(smtpRejection(number, words)) }, async ({ settings }) =>
         assert.equal(await send(settings).catch(({ code }) => code), expected),
       ))
 
@@ -150,14 +150,14 @@ describe('the mail server of an office', () => {
   ] as const)
     it(`means ${code} by "${words}" at the log-in`, () =>
       withServer(
-        { allowInsecureAuth: true, onAuth: (_auth, _session, done) => done(refusal(number, words)) },
+        { allowInsecureAuth: true, onAuth: (_auth, _session, done) => done(smtpRejection(number, words)) },
         ({ settings }) => assert.rejects(send({ ...settings, user: 'ada' }, 'secret'), { code }),
       ))
 
   it('says in words why nothing can be sent', async () => {
     let port = 0
     await withServer(
-      { onMailFrom: (_address, _session, done) => done(refusal(553, 'not yours')) },
+      { onMailFrom: (_address, _session, done) => done(smtpRejection(553, 'not yours')) },
       async ({ settings }) => {
         port = settings.port
         await assert.rejects(send(settings), {
@@ -176,7 +176,7 @@ describe('the mail server of an office', () => {
       await assert.rejects(send({ ...settings, port }), { code: 'mail-unreachable' })
     })
     await withServer(
-      { onMailFrom: (_address, _session, done) => done(refusal(452, 'too many')) },
+      { onMailFrom: (_address, _session, done) => done(smtpRejection(452, 'too many')) },
       ({ settings }) => assert.rejects(send(settings), { code: 'mail-busy' }),
     )
   })

@@ -1,6 +1,6 @@
 /** The texts of e-mails, and the addresses in lists and returned messages. */
 import { strict as assert } from 'node:assert'
-import { faultsOf, quotedName, writeMail } from '../../../../apps/office/output/mail/text.ts'
+import { mailTextErrors, quotedName, writeMail } from '../../../../apps/office/output/mail/text.ts'
 import { addressesIn, addressIn } from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
 import { ELECTION as election, settingsOf, withMail } from '../../../support/desk/mail-desk.ts'
 import { seenIn } from '../../../support/desk/registrar.ts'
@@ -17,7 +17,7 @@ describe('the text of an e-mail', () => {
 
   it('has a code if it brings the codes, and only then, and never in the subject', () => {
     const faults = (mailing: 'notice' | 'codes', subject: string, text: string): object =>
-      faultsOf(mailing, { subject, text }, 'Budget {2027}')
+      mailTextErrors(mailing, { subject, text }, 'Budget {2027}')
     assert.deepEqual(faults('notice', 'Vote on "Budget {2027}"', 'Good day {voter}'), {})
     assert.deepEqual(faults('notice', ' ', '{code}'), { subject: 'missing', text: 'code-outside' })
     assert.deepEqual(faults('codes', '{code}', 'Good day'), { subject: 'code-outside', text: 'code-missing' })
@@ -34,8 +34,8 @@ describe('the text of an e-mail', () => {
 
   it('names ballot papers only if it says that a ballot counts', () => {
     const text = { subject: 'Vote', text: '{papers}' }
-    assert.deepEqual([faultsOf('cast', text), faultsOf('notice', text)], [{}, { text: 'unknown-field' }])
-    assert.deepEqual(faultsOf('cast', { ...text, text: '{code}' }), { text: 'code-outside' })
+    assert.deepEqual([mailTextErrors('cast', text), mailTextErrors('notice', text)], [{}, { text: 'unknown-field' }])
+    assert.deepEqual(mailTextErrors('cast', { ...text, text: '{code}' }), { text: 'code-outside' })
   })
 })
 
@@ -104,6 +104,6 @@ describe('the name of an election', () => {
 
   it('does not make the desk refuse the text with the codes', () => {
     for (const name of ['code', 'o', '{code}', '{', 'e}', 'a } b {'])
-      assert.deepEqual(faultsOf('codes', { subject: 'Vote', text: '{voter} {code} {link}' }, name), {}, name)
+      assert.deepEqual(mailTextErrors('codes', { subject: 'Vote', text: '{voter} {code} {link}' }, name), {}, name)
   })
 })

@@ -4,12 +4,12 @@ import { once } from 'node:events'
 import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import zlib from 'node:zlib'
-import { type Answer, fetchPageFile } from '../../../../apps/office/output/pages/fetch.ts'
+import { type PageFileResponse, fetchPageFile } from '../../../../apps/office/output/pages/fetch.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 
 const PAGE = utf8('a page')
 
-async function fetched(answer: RequestListener, bytesMax: number = PAGE.length): Promise<Answer> {
+async function fetched(answer: RequestListener, bytesMax: number = PAGE.length): Promise<PageFileResponse> {
   const server = createServer(answer).listen(0, '127.0.0.1')
   await once(server, 'listening')
   const url = new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`)

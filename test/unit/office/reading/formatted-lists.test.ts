@@ -9,12 +9,12 @@ import { viewList } from '../../../../apps/desk/model/voters/list.ts'
 import { previewScreen } from '../../../../apps/desk/pages/polling/paper-list.ts'
 import type { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { personOf } from '../../../../apps/enrolment/entries/entry.ts'
-import { People } from '../../../../apps/enrolment/entries/people.ts'
+import { VoterIndex } from '../../../../apps/enrolment/entries/people.ts'
 import { readPeople } from '../../../../apps/enrolment/open.ts'
 import { makeRolls } from '../../../../apps/enrolment/rolls/roll.ts'
-import { keptFacts, refusesMisread, saveFacts } from '../../../../apps/enrolment/serving/facts.ts'
+import { loadFacts, refusesMisread, saveFacts } from '../../../../apps/enrolment/serving/facts.ts'
 import { readRankings } from '../../../../apps/office/reading/ballots/read.ts'
-import { Directory } from '../../../../apps/office/reading/voters/directory.ts'
+import { PersonDirectory } from '../../../../apps/office/reading/voters/directory.ts'
 import { readVoterList, type VoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { comparePeople } from '../../../../apps/office/register/codes/compare.ts'
 import { readHolders } from '../../../../apps/office/register/codes/credentials-file.ts'
@@ -22,15 +22,15 @@ import { electorateOf, matchPaperList } from '../../../../apps/office/register/t
 import { workbook } from '../../../../apps/office/spreadsheet.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
-import { anEnrolment, DESKS } from '../../../support/enrolment/merged-desks.ts'
-import { anOds, anXlsx, type Cell, edited, FORMULA } from '../../../support/office/workbooks.ts'
+import { anEnrolment, SERVERS } from '../../../support/enrolment/merged-desks.ts'
+import { anOds, anXlsx, type TestCell, edited, FORMULA } from '../../../support/office/workbooks.ts'
 
 const FORMATS = ['"M"00000', '0', '#,##0" votes"', '"1"00', '"F"00000']
 const [MEMBER, WHOLE, VOTES, AFTER_ONE, FRIEND] = [1, 2, 3, 4, 5]
-const n = (value: number, style = MEMBER): Cell => ({ value, style })
-const bookOf = (...rows: Cell[][]): Uint8Array => anXlsx([{ name: 'A', rows }], FORMATS)
+const n = (value: number, style = MEMBER): TestCell => ({ value, style })
+const bookOf = (...rows: TestCell[][]): Uint8Array => anXlsx([{ name: 'A', rows }], FORMATS)
 const inUse = (book: Uint8Array): VoterList => unwrap(readVoterList(book, { isInUse: true }))
-const numbered = (ada: Cell, ben: Cell): Uint8Array => bookOf(['name', 'number'], ['Ada', ada], ['Ben', ben])
+const numbered = (ada: TestCell, ben: TestCell): Uint8Array => bookOf(['name', 'number'], ['Ada', ada], ['Ben', ben])
 
 function refusalOf(book: Uint8Array): string {
   const read = readVoterList(book)
@@ -136,8 +136,8 @@ describe('a list in a workbook with formats and formulas', () => {
   })
 
   it('is counted by its stored numbers, and not with a formula that has no result', () => {
-    const ballots = (last: Cell) => bookOf(['Ann', 'Bob', 'Note'], [n(1), n(2), FORMULA], [n(2), last])
-    const read = (last: Cell) => readRankings(ballots(last), { leaveOut: ['Note'] })
+    const ballots = (last: TestCell) => bookOf(['Ann', 'Bob', 'Note'], [n(1), n(2), FORMULA], [n(2), last])
+    const read = (last: TestCell) => readRankings(ballots(last), { leaveOut: ['Note'] })
     assert.deepEqual(
       unwrap(read(n(1))).ballots,
       unwrap(readRankings(bookOf(['Ann', 'Bob'], ['1', '2'], ['2', '1']))).ballots,
@@ -162,7 +162,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
 
   it('keeps its enrolment server, at which both numbers mean one voter', () =>
     withList(async (file) => {
-      const people = new People(await readPeople({ voters: { file }, person, confirmation: 'post' }), person)
+      const people = new VoterIndex(await readPeople({ voters: { file }, person, confirmation: 'post' }), person)
       assert.deepEqual(
         ['00042', 'M00042', '42'].map((sub) => people.find({ sub })),
         [people.all[0], people.all[0], undefined],
@@ -176,7 +176,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
         ['00042', 'M00043'].map((sub) => town.entry(sub, [town.ticket(0)], { sub })),
       )
       const head = { terms: { ...town.terms, person } }
-      const files = await Promise.all(DESKS.map((desk) => town.evidence(directory, desk, { entries, head })))
+      const files = await Promise.all(SERVERS.map((desk) => town.evidence(directory, desk, { entries, head })))
       const warnings: string[] = []
       const prompter = {
         warn: (text: string) => warnings.push(text),
@@ -218,7 +218,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
   it('is told from a new election by what its desk has saved', () =>
     inTemporaryDirectory(async (data) => {
       const facts = { election: 'e', electionName: 'E', opensAt: 0, registrars: [], exchanges: [] }
-      const refuses = async () => refusesMisread(await keptFacts(data, 'e'))
+      const refuses = async () => refusesMisread(await loadFacts(data, 'e'))
       assert.equal(await refuses(), true)
       await saveFacts(data, facts)
       assert.equal(await refuses(), false)
@@ -228,7 +228,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
 
   it("does not make a new desk take another account for a voter's", () => {
     const admits = (list: Uint8Array, sub: string) =>
-      personOf(new People(inUse(list), person), { sub }, true).ok
+      personOf(new VoterIndex(inUse(list), person), { sub }, true).ok
     assert.deepEqual([admits(book, 'M00042'), admits(book, '00042')], [true, false])
     assert.equal(admits(numbered('M00042', n(42)), 'M00042'), false)
     const rows = [
@@ -239,12 +239,12 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
   })
 
   it('takes no log-in for a voter if it can mean another', () => {
-    const shared = new People(inUse(numbered(n(42), n(42, FRIEND))), person)
+    const shared = new VoterIndex(inUse(numbered(n(42), n(42, FRIEND))), person)
     assert.deepEqual(
       [shared.find({ sub: '00042' }), shared.find({ sub: 'F00042' })],
       [undefined, shared.all[1]],
     )
-    const crossed = new People(inUse(numbered(n(5, AFTER_ONE), n(105, AFTER_ONE))), person)
+    const crossed = new VoterIndex(inUse(numbered(n(5, AFTER_ONE), n(105, AFTER_ONE))), person)
     assert.equal(crossed.find({ sub: '105' }), 'several')
     assert.deepEqual(crossed.unfindable()[0]?.names, ['Ada', 'Ben'])
   })
@@ -261,13 +261,13 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
     }
     assert.deepEqual(compare(register).aliased, [])
     assert.throws(() => compare([...register, { name: 'Ben', id: 'M00043' }]), /twice on the roll/)
-    assert.equal(new Directory(voters).find({ name: '00043' }), voters[1])
+    assert.equal(new PersonDirectory(voters).find({ name: '00043' }), voters[1])
   })
 
   it("does not give one voter's entry to another whose cell now shows that number", () => {
     const { voters } = inUse(numbered(n(42, AFTER_ONE), n(142, AFTER_ONE)))
     assert.deepEqual(
-      ['142', '1142', 'Ada'].map((name) => new Directory(voters).find({ name })),
+      ['142', '1142', 'Ada'].map((name) => new PersonDirectory(voters).find({ name })),
       ['several', voters[1], voters[0]],
     )
   })

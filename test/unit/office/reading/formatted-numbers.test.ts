@@ -1,18 +1,18 @@
 import { strict as assert } from 'node:assert'
 import { personOf } from '../../../../apps/enrolment/entries/entry.ts'
-import { People } from '../../../../apps/enrolment/entries/people.ts'
-import { readVoterList, type Voter } from '../../../../apps/office/reading/voters/voter-list.ts'
+import { VoterIndex } from '../../../../apps/enrolment/entries/people.ts'
+import { readVoterList, type ListedVoter } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { electorateOf, matchPaperList } from '../../../../apps/office/register/turnout/paper-list.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
-import { anOds, anXlsx, type Cell, edited } from '../../../support/office/workbooks.ts'
+import { anOds, anXlsx, type TestCell, edited } from '../../../support/office/workbooks.ts'
 
-const n = (value: number): Cell => ({ value, style: 1 })
-const listOf = (format: string, ...rows: Cell[][]): readonly Voter[] =>
+const n = (value: number): TestCell => ({ value, style: 1 })
+const listOf = (format: string, ...rows: TestCell[][]): readonly ListedVoter[] =>
   unwrap(readVoterList(anXlsx([{ name: 'A', rows: [['name', 'number', 'locker'], ...rows] }], [format])))
     .voters
 
 /** Returns the doubt about a station's first line, or its voter and the reading that the warning names. */
-function meaningOf(station: string, voters: readonly Voter[], list = voters): string {
+function meaningOf(station: string, voters: readonly ListedVoter[], list = voters): string {
   const register = voters.map(({ name, id = '' }) => ({ name, id }))
   const row = matchPaperList(unwrap(readVoterList(utf8(station))), electorateOf(register, list))[0]!
   return 'doubt' in row ? row.doubt : `${row.voter.name} ${row.rival?.name ?? ''}`.trim()
@@ -78,7 +78,7 @@ describe('a number with a format', () => {
 
   it('fits a log-in and a station if an .ods file shows Arabic digits', () => {
     const list = odsList('number', '٤٢', '"float" office:value="42"')
-    assert.ok(personOf(new People(list, { sub: 'number' }), { sub: '42' }, true).ok)
+    assert.ok(personOf(new VoterIndex(list, { sub: 'number' }), { sub: '42' }, true).ok)
     assert.equal(meaningOf('number\n42', list.voters, []), 'Ada')
   })
 

@@ -9,15 +9,15 @@ import { readList } from '../../../../apps/office/reading/tables/read.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { readHolders } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { readEnrolments } from '../../../../apps/office/register/codes/enrolments-file.ts'
-import { outcomeOf, type Readers, type Reading, readingsFile } from '../../../promises/readings.ts'
+import { outcomeOf, type ReleaseReaders, type RecordedReading, readingsFile } from '../../../promises/readings.ts'
 
-const READERS: Readers = { readVoterList, readRankings, readPabulib, readHolders, readEnrolments, readList }
+const READERS: ReleaseReaders = { readVoterList, readRankings, readPabulib, readHolders, readEnrolments, readList }
 
-function loadReadings(release: string): readonly Reading[] {
+function loadReadings(release: string): readonly RecordedReading[] {
   return JSON.parse(brotliDecompressSync(readFileSync(readingsFile(release))).toString())
 }
 
-function assertUnchanged(readings: readonly Reading[]): void {
+function assertUnchanged(readings: readonly RecordedReading[]): void {
   assert.ok(readings.length > 0)
   const changed = readings
     .map((one) => ({ ...one, today: outcomeOf(one, READERS) }))
@@ -30,12 +30,12 @@ describe('the lists and sheets in the tests of ea5e889f9', () => {
 })
 
 describe('the lists and sheets in the tests of 48e3addb', () => {
-  let readings: readonly Reading[] = []
+  let readings: readonly RecordedReading[] = []
   before(() => {
     readings = loadReadings('48e3addb')
   })
 
-  const lists = (): readonly Reading[] => readings.filter(({ reader }) => reader === 'readVoterList')
+  const lists = (): readonly RecordedReading[] => readings.filter(({ reader }) => reader === 'readVoterList')
   const isRefusal = (outcome: unknown): boolean => 'refused' in (outcome as object)
 
   it('give the same voters if an election relies on their reading by words', () => {

@@ -9,7 +9,7 @@ import { readTime } from '../../../../apps/office/reading/tables/times.ts'
 import { addressLines } from '../../../../apps/office/reading/voters/addresses/address.ts'
 import { proposeAddress } from '../../../../apps/office/reading/voters/addresses/address-roles.ts'
 import { addressesIn } from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
-import { doubtsOf, postalDoubtsOf } from '../../../../apps/office/reading/voters/doubts.ts'
+import { listWarnings, postalWarnings } from '../../../../apps/office/reading/voters/doubts.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 
@@ -25,7 +25,7 @@ describe('everyday spellings', () => {
         ids,
       )
       assert.deepEqual(list.otherColumns, [...columns, 'Nr. (house number)'])
-      assert.deepEqual([...doubtsOf(list), ...postalDoubtsOf(list)], [])
+      assert.deepEqual([...listWarnings(list), ...postalWarnings(list)], [])
     }
   })
 
@@ -109,7 +109,7 @@ describe('everyday spellings', () => {
       orFail(readRankings(utf8(`id,Ann,Bob\n${first},1,2\n#2,2,1`))).warnings
     assert.match(warnings('1')!.join(), /counted despite # or \/\/: line 3/)
     assert.deepEqual(warnings('#1'), [])
-    const doubts = (first: string) => doubtsOf(orFail(readVoterList(utf8(`id,name\n${first},Pia\n#2,Bo`))))
+    const doubts = (first: string) => listWarnings(orFail(readVoterList(utf8(`id,name\n${first},Pia\n#2,Bo`))))
     assert.deepEqual([doubts('1').length, doubts('#1').length], [1, 0])
   })
 
@@ -124,7 +124,7 @@ describe('everyday spellings', () => {
 
   it('a ditto mark is no city', () => {
     const doubts = (city: string) =>
-      postalDoubtsOf(orFail(readVoterList(utf8(`Name,Street,City\nPia,1 Elm St,${city}`)))).length
+      postalWarnings(orFail(readVoterList(utf8(`Name,Street,City\nPia,1 Elm St,${city}`)))).length
     assert.deepEqual(['Rye', '""'.repeat(2), 'ditto', '〃'].map(doubts), [0, 1, 1, 1])
   })
 

@@ -19,7 +19,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { saveKey } from '../../../../node/keys/keys.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE } from '../../../support/desk/desk.ts'
 import { seenIn } from '../../../support/desk/registrar.ts'
 import {
   aBallot,
@@ -176,7 +176,7 @@ function overrule({ chain }: DeskScene): void {
   extend(chain, [aPaperCount(chain, election, 'registrar 2', NO)])
 }
 
-async function send(browser: Browser, fields: Readonly<Record<string, string>>): Promise<string> {
+async function send(browser: DeskBrowser, fields: Readonly<Record<string, string>>): Promise<string> {
   const { text } = await browser.open(`totals?election=${election}`)
   const seen = seenIn(text)
   return (await browser.send('totals', { election, seen, ...fields })).text

@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import {
-  doubtsAbout,
-  paperStanding,
+  totalsWarnings,
+  totalsStatus,
   revealsVotes,
 } from '../../../../apps/office/reading/chain/paper-standing.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
@@ -46,7 +46,7 @@ describe('totals of paper ballots', () => {
 
   it('raise a doubt where they do not fit the rules of a question, or the voters struck off', () => {
     const kinds = (all: PaperTotals): readonly string[] =>
-      doubtsAbout(record, all).map(({ code, field = [] }) => [code, ...field.slice(1)].join(' '))
+      totalsWarnings(record, all).map(({ code, field = [] }) => [code, ...field.slice(1)].join(' '))
     assert.deepEqual(kinds(totals(4, [1, 2, 1], [4, 3, 1])), [])
     assert.deepEqual(kinds(totals(5, [1, 2, 2], [4, 3, 1])), ['other-number'])
     assert.deepEqual(kinds(totals(4, [1, 1, 1], [1, 1, 1])), ['too-few 0', 'too-few 1'])
@@ -73,7 +73,7 @@ describe('totals of paper ballots', () => {
           const transaction = aPaperCount(chain, uuid, 'registrar 1', all)
           const checked = checkTransaction(chain.state, transaction, chain.state.head.time + 1)
           assert.equal(
-            doubtsAbout(record, all).some(({ code }) => code === 'impossible'),
+            totalsWarnings(record, all).some(({ code }) => code === 'impossible'),
             !checked.ok,
           )
         },
@@ -90,7 +90,7 @@ describe('totals of paper ballots', () => {
       ): readonly [silent: number, needed: number, agreed: boolean] => {
         const all = totals(4, [0, yes, 4 - yes], [4, 0, 0])
         extend(own, [aPaperCount(own, election, name, all)])
-        const { silent, needed, agreed } = paperStanding(recordOf(own, election), own.state.head.time)
+        const { silent, needed, agreed } = totalsStatus(recordOf(own, election), own.state.head.time)
         return [silent.length, needed, agreed !== undefined]
       }
       assert.deepEqual(state('registrar 1', 3), [2, 1, false])

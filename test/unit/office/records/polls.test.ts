@@ -8,7 +8,7 @@ import { gapsOf } from '../../../../apps/desk/pages/results/poll-result.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { pollsAmong } from '../../../../apps/office/reading/chain/polls.ts'
 import { entriesOf } from '../../../../apps/pages/results/list.ts'
-import type { Network } from '../../../../apps/pages/results/network.ts'
+import type { ObserverNetwork } from '../../../../apps/pages/results/network.ts'
 import { observe } from '../../../../apps/pages/results/observing.ts'
 import { pollScreen } from '../../../../apps/pages/results/poll.ts'
 import { PsephosError } from '../../../../client/error.ts'
@@ -159,7 +159,7 @@ describe('the electorates of a poll: a poll among whose ids another administrato
           Promise.reject(new PsephosError(code as PsephosError['code'], detail))
       const other = refusing({ code: 'no-peer', detail: 'the election' })
       const client = { poll: refusing({ code, detail: 'the poll' }), election: other, genesis: other }
-      return observe({ client } as unknown as Network, 'A'.repeat(28), () => assert.fail())
+      return observe({ client } as unknown as ObserverNetwork, 'A'.repeat(28), () => assert.fail())
     }
     await assert.rejects(errorAfter('no-peer'), /the poll/)
     await assert.rejects(errorAfter('result-wrong'), /the poll/)

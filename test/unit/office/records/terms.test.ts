@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { custodySection } from '../../../../apps/desk/pages/elections/custody.ts'
-import { ballotHtml, doubtsHtml, termsHtml } from '../../../../apps/desk/pages/elections/terms.ts'
+import { ballotHtml, termsWarningsHtml, termsHtml } from '../../../../apps/desk/pages/elections/terms.ts'
 import { stack } from '../../../../apps/desk/pages/frame/components.ts'
 import { formatOf } from '../../../../apps/desk/pages/frame/format.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
@@ -17,11 +17,11 @@ import { exchangeQuestion } from '../../../../core/election/internal.ts'
 import type { WithCompanion } from '../../../../core/ledger/index.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'
 import { MAX_TEXT_BYTES, MAX_TOTAL_WEIGHT } from '../../../../core/ledger/limits.ts'
-import type { Answerer } from '../../../../network/index.ts'
+import type { HttpResponder } from '../../../../network/index.ts'
 import { endpointsOf } from '../../../../node/http/endpoints.ts'
 import { createMetrics } from '../../../../node/metrics/metrics.ts'
-import { type ApiAnswer, createApi } from '../../../../node/web/api/addresses.ts'
-import { openReading } from '../../../../node/web/api/reading.ts'
+import { type ApiResponse, createApi } from '../../../../node/web/api/addresses.ts'
+import { openApiReader } from '../../../../node/web/api/reading.ts'
 import { type ChainCommands, withChainCommands } from '../../../support/client/chain-commands.ts'
 import { atADesk } from '../../../support/desk/desk.ts'
 import { aDeskDraft, bringList } from '../../../support/desk/registrar.ts'
@@ -64,7 +64,7 @@ function withElection(ms: number, use: (commands: ChainCommands, rolls: () => nu
 const WORDS = { ...ENGLISH_RULES, texts: TEXTS, choiceRule: RESULTS.rule, counting: PLAIN_ENGLISH.texts }
 
 function atTheDesk(record: WithCompanion): string {
-  return stack([ballotHtml(WORDS, record), termsHtml(TEXTS, record), doubtsHtml(TEXTS, record)]).text
+  return stack([ballotHtml(WORDS, record), termsHtml(TEXTS, record), termsWarningsHtml(TEXTS, record)]).text
 }
 
 describe('the terms: an election whose times differ from those in the file of its administrator', () => {
@@ -225,12 +225,12 @@ describe('a draft with the time 9e15', () => {
     const transport = network.hub.transport('pages')
     await transport.start()
     const peer = await transport.dial(network.running.get(0)!.transport.addresses()[0]!)
-    const answer: Answerer = (protocol, _, request, signal) =>
+    const answer: HttpResponder = (protocol, _, request, signal) =>
       transport.request(peer, protocol, request, signal)
     const { genesis, networkId } = network
-    const api = createApi(await openReading({ genesis: genesisFile(genesis), networkId }, answer))
+    const api = createApi(await openApiReader({ genesis: genesisFile(genesis), networkId }, answer))
     for (const address of ['elections.json', 'elections.csv', `elections/${uuid}.json`]) {
-      const { status, file } = (await api(address, true)) as ApiAnswer
+      const { status, file } = (await api(address, true)) as ApiResponse
       assert.equal(status, 200, address)
       assert.match(Buffer.from(file.content).toString(), /9999-12-31T23:59:59.999Z/)
     }

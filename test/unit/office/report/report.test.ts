@@ -7,13 +7,13 @@ import { archiveFacts } from '../../../../apps/office/output/report/archive.ts'
 import type { ReportContent } from '../../../../apps/office/output/report/figures.ts'
 import { reportPage } from '../../../../apps/office/output/report/page.ts'
 import { pollPage } from '../../../../apps/office/output/report/poll-page.ts'
-import { loadWords } from '../../../../apps/office/output/report/words.ts'
-import { actsForPeople } from '../../../../client/index.ts'
+import { loadReportLocale } from '../../../../apps/office/output/report/words.ts'
+import { condenseActs } from '../../../../client/index.ts'
 import { AUDIT_CHECKS } from '../../../../core/election/audit/findings.ts'
 import { auditArchive, choiceNames } from '../../../../core/election/index.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
 import { createClient } from '../../../support/client/client.ts'
-import { htmlFaults, tagsOf } from '../../../support/desk/html.ts'
+import { htmlErrors, tagsOf } from '../../../support/desk/html.ts'
 import {
   archiveOf,
   aStage,
@@ -84,7 +84,7 @@ describe('the report of an election', () => {
     const abandoned = await contentOf(stage).then(({ chain }) => ({ chain }))
     const damaged = { facts: archiveFacts(new Uint8Array(3)), audit: auditArchive(new Uint8Array(3)) }
     for (const one of [content, { board: content.board }, abandoned, { board: damaged }])
-      assert.deepEqual(await htmlFaults(reportPage(one)), [])
+      assert.deepEqual(await htmlErrors(reportPage(one)), [])
   })
 
   it('states the calls about check numbers as uncertified, and only if they were counted', () => {
@@ -109,11 +109,11 @@ describe('the report of an election', () => {
     assert.deepEqual(tagsOf(page.replaceAll('\ufffd', '')), tagsOf(reportPage(content)))
     assert.ok(page.split('&lt;script&gt;').length > 50, 'they are in many places')
     assert.doesNotMatch(page, /[^\P{C}\n]/u)
-    assert.deepEqual(await htmlFaults(page), [])
+    assert.deepEqual(await htmlErrors(page), [])
   })
 
   it('is in German if that is asked for, except for the findings of the audit', async () => {
-    const page = reportPage(content, await loadWords('de'))
+    const page = reportPage(content, await loadReportLocale('de'))
     assert.match(page, /<html lang="de" dir="ltr">/)
     assert.match(page, /Dieses Ergebnis ist vorläufig.*Alle 18 Prüfungen sind/)
     assert.match(page, /content: "Seite " counter\(page\) " von " counter\(pages\)/)
@@ -123,12 +123,12 @@ describe('the report of an election', () => {
   })
 
   it('runs from right to left in Arabic', async () => {
-    assert.match(reportPage(content, await loadWords('ar')), /<html lang="ar" dir="rtl">/)
+    assert.match(reportPage(content, await loadReportLocale('ar')), /<html lang="ar" dir="rtl">/)
   })
 
   for (const language of Object.keys(LANGUAGES) as Language[])
     it(`shows hostile texts as texts in ${language}, also for a poll`, async () => {
-      const words = await loadWords(language)
+      const words = await loadReportLocale(language)
       const pagesOf = (one: Whole, name: string): string => {
         const poll = { id: 'id', name, names: [name], contents: [one], otherDescriptions: [name] }
         return reportPage(one, words) + pollPage(poll, words)
@@ -162,7 +162,7 @@ describe('the report of an election', () => {
     assert.ok(page.includes(`"Sum">1,${String(electronic).padStart(3, '0')}<`))
     assert.match(page, /9,999: NOT as many as voters struck off/)
     assert.match(page, /named by too few registrars, so that their electronic ballots count<\/th><td>3</)
-    assert.deepEqual(await htmlFaults(page), [])
+    assert.deepEqual(await htmlErrors(page), [])
   })
 
   it('has plain words for every check of the audit', () => {
@@ -195,12 +195,12 @@ describe('acts for people', () => {
         roll: { hash: 'bb', index, voters: 512 },
       }) as const
     const parts = (count: number) => Array.from({ length: count }, (_, i) => part(i))
-    assert.deepEqual(actsForPeople(parts(8)), parts(8))
-    const [one, ...others] = actsForPeople(parts(9))
+    assert.deepEqual(condenseActs(parts(8)), parts(8))
+    const [one, ...others] = condenseActs(parts(9))
     assert.deepEqual(others, [])
     assert.equal(one?.text, 'published 9 parts of a roll, with 4608 voters, up to this block')
     assert.equal(one?.height, 9)
     const withSpares = parts(9).map((act) => ({ ...act, roll: { ...act.roll, hasSpares: true as const } }))
-    assert.match(actsForPeople(withSpares)[0]!.text, /with 4608 codes/)
+    assert.match(condenseActs(withSpares)[0]!.text, /with 4608 codes/)
   })
 })

@@ -23,10 +23,10 @@ import {
   aSleepClock,
   certify,
   flipped,
-  type Lies,
-  listAnswer,
+  type PeerLies,
+  listResponse,
   type TestPeer,
-  type View,
+  type PeerView,
   viewOf,
 } from '../../../support/client/certified-peers.ts'
 import { createClient } from '../../../support/client/client.ts'
@@ -78,8 +78,8 @@ interface TestBoard {
 }
 
 interface PeerOptions {
-  readonly view: () => View
-  readonly lies?: Lies
+  readonly view: () => PeerView
+  readonly lies?: PeerLies
 }
 
 async function aBoard(
@@ -169,7 +169,7 @@ describe('the board of a trustee that runs alone', () => {
     assert.deepEqual([others, told, warnings], [[], [], []])
   })
 
-  for (const [fake, lie] of Object.entries<(chain: TestChain) => Lies>({
+  for (const [fake, lie] of Object.entries<(chain: TestChain) => PeerLies>({
     'the certificates of others under the real record': (chain) => ({
       election: (answer) => ({ ...answer, ceremony: encodeCeremony(ceremonyOf(aFakeChain(chain))) }),
     }),
@@ -272,7 +272,7 @@ describe('the board of a trustee that runs alone', () => {
       (answer) => ({ ...answer, proofs: answer.proofs.map(flippedValues) }),
       (answer) => ({ ...answer, proofs: [{ absence: proveNoElection(chain.state, 'NoSuchVote1234')! }] }),
       (answer) => ({ ...answer, proofs: [] }),
-    ] satisfies Lies['elections'][])
+    ] satisfies PeerLies['elections'][])
       for (const order of [0, 1]) {
         const liar = { ...honest, lies: { elections } }
         const { board } = await aBoard(chain, order === 0 ? [liar, honest] : [honest, liar])
@@ -363,7 +363,7 @@ describe('the board of a trustee that runs alone', () => {
     const chain = aDraftedChain()
     let view = viewOf(chain)
     const first = view
-    const hiding: Lies = { elections: () => listAnswer(first, 0) }
+    const hiding: PeerLies = { elections: () => listResponse(first, 0) }
     const peer = { view: () => view }
     const { board, asked, clock } = await aBoard(chain, [peer, { ...peer, lies: hiding }])
     assert.equal((await board.elections()).length, 1)

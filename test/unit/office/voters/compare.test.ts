@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { PLACES } from '../../../../apps/desk/store/places.ts'
+import { FILE_GROUPS } from '../../../../apps/desk/store/places.ts'
 import { comparePeople } from '../../../../apps/office/register/codes/compare.ts'
 import { heldExchanges } from '../../../../apps/office/register/codes/fixed-registers.ts'
 import { toHex } from '../../../../core/base/index.ts'
@@ -15,9 +15,9 @@ import {
   publicCredential,
   publicCredentialsJson,
 } from '../../../../core/election/index.ts'
-import type { Exchange } from '../../../../core/election/internal.ts'
+import type { ExchangeTerms } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, undecidedStrikes } from '../../../../core/ledger/index.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../../support/desk/desk.ts'
+import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE } from '../../../support/desk/desk.ts'
 import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import {
   aDeskDraft,
@@ -98,7 +98,7 @@ function signElsewhere({ chain }: DeskScene): void {
   signRollAs(chain, election, rollHash, 'registrar 2')
 }
 
-async function compare(browser: Browser, register?: string): Promise<string> {
+async function compare(browser: DeskBrowser, register?: string): Promise<string> {
   const files = { roll: Buffer.from(ROLL), ...(register && { register: Buffer.from(register) }) }
   return (await browser.send('compare', { election, passphrase: PASSPHRASE, trust: 'yes', ...files })).text
 }
@@ -151,7 +151,7 @@ describe('the comparison of people: the desk of a second registrar', () => {
       const kept = (await readdir(folder)).filter((name) => name.startsWith('register'))
       assert.equal(kept.length, 3, "the own register, and the maker's two files")
       assert.deepEqual(
-        await PLACES.register.find(folder),
+        await FILE_GROUPS.register.find(folder),
         kept.map((name) => join(folder, name)),
       )
     }, SECOND))
@@ -376,7 +376,7 @@ describe('what is not compared: a registrar who follows the documented commands'
 
 function held(...phases: readonly ElectionRecord['phase'][]): readonly number[] {
   const exchanges = phases.map((phase, number) => ({
-    ...({ weight: 1n, group: number >> 1, isReserve: number % 2 === 1 } as unknown as Exchange),
+    ...({ weight: 1n, group: number >> 1, isReserve: number % 2 === 1 } as unknown as ExchangeTerms),
     read: { record: { phase, number } },
   }))
   return heldExchanges(exchanges).map(({ number }) => number)

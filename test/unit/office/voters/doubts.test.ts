@@ -2,13 +2,13 @@ import { strict as assert } from 'node:assert'
 import { NAMED_IN_WARNING_MAX } from '../../../../apps/office/limits.ts'
 import { textOf } from '../../../../apps/office/message.ts'
 import { addressesIn } from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
-import { doubtsOf, postalDoubtsOf } from '../../../../apps/office/reading/voters/doubts.ts'
+import { listWarnings, postalWarnings } from '../../../../apps/office/reading/voters/doubts.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 
 function warningsOf(text: string): string {
   const list = unwrap(readVoterList(utf8(text)))
-  return [...doubtsOf(list), ...postalDoubtsOf(list)].map((doubt) => textOf(doubt)).join('\n')
+  return [...listWarnings(list), ...postalWarnings(list)].map((doubt) => textOf(doubt)).join('\n')
 }
 
 describe('the warnings about a list of voters', () => {

@@ -11,7 +11,7 @@ import { toHex } from '../../../../core/base/index.ts'
 import { publicCredential } from '../../../../core/election/index.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
-import { type Lies, viewOf } from '../../../support/client/certified-peers.ts'
+import { type PeerLies, viewOf } from '../../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../../support/client/web-peers.ts'
 import { codesIn, withSpares } from '../../../support/desk/spares.ts'
 import {
@@ -41,7 +41,7 @@ const chain = aChain(aGenesis({ validators: 4 }))
 const uuid = anOpenElection(chain, { voters: NAMES.length })
 
 /** Reads the participation with a register that has these voters. */
-function participation(voters: readonly number[], lies?: Lies): Promise<readonly Participant[]> {
+function participation(voters: readonly number[], lies?: PeerLies): Promise<readonly Participant[]> {
   return inTemporaryDirectory(async (directory) => {
     const node = await aWebPeer(chain.networkId, () => viewOf(chain), lies)
     try {

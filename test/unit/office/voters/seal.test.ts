@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { keepRegister } from '../../../../apps/desk/model/voters/kept-register.ts'
+import { storeRegister } from '../../../../apps/desk/model/voters/kept-register.ts'
 import type { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { readLetters } from '../../../../apps/enrolment/rolls/letters.ts'
 import { checkRoll } from '../../../../apps/office/plans/rolls/roll-signing.ts'
@@ -192,11 +192,11 @@ describe('the seal of a register: a registrar without the codes', () => {
       )
       const named = (...names: string[]) =>
         names.map((name, i) => ({ name, weight: 1n, credential: people[i]! }))
-      await keepRegister(folder, hash, named('Ben', 'Ada'))
-      await keepRegister(folder, hash, named('Ben', 'Ada'))
-      await assert.rejects(keepRegister(folder, hash, named('Ada', 'Ben')), /the first one stays/)
-      await keepRegister(folder, hash, named('Ada', 'Ben'), true)
-      await keepRegister(folder, hash, named('Ada', 'Ben'))
+      await storeRegister(folder, hash, named('Ben', 'Ada'))
+      await storeRegister(folder, hash, named('Ben', 'Ada'))
+      await assert.rejects(storeRegister(folder, hash, named('Ada', 'Ben')), /the first one stays/)
+      await storeRegister(folder, hash, named('Ada', 'Ben'), true)
+      await storeRegister(folder, hash, named('Ada', 'Ben'))
     }))
 
   it('cannot add the letters of another election to the log-ins', () =>

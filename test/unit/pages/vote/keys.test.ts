@@ -1,9 +1,9 @@
 /** The keys of voters who log in: what the browser keeps, and which key a log-in belongs to. */
 import assert from 'node:assert/strict'
-import { type Key, openKeys } from '../../../../apps/pages/vote/enrolment/keys.ts'
+import { type VoterKey, openKeys } from '../../../../apps/pages/vote/enrolment/keys.ts'
 import { readArrival } from '../../../../apps/pages/vote/enrolment/log-in.ts'
 
-const aKey = (election: string, more: Partial<Key> = {}): Key => ({
+const aKey = (election: string, more: Partial<VoterKey> = {}): VoterKey => ({
   election,
   code: `code of ${election}`,
   nonce: `nonce of ${election}`,

@@ -1,11 +1,11 @@
 /** Rankings, grades, points and lists, as the page checks them and as a ballot has them. */
 import assert from 'node:assert/strict'
-import { type Choice, excessOf, NO_CHOICE } from '../../../../apps/pages/vote/choices.ts'
-import type { Kinds } from '../../../../apps/pages/vote/kinds/kind.ts'
+import { type VoterChoice, excessOf, NO_CHOICE } from '../../../../apps/pages/vote/choices.ts'
+import type { QuestionRenderers } from '../../../../apps/pages/vote/kinds/kind.ts'
 import { openKinds } from '../../../../apps/pages/vote/kinds/kinds.ts'
 import { methodOf } from '../../../../client/index.ts'
 import type { Question } from '../../../../client/pages.ts'
-import { countBallots, type Method } from '../../../../core/election/counting/index.ts'
+import { countBallots, type CountingMethod } from '../../../../core/election/counting/index.ts'
 
 const ANSWERS = ['Green', 'Blue', 'Red']
 
@@ -32,13 +32,13 @@ const POINTS = { type: 'ScoreVoting', method: 'Score', points: 5 }
 const APPROVAL = { type: 'ScoreVoting', method: 'Approval' }
 
 describe('a choice that is no ordinary one', () => {
-  let kinds: Kinds
+  let kinds: QuestionRenderers
   before(async () => {
     kinds = await openKinds(async (english) => () => english, methodOf)
   })
 
   /** The numbers on the ballot; undefined if the voter cannot continue with this choice. */
-  const ballotOf = (shown: Question, choice: Choice): readonly number[] | undefined => {
+  const ballotOf = (shown: Question, choice: VoterChoice): readonly number[] | undefined => {
     const allowed = kinds.allowed(shown)
     return excessOf(allowed, choice) ? undefined : kinds.of(allowed)?.numbers(allowed, choice)
   }
@@ -76,7 +76,7 @@ describe('a choice that is no ordinary one', () => {
   })
 
   it('is valid for the counting method', () => {
-    const cases: readonly (readonly [Method, object, Choice])[] = [
+    const cases: readonly (readonly [CountingMethod, object, VoterChoice])[] = [
       ['stv', { type: 'PreferentialVoting', method: 'STV', seats: 1 }, { answers: [2, 0], isBlank: false }],
       ['schulze', RANKING, { answers: [1], isBlank: false }],
       ['majority-judgment-belenios', GRADES, { answers: [0, 1, 2], grades: [3, 1, 2], isBlank: false }],

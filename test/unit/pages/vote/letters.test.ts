@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { findUnconfirmed } from '../../../../apps/pages/vote/enrolment/enrolment.ts'
 import { openKeys } from '../../../../apps/pages/vote/enrolment/keys.ts'
 import { exchangeLetter, lettersIn, statusOf } from '../../../../apps/pages/vote/enrolment/letters.ts'
-import type { State } from '../../../../apps/pages/vote/enrolment/state.ts'
+import type { EnrolmentState } from '../../../../apps/pages/vote/enrolment/state.ts'
 import type { PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
 
 type Exchange = Parameters<typeof lettersIn>[0][number]
@@ -85,7 +85,7 @@ describe('letters of an exchange on the page', () => {
         }),
       }),
     }
-    const state = { keys, visit, election: { uuid: 'the election' } } as unknown as State
+    const state = { keys, visit, election: { uuid: 'the election' } } as unknown as EnrolmentState
     const prepared = (credential: string, cast: PreparedExchange['cast']): PreparedExchange => ({
       exchange: 'first',
       election: 'the election',

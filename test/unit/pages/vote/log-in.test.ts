@@ -2,23 +2,23 @@
 
 import { strict as assert } from 'node:assert'
 import { findUnconfirmed } from '../../../../apps/pages/vote/enrolment/enrolment.ts'
-import type { Key } from '../../../../apps/pages/vote/enrolment/keys.ts'
-import { askDesks, chooseDesk, handIn, leave } from '../../../../apps/pages/vote/enrolment/log-in.ts'
-import { isEnrolled, keyOf, type State, usableKey } from '../../../../apps/pages/vote/enrolment/state.ts'
+import type { VoterKey } from '../../../../apps/pages/vote/enrolment/keys.ts'
+import { queryServers, chooseServer, handIn, leaveForLogIn } from '../../../../apps/pages/vote/enrolment/log-in.ts'
+import { isEnrolled, keyOf, type EnrolmentState, usableKey } from '../../../../apps/pages/vote/enrolment/state.ts'
 import { handInAt } from '../../../../client/enrolment/desks.ts'
 import type { DeskNotice, HandedIn, LoggedIn } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { privateKeyOf, keyOf as registrarKeyOf } from '../../../support/basics/parties.ts'
 import {
-  type AnsweringDesk,
-  aDeskKey,
+  type ScriptedServer,
+  aServerKey,
   aReceipt,
-  startAnsweringDesk,
+  startScriptedServer,
 } from '../../../support/enrolment/answering-desk.ts'
-import { anEnrolmentDesk, DESK_ELECTION, type TestDesk } from '../../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentServer, SERVER_ELECTION, type TestEnrolmentServer } from '../../../support/enrolment/enrolment-desk.ts'
 import { anIdentityProvider, type IdentityProvider } from '../../../support/enrolment/identity-provider.ts'
 import { anOpenEntry, type OpenEntry } from '../../../support/enrolment/log-in-entries.ts'
-import { DESKS } from '../../../support/enrolment/merged-desks.ts'
+import { SERVERS } from '../../../support/enrolment/merged-desks.ts'
 import { addressOf, aState } from '../../../support/pages/enrolment-state.ts'
 import { memoryKeys } from '../../../support/pages/page-parts.ts'
 
@@ -38,39 +38,39 @@ describe("the choice of a server: the voters' page, when one server cheats", () 
       aDesk(B),
       { address: C, notice: undefined },
     ]
-    assert.deepEqual(chooseDesk(desks)?.all, [A, B, C])
+    assert.deepEqual(chooseServer(desks)?.all, [A, B, C])
   })
 
   it('logs in at another server if that one says that it is closed, or if the last log-in went there', () => {
-    assert.equal(chooseDesk([aDesk(A, { closesAt: 1 }), aDesk(B)])?.address, B)
-    const chosen = [[], [A], [A, B]].map((tried) => chooseDesk([aDesk(A), aDesk(B)], tried)?.address)
+    assert.equal(chooseServer([aDesk(A, { closesAt: 1 }), aDesk(B)])?.address, B)
+    const chosen = [[], [A], [A, B]].map((tried) => chooseServer([aDesk(A), aDesk(B)], tried)?.address)
     assert.deepEqual(chosen, [A, B, A])
   })
 
   it('shows the earliest opening that is still to come while no server is open', () => {
     const inDays = (days: number): Partial<DeskNotice> => ({ opensAt: Date.now() + days * 86_400_000 })
     for (const first of [inDays(10), { closesAt: 1 }])
-      assert.equal(chooseDesk([aDesk(A, first), aDesk(B, inDays(1)), aDesk(C, inDays(2))])?.address, B)
+      assert.equal(chooseServer([aDesk(A, first), aDesk(B, inDays(1)), aDesk(C, inDays(2))])?.address, B)
   })
 
   it("goes by a server's own clock, if the device's clock is a day fast or slow", () => {
     for (const time of [Date.now() - 86_400_000, Date.now() + 86_400_000]) {
       const open = aDesk(B, { time, opensAt: time, closesAt: time + 1 })
-      assert.equal(chooseDesk([aDesk(A, { time, closesAt: time }), open])?.address, B)
+      assert.equal(chooseServer([aDesk(A, { time, closesAt: time }), open])?.address, B)
     }
   })
 
   it('gives each open server the same share of first log-ins', () => {
-    const firstOf = (desks: Parameters<typeof chooseDesk>[0]): unknown =>
-      [0, 1, 2, 3, 4, 5].map((lot) => chooseDesk(desks, [], lot)?.address)
+    const firstOf = (desks: Parameters<typeof chooseServer>[0]): unknown =>
+      [0, 1, 2, 3, 4, 5].map((lot) => chooseServer(desks, [], lot)?.address)
     assert.deepEqual(firstOf([aDesk(A), aDesk(B), aDesk(C)]), [A, B, C, A, B, C])
     assert.deepEqual(firstOf([{ address: A, notice: undefined }, aDesk(B), aDesk(C)]), [B, C, B, C, B, C])
   })
 
   it('does not go to a server because it has refused, unless no other one is open', () => {
-    assert.equal(chooseDesk([aDesk(A), aDesk(B), aDesk(C)], [B, A])?.address, C)
-    assert.equal(chooseDesk([aDesk(A), aDesk(B), aDesk(C, { closesAt: 1 })], [B, A])?.address, B)
-    assert.equal(chooseDesk([aDesk(A), aDesk(C), aDesk(B)], [B, A, C])?.address, B)
+    assert.equal(chooseServer([aDesk(A), aDesk(B), aDesk(C)], [B, A])?.address, C)
+    assert.equal(chooseServer([aDesk(A), aDesk(B), aDesk(C, { closesAt: 1 })], [B, A])?.address, B)
+    assert.equal(chooseServer([aDesk(A), aDesk(C), aDesk(B)], [B, A, C])?.address, B)
   })
 })
 
@@ -110,8 +110,8 @@ describe("the order of servers: the voters' page, if both servers of one registr
       handIn: async () => handed(refusals(way)),
     })
     while (way.length < 8 && !isEnrolled(keyOf(state))) {
-      await askDesks(state)
-      await leave(state)
+      await queryServers(state)
+      await leaveForLogIn(state)
       way.push(SITE.find((name) => addressOf(name) === keyOf(state)?.desk)!)
       await handIn(state, { token: 'token' })
     }
@@ -138,7 +138,7 @@ describe("the order of servers: the voters' page, if both servers of one registr
 // voter.
 describe("the nonce of a log-in: the voters' page, on its way to a server", () => {
   const election = 'election'
-  let state: State
+  let state: EnrolmentState
   let events: string[]
   let onRoll: string
   beforeEach(() => {
@@ -169,11 +169,11 @@ describe("the nonce of a log-in: the voters' page, on its way to a server", () =
   afterEach(() => Reflect.deleteProperty(globalThis, 'location'))
 
   async function depart(): Promise<void> {
-    await askDesks(state)
-    await leave(state)
+    await queryServers(state)
+    await leaveForLogIn(state)
   }
 
-  const older: Key = {
+  const older: VoterKey = {
     election,
     code: 'older',
     nonce: 'older',
@@ -210,23 +210,23 @@ describe("the nonce of a log-in: the voters' page, on its way to a server", () =
     })
 
   it('leaves a key alone that another tab has enrolled', async () => {
-    await askDesks(state)
+    await queryServers(state)
     state.keys.keep({ ...older, receipts: [{} as never] })
-    await leave(state)
+    await leaveForLogIn(state)
     assert.deepEqual([keyOf(state)?.code, events], ['older', []])
   })
 })
 
 const WEIGHTED = 'name,email,weight\nAda,ada@x.example,1\nEve,eve@x.example,1\nMax,max@x.example,5\n'
-const KEYS = DESKS.map((name) => toHex(registrarKeyOf(name)))
+const KEYS = SERVERS.map((name) => toHex(registrarKeyOf(name)))
 
 describe("the receipts of an entry: the voters' page, with two honest servers and a cheating one", () => {
-  const place = { network: 'ab'.repeat(32), election: DESK_ELECTION }
+  const place = { network: 'ab'.repeat(32), election: SERVER_ELECTION }
   let provider: IdentityProvider
-  let honest: TestDesk[]
-  let cheat: AnsweringDesk
+  let honest: TestEnrolmentServer[]
+  let cheat: ScriptedServer
   let site: string[]
-  let state: State
+  let state: EnrolmentState
   let seconds: number
   let isRefusing: boolean
   beforeEach(async () => {
@@ -234,9 +234,9 @@ describe("the receipts of an entry: the voters' page, with two honest servers an
     isRefusing = false
     provider = await anIdentityProvider({})
     honest = []
-    for (const [i, name] of DESKS.slice(0, 2).entries())
+    for (const [i, name] of SERVERS.slice(0, 2).entries())
       honest.push(
-        await anEnrolmentDesk({
+        await anEnrolmentServer({
           provider,
           voters: WEIGHTED,
           network: place.network,
@@ -254,10 +254,10 @@ describe("the receipts of an entry: the voters' page, with two honest servers an
           },
         }),
       )
-    cheat = await startAnsweringDesk((_, entry) =>
+    cheat = await startScriptedServer((_, entry) =>
       isRefusing
         ? [409, { code: 'log-in-used', message: '' }]
-        : [200, { ...aReceipt(place, entry!), key: aDeskKey(place, 'Sparta') }],
+        : [200, { ...aReceipt(place, entry!), key: aServerKey(place, 'Sparta') }],
     )
     site = [...honest.map(({ address }) => address), `${cheat.address}/`]
     const keys = memoryKeys()
@@ -380,7 +380,7 @@ describe("the receipts of an entry: the voters' page, with two honest servers an
     const ballotOf = async ({ credential }: { credential: string }) => ({
       isOnRoll: credential === first.nonce,
     })
-    const later: State = { ...state, visit: { voter: async () => ({ ballotOf }) } as never }
+    const later: EnrolmentState = { ...state, visit: { voter: async () => ({ ballotOf }) } as never }
     const latest = state.keys.of(place.election)
     await findUnconfirmed(later)
     assert.equal(later.earlierKey?.code, first.nonce)
@@ -421,7 +421,7 @@ describe('a device whose entry a server has refused', () => {
     }
     const keys = { of: () => ({ entry: 'last' }) }
     const visit = { voter: async () => client }
-    await askDesks({ keys, visit, election: { uuid: 'E' }, addresses: ['desk'] } as never)
+    await queryServers({ keys, visit, election: { uuid: 'E' }, addresses: ['desk'] } as never)
     assert.deepEqual(asked, [{ election: 'E', earlierEntry: 'last' }])
   })
 })

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { TEXTS } from '../../../../apps/locales/compiled/vote.ts'
 import { writeTime } from '../../../../apps/pages/parts/times.ts'
 import { openingScreen, startScreen } from '../../../../apps/pages/vote/screens/start.ts'
-import type { Visit } from '../../../../apps/pages/vote/visit.ts'
+import type { VoterSession } from '../../../../apps/pages/vote/visit.ts'
 
 /** The voter has opened the link in a key file. The device has the key `stored`, if any. */
-function aVisit(phase: string, stored?: string, hasDesks = true): Visit {
+function aVisit(phase: string, stored?: string, hasDesks = true): VoterSession {
   return {
     election: { uuid: 'E', name: 'N', description: '', phase, opensAt: 0, closesAt: 1 },
     enrolments: { hasDesks },
@@ -15,7 +15,7 @@ function aVisit(phase: string, stored?: string, hasDesks = true): Visit {
     texts: () => TEXTS,
     language: () => 'en',
     time: (at: number) => writeTime('en', at),
-  } as unknown as Visit
+  } as unknown as VoterSession
 }
 
 describe('a voter who has logged in and has no letter', () => {

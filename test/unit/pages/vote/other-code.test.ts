@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict'
 import { TEXTS } from '../../../../apps/locales/compiled/vote-enrolment.ts'
-import type { Key } from '../../../../apps/pages/vote/enrolment/keys.ts'
+import type { VoterKey } from '../../../../apps/pages/vote/enrolment/keys.ts'
 import { readyText } from '../../../../apps/pages/vote/enrolment/screens/voting.ts'
-import type { State } from '../../../../apps/pages/vote/enrolment/state.ts'
+import type { EnrolmentState } from '../../../../apps/pages/vote/enrolment/state.ts'
 import { admit } from '../../../../apps/pages/vote/screens/code.ts'
-import { emptyMemory, type Visit } from '../../../../apps/pages/vote/visit.ts'
+import { emptyMemory, type VoterSession } from '../../../../apps/pages/vote/visit.ts'
 
 describe("the voters' page, when the next voter starts with another code", () => {
   it('forgets the choices and the ballot of the voter before', async () => {
     const earlier = { ...emptyMemory(), typed: 'first', choices: [{}], prepared: Promise.resolve({}) }
-    const visit = { memory: earlier, frame: { show: () => undefined } } as unknown as Visit
+    const visit = { memory: earlier, frame: { show: () => undefined } } as unknown as VoterSession
     await admit(visit, 'first')
     assert.equal(visit.memory, earlier)
     await admit(visit, 'second')
@@ -19,8 +19,8 @@ describe("the voters' page, when the next voter starts with another code", () =>
 
 describe("the voters' page, when it finds the key of an unfinished log-in on the roll", () => {
   it('warns that the key may stand under another name', () => {
-    const state = { texts: () => TEXTS } as State
-    const said = [{ isFound: true }, {}].map((key) => readyText(state, key as Key))
+    const state = { texts: () => TEXTS } as EnrolmentState
+    const said = [{ isFound: true }, {}].map((key) => readyText(state, key as VoterKey))
     assert.deepEqual(said, [TEXTS.foundKey, TEXTS.ready])
   })
 })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { CANCELLED_LISTED_MS, onlyElection } from '../../../../apps/pages/vote/reading.ts'
-import type { Visit, VotersClient } from '../../../../apps/pages/vote/visit.ts'
+import type { VoterSession, VotersClient } from '../../../../apps/pages/vote/visit.ts'
 import type { ListedElection } from '../../../../client/api.ts'
 
 const HOUR_MS = 3_600_000
@@ -9,7 +9,7 @@ const HOUR_MS = 3_600_000
 async function offered(
   ...listed: readonly Omit<ListedElection, 'name' | 'phase'>[]
 ): Promise<readonly string[]> {
-  const visit = {} as Visit
+  const visit = {} as VoterSession
   const voter = {
     currentElections: async () => listed.map((one) => ({ ...one, name: one.uuid })),
     election: async (name: string) => ({ series: { name } }),

@@ -5,19 +5,19 @@ import { TEXTS } from '../../../../apps/locales/compiled/vote.ts'
 import { TEXTS as ENROLMENT_TEXTS } from '../../../../apps/locales/compiled/vote-enrolment.ts'
 import { codeOf, PageError } from '../../../../apps/pages/parts/problem.ts'
 import { writeTime } from '../../../../apps/pages/parts/times.ts'
-import type { Key } from '../../../../apps/pages/vote/enrolment/keys.ts'
+import type { VoterKey } from '../../../../apps/pages/vote/enrolment/keys.ts'
 import {
-  lookAtLetters,
+  refreshLetters,
   prepareLetter,
   reserveOpening,
 } from '../../../../apps/pages/vote/enrolment/letters.ts'
-import { askDesks } from '../../../../apps/pages/vote/enrolment/log-in.ts'
+import { queryServers } from '../../../../apps/pages/vote/enrolment/log-in.ts'
 import { hasExchange } from '../../../../apps/pages/vote/enrolment/needed.ts'
-import { mistakeOf } from '../../../../apps/pages/vote/enrolment/screens/letter.ts'
+import { letterErrorOf } from '../../../../apps/pages/vote/enrolment/screens/letter.ts'
 import { startOf } from '../../../../apps/pages/vote/enrolment/screens/start.ts'
-import type { State } from '../../../../apps/pages/vote/enrolment/state.ts'
+import type { EnrolmentState } from '../../../../apps/pages/vote/enrolment/state.ts'
 import { startScreen } from '../../../../apps/pages/vote/screens/start.ts'
-import type { Visit } from '../../../../apps/pages/vote/visit.ts'
+import type { VoterSession } from '../../../../apps/pages/vote/visit.ts'
 import type { DeskNotice } from '../../../../client/index.ts'
 import { exchangeUuid } from '../../../../core/election/internal.ts'
 import { aVoterOf } from '../../../support/client/chain-voter.ts'
@@ -41,9 +41,9 @@ const OPEN = { election, opensAt: 0, closesAt: Date.UTC(9000), provider: 'P' }
 describe('the start of an election, for a voter with a letter', () => {
   withDocument()
 
-  const shows = (state: State, text: string): boolean => JSON.stringify(startOf(state)).includes(`"${text}"`)
+  const shows = (state: EnrolmentState, text: string): boolean => JSON.stringify(startOf(state)).includes(`"${text}"`)
 
-  function duringExchange(notice?: Partial<DeskNotice>): State {
+  function duringExchange(notice?: Partial<DeskNotice>): EnrolmentState {
     const state = aState(['c'], {
       readDesk: async () => ({ ...OPEN, ...notice }),
       prepareLogIn: () => Promise.reject(new Error('the roll of the exchange is complete')),
@@ -63,7 +63,7 @@ describe('the start of an election, for a voter with a letter', () => {
   for (const [claim, notice] of Object.entries(NOTICES))
     it(`offers the exchange if a desk says that it ${claim}`, async () => {
       const state = duringExchange(notice)
-      await askDesks(state)
+      await queryServers(state)
       assert.equal(shows(state, 'exchange'), true)
     })
 
@@ -83,7 +83,7 @@ describe('the start of an election, for a voter with a letter', () => {
 
   it('shows the way to the exchange if a desk has said "enrolled"', () => {
     const state = duringExchange()
-    state.keys.keep(lured as unknown as Key)
+    state.keys.keep(lured as unknown as VoterKey)
     assert.equal(shows(state, ENROLMENT_TEXTS.haveLetter), true)
   })
 
@@ -93,8 +93,8 @@ describe('the start of an election, for a voter with a letter', () => {
       ...aState([], {}),
       election: { uuid: election, phase: 'open', opensAt: 0 },
       status,
-    } as State
-    state.keys.keep(lured as unknown as Key)
+    } as EnrolmentState
+    state.keys.keep(lured as unknown as VoterKey)
     assert.equal(shows(state, 'other-code'), true)
   })
 })
@@ -110,7 +110,7 @@ const anExchange = (phase: Exchange['phase'], opensAt = 1): Exchange => ({
 })
 
 /** Each exchange refuses the code with the error that is its name. */
-function aRefusingState(names: readonly string[], exchanges: readonly Exchange[] = []): State {
+function aRefusingState(names: readonly string[], exchanges: readonly Exchange[] = []): EnrolmentState {
   const client = {
     exchanges: async () => exchanges,
     prepareExchange: ({ election }: { readonly election: PageError['code'] }) =>
@@ -139,7 +139,7 @@ describe("the code in a link: a stranger's link to the voters' page", () => {
         language: () => 'en',
         time: (at: number) => writeTime('en', at),
       }
-      return JSON.stringify(startScreen(visit as unknown as Visit)).includes('"own-key"')
+      return JSON.stringify(startScreen(visit as unknown as VoterSession)).includes('"own-key"')
     }
     assert.deepEqual(['other', 'own'].map(offersKey), [true, false])
   })
@@ -166,7 +166,7 @@ describe("the code in a link: a stranger's link to the voters' page", () => {
   it('leaves the date of the reserve to a voter who has compared the code with the letter', async () => {
     const exchanges = [anExchange('abandoned'), anExchange('open'), anExchange('frozen', LATER)]
     const state = aRefusingState(['not-open', 'unknown-credential'], exchanges)
-    const said = await mistakeOf(state, await prepareLetter(state, 'code').catch((error: unknown) => error))
+    const said = await letterErrorOf(state, await prepareLetter(state, 'code').catch((error: unknown) => error))
     assert.equal(said(), `${TEXTS.notExchangeable} ${TEXTS.ifSameLater({ time: writeTime('en', LATER) })}`)
   })
 
@@ -189,8 +189,8 @@ async function seenByPage(chain: TestChain, uuid: string) {
   const voter = await aVoterOf(chain)
   try {
     const election = await voter.election(uuid)
-    const state = { election, visit: { voter: async () => voter } } as unknown as State
-    await lookAtLetters(state)
+    const state = { election, visit: { voter: async () => voter } } as unknown as EnrolmentState
+    await refreshLetters(state)
     const marked = (await voter.elections()).filter(({ exchangeFor }) => exchangeFor !== undefined)
     return {
       letters: state.letters,

@@ -4,18 +4,18 @@ import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { type Html, html, listed, userText } from '../../../../office/html.ts'
 import { endRows } from '../../../../office/reading/tables/mapping.ts'
 import { wholeNumberIn } from '../../../../office/reading/tables/numbers.ts'
-import { columnLetter, type Row } from '../../../../office/reading/tables/table.ts'
-import type { Layout } from '../../../../office/reading/voters/layout.ts'
+import { columnLetter, type TableRow } from '../../../../office/reading/tables/table.ts'
+import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
 import { columnsText, rowText } from '../../../../office/reading/voters/proposal/doubt.ts'
 import type { VoterOptions } from '../../../../office/reading/voters/voter-list.ts'
 import { CELL_LENGTH_MAX, HEADING_ROWS_MAX, TABLE_ROWS_MAX } from '../../../limits.ts'
 import { fileOptionsOf, withRoles, withRows } from '../../../model/voters/mapping.ts'
-import type { Form } from '../../forms.ts'
+import type { SubmittedForm } from '../../forms.ts'
 import {
   actions,
   attributesOf,
-  type Content,
-  type Fact,
+  type PageContent,
+  type LabelledValue,
   facts,
   panelOf,
   quiet,
@@ -25,7 +25,7 @@ import {
 } from '../../frame/components.ts'
 import { button, errorAt, field, select, selectField } from '../../frame/fields.ts'
 import type { FieldErrors } from '../../page.ts'
-import { askedLines, doubtTexts, isHeadingOpen, lineFields, linesFrom } from './doubts.ts'
+import { linesToConfirm, warningTexts, isHeadingOpen, lineFields, linesFrom } from './doubts.ts'
 import { clashIn, meaningOptions, meaningsOf, rolesOf } from './meanings.ts'
 
 /** Cuts a long cell off. */
@@ -35,7 +35,7 @@ export function shortened(text: string): string {
 }
 
 /** Returns the meanings of each column: those of the submitted form, or else those of the layout. */
-function meaningsIn({ headings, roles }: Layout, form?: Form): readonly (readonly string[])[] {
+function meaningsIn({ headings, roles }: VoterListLayout, form?: SubmittedForm): readonly (readonly string[])[] {
   return headings.map((_, column) =>
     form === undefined
       ? meaningsOf(roles, column)
@@ -47,9 +47,9 @@ function meaningsIn({ headings, roles }: Layout, form?: Form): readonly (readonl
 }
 
 /** Says in a line for each column how the desk reads it. `wards` are headings that decide the papers. */
-export function meaningsHtml(texts: Texts, layout: Layout, wards: readonly string[]): Html {
+export function meaningsHtml(texts: Texts, layout: VoterListLayout, wards: readonly string[]): Html {
   const names = new Map(meaningOptions(texts).map(({ value, text }) => [value, text]))
-  const rows = meaningsIn(layout).map((own, column): Fact => {
+  const rows = meaningsIn(layout).map((own, column): LabelledValue => {
     const meanings = own.map((value) => names.get(value)!)
     if (own.length === 0 && wards.includes(layout.headings[column]!)) meanings.push(names.get('papers')!)
     if (column === layout.columns.weight) meanings.push(texts.voters.votes)
@@ -59,28 +59,28 @@ export function meaningsHtml(texts: Texts, layout: Layout, wards: readonly strin
   return facts(rows)
 }
 
-function tickedIn(form: Form): readonly number[] {
+function tickedIn(form: SubmittedForm): readonly number[] {
   return form.names.flatMap((name) => /^skip-(\d+)$/.exec(name)?.slice(1).map(Number) ?? [])
 }
 
 /** Draws the fields. The table also has the `named` lines. `form` has answers that are not saved yet. */
 export function columnFields(
   texts: Texts,
-  layout: Layout,
+  layout: VoterListLayout,
   named: readonly number[],
   errors: FieldErrors,
-  form?: Form,
-): Content {
+  form?: SubmittedForm,
+): PageContent {
   const t = texts.columns
   const { sheet, heading, rows, leftOut, mapping } = layout
-  const numbers = (some: readonly Row[]): readonly number[] => some.map(({ number }) => number)
-  const groups = [numbers(endRows(rows)), numbers(leftOut), askedLines(layout), named]
+  const numbers = (some: readonly TableRow[]): readonly number[] => some.map(({ number }) => number)
+  const groups = [numbers(endRows(rows)), numbers(leftOut), linesToConfirm(layout), named]
   const shown = new Set(groups.flatMap((lines) => lines.slice(0, TABLE_ROWS_MAX)))
   const skipped = form ? tickedIn(form) : (mapping.skippedRows ?? [])
   const candidates = sheet.rows.filter((row, i) => i < HEADING_ROWS_MAX || row === heading)
   const isOpen = isHeadingOpen(layout)
   return [
-    panelOf(doubtTexts(texts, layout)),
+    panelOf(warningTexts(texts, layout)),
     selectField(
       {
         name: 'headingRow',
@@ -119,7 +119,7 @@ export function columnFields(
   ]
 }
 
-function headHtml(texts: Texts, layout: Layout, form?: Form): Html {
+function headHtml(texts: Texts, layout: VoterListLayout, form?: SubmittedForm): Html {
   const t = texts.columns
   const options = meaningOptions(texts)
   const cells = meaningsIn(layout, form).map((own, column) => {
@@ -144,7 +144,7 @@ function headHtml(texts: Texts, layout: Layout, form?: Form): Html {
 
 function rowsHtml(
   { columns: t }: Texts,
-  { sheet, heading, headings, doubts }: Layout,
+  { sheet, heading, headings, doubts }: VoterListLayout,
   shown: ReadonlySet<number>,
   skipped: ReadonlySet<number>,
 ): Html {
@@ -179,8 +179,8 @@ type Answer = { readonly options: VoterOptions; readonly isSeen: boolean } | { r
 /** Reads the submitted fields. `weight` has the column that stays proposed for the votes, if any. */
 export function columnsFrom(
   texts: Texts,
-  form: Form,
-  layout: Layout,
+  form: SubmittedForm,
+  layout: VoterListLayout,
   before: VoterOptions,
   weight: readonly number[],
 ): Answer {

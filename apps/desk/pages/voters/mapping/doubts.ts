@@ -3,44 +3,44 @@ import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { userText } from '../../../../office/html.ts'
 import { textOf } from '../../../../office/message.ts'
 import { nameIn } from '../../../../office/reading/voters/columns.ts'
-import type { Layout } from '../../../../office/reading/voters/layout.ts'
-import type { MappingDoubt } from '../../../../office/reading/voters/proposal/doubt.ts'
+import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
+import type { MappingWarning } from '../../../../office/reading/voters/proposal/doubt.ts'
 import type { VoterOptions } from '../../../../office/reading/voters/voter-list.ts'
 import { TABLE_ROWS_MAX } from '../../../limits.ts'
-import type { Form } from '../../forms.ts'
-import type { Content } from '../../frame/components.ts'
+import type { SubmittedForm } from '../../forms.ts'
+import type { PageContent } from '../../frame/components.ts'
 import { choices } from '../../frame/fields.ts'
 import type { FieldErrors } from '../../page.ts'
 
-function sentenceOf(texts: Texts, { message }: MappingDoubt): string {
+function sentenceOf(texts: Texts, { message }: MappingWarning): string {
   return texts.columns.sentence({ text: textOf(message, texts.tag) })
 }
 
 /** Returns the doubts as sentences, except those that the questions on lines and on votes settle. */
-export function doubtTexts(texts: Texts, { doubts }: Layout): readonly string[] {
+export function warningTexts(texts: Texts, { doubts }: VoterListLayout): readonly string[] {
   return doubts
     .filter(({ option, lines }) => option !== 'weightColumn' && lines === undefined)
     .map((doubt) => sentenceOf(texts, doubt))
 }
 
 /** Whether the clerk must choose the heading. Every plain list of names could begin with one, so it only warns. */
-export function isHeadingOpen({ doubts, heading, headings }: Layout): boolean {
+export function isHeadingOpen({ doubts, heading, headings }: VoterListLayout): boolean {
   return (
     doubts.some(({ option }) => option === 'headingRow') && (heading !== undefined || headings.length > 1)
   )
 }
 
 /** Returns the doubtful lines that one screen asks about. The others follow once these are answered. */
-export function askedLines({ doubts }: Layout): readonly number[] {
+export function linesToConfirm({ doubts }: VoterListLayout): readonly number[] {
   return doubts.flatMap(({ lines = [] }) => lines).slice(0, TABLE_ROWS_MAX)
 }
 
-export function lineFields(texts: Texts, layout: Layout, errors: FieldErrors, form?: Form): Content {
+export function lineFields(texts: Texts, layout: VoterListLayout, errors: FieldErrors, form?: SubmittedForm): PageContent {
   const t = texts.columns.doubtful
   // A doubt quotes only the start of a line, which may lack the name.
   const nameOn = (line: number): string =>
     nameIn(layout.sheet.rows.find(({ number }) => number === line)!.cells, layout.columns)
-  return askedLines(layout).map((line) =>
+  return linesToConfirm(layout).map((line) =>
     choices(
       {
         name: `line-${line}`,
@@ -60,11 +60,11 @@ export function lineFields(texts: Texts, layout: Layout, errors: FieldErrors, fo
 /** Adds the submitted answers to the options. `errors` is set if a question has no answer. */
 export function linesFrom(
   { columns: t }: Texts,
-  form: Form,
-  layout: Layout,
+  form: SubmittedForm,
+  layout: VoterListLayout,
   before: VoterOptions,
 ): { readonly options: VoterOptions; readonly errors?: FieldErrors } {
-  const asked = askedLines(layout)
+  const asked = linesToConfirm(layout)
   const answered = (answer: string): number[] => asked.filter((line) => form.text(`line-${line}`) === answer)
   const keepRows = [...(before.keepRows ?? []), ...answered('keep')]
   const skipRows = [...(before.skipRows ?? []), ...answered('skip')]

@@ -7,25 +7,25 @@ import { endRows } from '../../../../office/reading/tables/mapping.ts'
 import type { VoterOptions } from '../../../../office/reading/voters/voter-list.ts'
 import type { FileChoices, ListView } from '../../../model/voters/list.ts'
 import { fileOptionsOf } from '../../../model/voters/mapping.ts'
-import type { Form } from '../../forms.ts'
-import type { Choices } from '../../frame/fields.ts'
+import type { SubmittedForm } from '../../forms.ts'
+import type { RadioGroup } from '../../frame/fields.ts'
 
 const HIDDEN_ROWS = ['keep', 'skip'] as const
 const SEPARATOR_NAMES = { '\t': 'tab', ';': 'semicolon', ',': 'comma', '|': 'bar' } as const
 
 /** Returns the questions that have several answers for this file. Each is named after its option. */
-export function fileQuestions(
+export function fileFields(
   { columns: t }: Texts,
   view: ListView,
   { sheets, spellings }: FileChoices,
   options: VoterOptions,
-): readonly Choices[] {
+): readonly RadioGroup[] {
   const { sheet, encoding, separator, hiddenRows } = { ...view.layout?.mapping, ...options }
   const question = (
     name: keyof typeof t.questions,
     value: string | undefined,
-    answers: Choices['options'],
-  ): Choices => ({
+    answers: RadioGroup['options'],
+  ): RadioGroup => ({
     name,
     legend: t.questions[name],
     ...present({ value }),
@@ -69,7 +69,7 @@ function mayHaveOtherSeparator({ list, layout }: ListView): boolean {
 }
 
 /** Adds the submitted answers to the earlier ones. Drops all that was said about columns and lines. */
-export function fileOptionsFrom(form: Form, before: VoterOptions): VoterOptions {
+export function fileOptionsFrom(form: SubmittedForm, before: VoterOptions): VoterOptions {
   return {
     ...fileOptionsOf(before),
     ...present({

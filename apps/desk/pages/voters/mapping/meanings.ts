@@ -1,6 +1,6 @@
 /** The meanings that a clerk can choose above a column. A meaning is a role, or a place within a role. */
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import type { Roles } from '../../../../office/reading/tables/mapping.ts'
+import type { RoleColumns } from '../../../../office/reading/tables/mapping.ts'
 import { ADDRESS_PARTS } from '../../../../office/reading/voters/addresses/address-roles.ts'
 import type { VoterRole } from '../../../../office/reading/voters/mapping.ts'
 
@@ -43,7 +43,7 @@ export function meaningOptions({ columns: t }: Texts): readonly { value: string;
 const NAMES = [['name'], ['given', 'family'], ['given', 'middle', 'family', 'suffix']] as const
 
 /** Returns the meanings of one column. The number of votes is none, because another screen asks for it. */
-export function meaningsOf(roles: Roles<VoterRole>, column: number): readonly string[] {
+export function meaningsOf(roles: RoleColumns<VoterRole>, column: number): readonly string[] {
   return [...new Set(MEANINGS.map(({ role }) => role))].flatMap((role) => {
     const columns = roles[role] ?? []
     if (!columns.includes(column)) return []
@@ -58,8 +58,8 @@ export function meaningsOf(roles: Roles<VoterRole>, column: number): readonly st
 /** Returns the roles for each column's meanings. Columns with one meaning keep the order that they had `before`. */
 export function rolesOf(
   meanings: readonly (readonly string[])[],
-  before: Roles<VoterRole>,
-): Roles<VoterRole> {
+  before: RoleColumns<VoterRole>,
+): RoleColumns<VoterRole> {
   const roles: Partial<Record<VoterRole, readonly number[]>> = {}
   for (const { value, role } of MEANINGS) {
     const chosen = [...meanings.keys()].filter((column) => meanings[column]!.includes(value))

@@ -2,19 +2,19 @@
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { userText } from '../../../../office/html.ts'
 import { textOf } from '../../../../office/message.ts'
-import type { Layout } from '../../../../office/reading/voters/layout.ts'
+import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
 import type { MappingOptions } from '../../../../office/reading/voters/mapping.ts'
-import { openColumnDoubt, openColumns, valueColumns } from '../../../../office/reading/voters/open-columns.ts'
+import { openColumnWarning, openColumns, valueColumns } from '../../../../office/reading/voters/open-columns.ts'
 import { columnsText } from '../../../../office/reading/voters/proposal/doubt.ts'
 import { selectionMessage } from '../../../../office/reading/voters/selection.ts'
 import { valueKey } from '../../../../office/reading/voters/values.ts'
-import type { Form } from '../../forms.ts'
-import { actions, type Content, paragraph } from '../../frame/components.ts'
+import type { SubmittedForm } from '../../forms.ts'
+import { actions, type PageContent, paragraph } from '../../frame/components.ts'
 import { button, checkbox, fieldGroup } from '../../frame/fields.ts'
 import { shortened } from './columns.ts'
 
 /** Draws a box for each value. No box is ticked until the clerk has chosen. */
-export function rowsFields(texts: Texts, layout: Layout, form?: Form): Content {
+export function rowsFields(texts: Texts, layout: VoterListLayout, form?: SubmittedForm): PageContent {
   const t = texts.columns
   const { headings, selection, rows } = layout
   const taken = selection?.only.values.map(valueKey) ?? []
@@ -40,7 +40,7 @@ export function rowsFields(texts: Texts, layout: Layout, form?: Form): Content {
 }
 
 /** Returns the ticked values; undefined unless they are all of one column. */
-export function rowsFrom(form: Form, layout: Layout): MappingOptions['only'] {
+export function rowsFrom(form: SubmittedForm, layout: VoterListLayout): MappingOptions['only'] {
   const ticked = valueColumns(layout).flatMap(({ column, groups }) => {
     const values = groups.flatMap(({ value }, i) => (form.text(`value-${column}-${i}`) ? [value] : []))
     return values.length === 0 ? [] : [{ column: column + 1, values }]
@@ -49,10 +49,10 @@ export function rowsFrom(form: Form, layout: Layout): MappingOptions['only'] {
 }
 
 /** Says which lines are taken, and names the open columns, apart from those with the headings `used`. */
-export function rowsTexts(texts: Texts, layout: Layout, used: readonly string[] = []): readonly string[] {
+export function rowsTexts(texts: Texts, layout: VoterListLayout, used: readonly string[] = []): readonly string[] {
   const { selection, headings } = layout
   return [
     ...(selection ? [selectionMessage(selection, headings)] : []),
-    ...openColumns(layout, used).map((one) => openColumnDoubt(one, layout).message),
+    ...openColumns(layout, used).map((one) => openColumnWarning(one, layout).message),
   ].map((message) => texts.columns.sentence({ text: textOf(message, texts.tag) }))
 }

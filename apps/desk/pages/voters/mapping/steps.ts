@@ -16,20 +16,20 @@ import { digestOf, fileChoicesOf, type ListView, storeList, viewList } from '../
 import { proposedList, withRoles, withRows } from '../../../model/voters/mapping.ts'
 import type { OfferedList } from '../../../store/election.ts'
 import type { ListKind } from '../../../store/known-columns.ts'
-import type { Form } from '../../forms.ts'
-import { actions, type Content, details, paragraph } from '../../frame/components.ts'
+import type { SubmittedForm } from '../../forms.ts'
+import { actions, type PageContent, details, paragraph } from '../../frame/components.ts'
 import { button, choices, electionForm, field, hidden } from '../../frame/fields.ts'
-import type { FieldErrors, PageRequest, Screen } from '../../page.ts'
+import type { FieldErrors, DeskPageRequest, DeskScreen } from '../../page.ts'
 import { columnFields, columnsFrom } from './columns.ts'
-import { askedLines, lineFields, linesFrom } from './doubts.ts'
-import { fileOptionsFrom, fileQuestions } from './file.ts'
-import { faultOf, linesToSkip, namesakeAddresses, refusalHtml } from './refusal.ts'
+import { linesToConfirm, lineFields, linesFrom } from './doubts.ts'
+import { fileOptionsFrom, fileFields } from './file.ts'
+import { lineErrorOf, linesToSkip, namesakeAddresses, listRejectionHtml } from './refusal.ts'
 import { rowsFields, rowsFrom } from './rows.ts'
 import { decimalFields, mayHaveVotes, votesFields, votesFrom } from './votes.ts'
 
 /** An uploaded list, as the desk reads it now. */
-export interface Import {
-  readonly request: PageRequest
+export interface ListImport {
+  readonly request: DeskPageRequest
   readonly election: DeskElection
   /** Also the path of the page that gets the forms. */
   readonly kind: ListKind
@@ -43,18 +43,18 @@ export interface Import {
 }
 
 export async function importOf(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   kind: ListKind,
   offered: OfferedList,
-): Promise<Import> {
+): Promise<ListImport> {
   const view = await viewList(election.folder, offered)
   const reached = offered.step ?? firstStep(kind, view)
   const asksRows =
     kind === 'paper' && reached === 'preview' && view.layout && openColumns(view.layout).length > 0
   const step = asksRows ? 'rows' : reached
   // A station's list makes no voters, because its lines are matched with the register.
-  const isInDoubt = kind === 'voters' && view.layout !== undefined && askedLines(view.layout).length > 0
+  const isInDoubt = kind === 'voters' && view.layout !== undefined && linesToConfirm(view.layout).length > 0
   const ready = step === 'preview' && !isInDoubt && view.list.ok ? view.list.value : undefined
   return {
     request,
@@ -68,7 +68,7 @@ export async function importOf(
   }
 }
 
-function firstStep(kind: ListKind, { list }: ListView): Import['step'] {
+function firstStep(kind: ListKind, { list }: ListView): ListImport['step'] {
   if (!list.ok) return 'columns'
   if (kind === 'paper') return 'preview'
   const { layout } = list.value
@@ -78,7 +78,7 @@ function firstStep(kind: ListKind, { list }: ListView): Import['step'] {
 }
 
 /** Draws the fields for a list of people, which the clerk uploads or pastes. */
-export function listFields({ voters: t }: Texts, errors: FieldErrors): Content {
+export function listFields({ voters: t }: Texts, errors: FieldErrors): PageContent {
   const more = { accept: '.xlsx,.ods,.csv,.tsv,.txt,.json' }
   return [
     field({ name: 'list', label: t.file, hint: t.fileHint, type: 'file', more }, errors),
@@ -88,10 +88,10 @@ export function listFields({ voters: t }: Texts, errors: FieldErrors): Content {
 
 /** Stores the list of {@link listFields}; undefined if the form has none. */
 export async function uploadedList(
-  request: PageRequest,
+  request: DeskPageRequest,
   election: Pick<DeskElection, 'folder' | 'journal'>,
   kind: ListKind,
-  form: Form,
+  form: SubmittedForm,
 ): Promise<OfferedList | undefined> {
   const { name, bytes } = (await form.file('list')) ?? { name: '', bytes: utf8(form.text('pasted')) }
   if (bytes.length === 0) return undefined
@@ -99,12 +99,12 @@ export async function uploadedList(
   return proposedList(request.folder, election, kind, { file, options: {} })
 }
 
-function formOf({ kind, election, digest }: Import, content: Content): Html {
+function formOf({ kind, election, digest }: ListImport, content: PageContent): Html {
   return electionForm(kind, election.uuid, [hidden('shown', digest), content])
 }
 
 /** Draws the buttons that lead to the earlier screens. */
-export function waysBack(current: Import): Html {
+export function waysBack(current: ListImport): Html {
   const { request, kind, step, view } = current
   const { columns: t, voters } = request.texts
   const canSelect =
@@ -121,11 +121,11 @@ export function waysBack(current: Import): Html {
 }
 
 /** Returns the screen for a list that is not `ready`. `form` has answers that are not saved. */
-export async function questionScreen(
-  current: Import,
+export async function mappingScreen(
+  current: ListImport,
   errors: FieldErrors = {},
-  form?: Form,
-): Promise<Screen> {
+  form?: SubmittedForm,
+): Promise<DeskScreen> {
   const {
     request: { texts },
     election,
@@ -135,15 +135,15 @@ export async function questionScreen(
   } = current
   const { list, layout } = view
   const t = texts.columns
-  const screen = (title: string, ...body: Content[]): Screen => ({
+  const screen = (title: string, ...body: PageContent[]): DeskScreen => ({
     title,
     errors,
     body: [body, waysBack(current)],
   })
   const open = list.ok ? undefined : optionOf(list.error)
-  const refusal = !list.ok && refusalHtml(texts, list.error, layout)
+  const refusal = !list.ok && listRejectionHtml(texts, list.error, layout)
   if (layout === undefined || step === 'columns') {
-    const questions = fileQuestions(
+    const questions = fileFields(
       texts,
       view,
       await fileChoicesOf(election.folder, offered),
@@ -151,7 +151,7 @@ export async function questionScreen(
     )
     const again = [questions.map((one) => choices(one)), actions(button(t.read, 'read', 'secondary'))]
     const folded = questions.length > 0 && details(t.isMisread, formOf(current, again))
-    const named = [...(offered.options.keepRows ?? []), ...(faultOf(view)?.lines ?? [])]
+    const named = [...(offered.options.keepRows ?? []), ...(lineErrorOf(view)?.lines ?? [])]
     if (layout !== undefined) {
       const story = paragraph([
         t.story({ count: layout.headings.length }),
@@ -167,7 +167,7 @@ export async function questionScreen(
     return screen(t.votes.title, formOf(current, votesFields(texts, layout, errors, form)))
   if (step === 'rows') return screen(t.rowsTitle, formOf(current, rowsFields(texts, layout, form)))
   // A sum may show only once the names and the votes have their columns.
-  if (askedLines(layout).length > 0)
+  if (linesToConfirm(layout).length > 0)
     return screen(
       t.doubtful.title,
       formOf(current, [lineFields(texts, layout, errors, form), actions(button(texts.continue, 'lines'))]),
@@ -191,21 +191,21 @@ export async function questionScreen(
 }
 
 /** Handles a form of these screens. Saves the answer, or returns the screen again. */
-export async function answerQuestion(
-  current: Import,
-  form: Form,
+export async function submitMapping(
+  current: ListImport,
+  form: SubmittedForm,
   save: (offered: OfferedList) => Promise<unknown>,
-): Promise<Screen | undefined> {
+): Promise<DeskScreen | undefined> {
   if (form.text('shown') !== current.digest) return undefined
   const next = await answerIn(current, form)
   if (next === undefined) return undefined
   if (!('errors' in next)) return void (await save(next))
-  return current.ready ? undefined : questionScreen(current, next.errors, form)
+  return current.ready ? undefined : mappingScreen(current, next.errors, form)
 }
 
 async function answerIn(
-  { request, election, kind, offered, view, step }: Import,
-  form: Form,
+  { request, election, kind, offered, view, step }: ListImport,
+  form: SubmittedForm,
 ): Promise<OfferedList | { readonly errors: FieldErrors } | undefined> {
   const { texts } = request
   const { file, options } = offered

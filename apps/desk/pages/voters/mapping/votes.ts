@@ -2,9 +2,9 @@
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { userText } from '../../../../office/html.ts'
 import { columnLetter } from '../../../../office/reading/tables/table.ts'
-import type { Layout } from '../../../../office/reading/voters/layout.ts'
-import type { Form } from '../../forms.ts'
-import { actions, block, type Content } from '../../frame/components.ts'
+import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
+import type { SubmittedForm } from '../../forms.ts'
+import { actions, block, type PageContent } from '../../frame/components.ts'
 import { button, choices, selectField } from '../../frame/fields.ts'
 import type { FieldErrors } from '../../page.ts'
 import { shortened } from './columns.ts'
@@ -15,7 +15,7 @@ const SAMPLES = 3
 const DATE = /^\d{4}([-./])\d\d?\1\d\d?$|^\d\d?([-./])\d\d?\2\d{2,4}$/
 
 /** Whether the desk proposes a column of votes, or a column without a meaning has numbers other than dates. */
-export function mayHaveVotes({ headings, rows, roles, columns, doubts }: Layout): boolean {
+export function mayHaveVotes({ headings, rows, roles, columns, doubts }: VoterListLayout): boolean {
   if (columns.weight !== undefined || doubts.some(({ option }) => option === 'weightColumn')) return true
   const used = Object.values(roles).flat()
   const isNumber = (cell = ''): boolean => /^\P{L}{0,3}\p{N}/u.test(cell) && !DATE.test(cell)
@@ -27,10 +27,10 @@ export function mayHaveVotes({ headings, rows, roles, columns, doubts }: Layout)
 /** Draws the question without an answer, because a fee or an age looks just like a number of votes. */
 export function votesFields(
   texts: Texts,
-  { headings, rows, columns }: Layout,
+  { headings, rows, columns }: VoterListLayout,
   errors: FieldErrors,
-  form?: Form,
-): Content {
+  form?: SubmittedForm,
+): PageContent {
   const t = texts.columns.votes
   const options = headings.map((heading, column) => {
     const cells = rows
@@ -69,8 +69,8 @@ export function votesFields(
 /** Returns the column with the numbers of votes, or no column. */
 export function votesFrom(
   { columns: t }: Texts,
-  form: Form,
-  { headings }: Layout,
+  form: SubmittedForm,
+  { headings }: VoterListLayout,
 ): { readonly weight: readonly number[] } | { readonly errors: FieldErrors } {
   if (form.text('weighted') === 'no') return { weight: [] }
   if (form.text('weighted') !== 'yes') return { errors: { weighted: t.choose } }
@@ -79,7 +79,7 @@ export function votesFrom(
 }
 
 /** Asks for the decimal sign by an example from the list, such as 1.250. */
-export function decimalFields(texts: Texts, { rows, columns }: Layout, errors: FieldErrors): Content {
+export function decimalFields(texts: Texts, { rows, columns }: VoterListLayout, errors: FieldErrors): PageContent {
   const t = texts.columns.votes
   const cells = rows.map((row) => (row.cells[columns.weight!] ?? '').normalize('NFKC'))
   const number = cells.find((cell) => /[.,]/.test(cell)) ?? cells[0]!

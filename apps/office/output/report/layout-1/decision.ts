@@ -2,61 +2,61 @@
 import {
   type DecidedNumbers,
   type DecidedQuestion,
-  type Decision,
+  type DecidedElection,
   withdrawnNames,
 } from '../../../../../client/verdict/index.ts'
 import { exchangeIn } from '../../../../../core/election/internal.ts'
-import { type Html, html, linesHtml, userText } from './markup.ts'
+import { type Layout1Html, html, linesHtml, userText } from './markup.ts'
 import { quorumLines, ruleLines } from './rules.ts'
-import { countSentences, type Sentences, verdictSentences } from './sentences.ts'
+import { countSentences, type Layout1Sentences, verdictSentences } from './sentences.ts'
 import { tableHtml, tableNotes } from './table.ts'
-import type { Words } from './words.ts'
+import type { Layout1Locale } from './words.ts'
 
 /** Returns the section of a question, and the reasons that it gives. `lot` is the sentence about its lot. */
 export function drawQuestion(
   one: DecidedQuestion,
-  { headline, reasons: own }: Sentences,
+  { headline, reasons: own }: Layout1Sentences,
   lot: readonly string[],
-  decision: Decision,
-  words: Words,
-  figures?: Html,
-): { readonly section: Html; readonly reasons: readonly string[] } {
+  decision: DecidedElection,
+  locale: Layout1Locale,
+  figures?: Layout1Html,
+): { readonly section: Layout1Html; readonly reasons: readonly string[] } {
   const { kind } = one.verdict
-  const reasons = [...own, ...(headline.length > 0 ? paperDoubts(decision, words) : [])]
-  const withdrawn = withdrawnNames(one.question, one.withdrawn).map(words.name)
-  if (withdrawn.length > 0) reasons.unshift(words.verdict.withdrawn({ names: words.format.all(withdrawn) }))
-  if (kind === 'no-quorum') reasons.push(...quorumFigureLines(decision, words))
-  if (decision.isWeightUnderstated && kind !== 'none') reasons.push(words.verdict.weightUnderstated)
-  const notes = one.kind === 'votes' ? tableNotes(one, decision, words) : [words.page.countInAnnex]
+  const reasons = [...own, ...(headline.length > 0 ? paperDoubts(decision, locale) : [])]
+  const withdrawn = withdrawnNames(one.question, one.withdrawn).map(locale.name)
+  if (withdrawn.length > 0) reasons.unshift(locale.verdict.withdrawn({ names: locale.format.all(withdrawn) }))
+  if (kind === 'no-quorum') reasons.push(...quorumFigureLines(decision, locale))
+  if (decision.isWeightUnderstated && kind !== 'none') reasons.push(locale.verdict.weightUnderstated)
+  const notes = one.kind === 'votes' ? tableNotes(one, decision, locale) : [locale.page.countInAnnex]
   const section = html`<section><h2>${userText(one.question.question)}</h2>
 <div class="headline">${linesHtml(headline)}</div>${linesHtml([...reasons, ...lot])}
-${one.kind === 'votes' ? tableHtml(one, decision, words) : ''}${figures}
-<div class="note">${linesHtml([...notes, ...ruleLines(one.question, one.rule, words)])}</div></section>
+${one.kind === 'votes' ? tableHtml(one, decision, locale) : ''}${figures}
+<div class="note">${linesHtml([...notes, ...ruleLines(one.question, one.rule, locale)])}</div></section>
 `
   return { section, reasons }
 }
 
 /** Writes the verdict on a question. */
-export function questionSentences(one: DecidedQuestion, decision: Decision, words: Words): Sentences {
+export function questionSentences(one: DecidedQuestion, decision: DecidedElection, locale: Layout1Locale): Layout1Sentences {
   return one.kind === 'votes'
-    ? verdictSentences(one.question, one.rule, one.verdict, words)
-    : numbersSentences(one, decision, words)
+    ? verdictSentences(one.question, one.rule, one.verdict, locale)
+    : numbersSentences(one, decision, locale)
 }
 
 /** Says how many paper ballots a count of rankings or grades includes. */
-export function sourceLines({ turnout }: Decision, { verdict: t, format }: Words): readonly string[] {
+export function sourceLines({ turnout }: DecidedElection, { verdict: t, format }: Layout1Locale): readonly string[] {
   const { paper = 0n } = turnout.ballots
   return paper > 0n ? [t.withPaper({ ballots: format.number(paper) })] : []
 }
 
-function numbersSentences(one: DecidedNumbers, decision: Decision, words: Words): Sentences {
+function numbersSentences(one: DecidedNumbers, decision: DecidedElection, locale: Layout1Locale): Layout1Sentences {
   const { question, rule, verdict, ballots } = one
-  const { counting, format } = words
+  const { counting, format } = locale
   if (verdict.kind === 'withheld' || verdict.kind === 'no-quorum')
-    return verdictSentences(question, rule, verdict, words)
-  const sources = sourceLines(decision, words)
+    return verdictSentences(question, rule, verdict, locale)
+  const sources = sourceLines(decision, locale)
   if (verdict.kind === 'count') {
-    const { headline, reasons } = countSentences(verdict.counted, words)
+    const { headline, reasons } = countSentences(verdict.counted, locale)
     return { headline, reasons: [...reasons, ...sources] }
   }
   const exchanged = counting.exchanged({ count: format.number(ballots.length) })
@@ -65,8 +65,8 @@ function numbersSentences(one: DecidedNumbers, decision: Decision, words: Words)
 
 /** Says when a result was declared, and quotes the registrars' remark. */
 export function finalityLines(
-  { finality }: Pick<Decision, 'finality'>,
-  { verdict: t, name, time: timeText }: Words,
+  { finality }: Pick<DecidedElection, 'finality'>,
+  { verdict: t, name, time: timeText }: Layout1Locale,
 ): readonly string[] {
   if (finality === undefined) return []
   if (finality.status === 'provisional') return [t.provisional]
@@ -76,10 +76,10 @@ export function finalityLines(
 }
 
 /** Returns the sentences about the turnout and the quorum. */
-export function turnoutLines(decision: Decision, words: Words): readonly string[] {
-  const { verdict: t, format } = words
+export function turnoutLines(decision: DecidedElection, locale: Layout1Locale): readonly string[] {
+  const { verdict: t, format } = locale
   const { roll, eligible, voters } = decision.turnout
-  const quorum = [...quorumLines(decision.rules, words), ...quorumFigureLines(decision, words)]
+  const quorum = [...quorumLines(decision.rules, locale), ...quorumFigureLines(decision, locale)]
   if (eligible === undefined) return []
   const needs = decision.rules?.quorum?.needs
   const offRoll = eligible === roll ? decision.offRoll : 0n
@@ -95,10 +95,10 @@ export function turnoutLines(decision: Decision, words: Words): readonly string[
   const paper = (voters.paper ?? 0n) - offRoll
   if (paper > 0n) lines.push(t.ofWhomOnPaper({ voters: format.number(paper) }))
   if (offRoll > 0n) lines.push(t.offRoll({ voters: format.number(offRoll) }))
-  return [...lines, ...paperDoubts(decision, words), ...quorum]
+  return [...lines, ...paperDoubts(decision, locale), ...quorum]
 }
 
-function quorumFigureLines({ quorum, rules }: Decision, { verdict: t, format }: Words): readonly string[] {
+function quorumFigureLines({ quorum, rules }: DecidedElection, { verdict: t, format }: Layout1Locale): readonly string[] {
   if (quorum === undefined) return []
   const text = (number: bigint): string =>
     format.votes(number, quorum.counts === 'weights' ? rules?.weightScale : 1)
@@ -107,8 +107,8 @@ function quorumFigureLines({ quorum, rules }: Decision, { verdict: t, format }: 
 
 /** Says so if strikes are unfinished, or if the paper count was restated or does not fit the strikes. */
 function paperDoubts(
-  { turnout, isPaperUnfinished, isPaperRestated, undecidedStrikes }: Decision,
-  { verdict: t, format }: Words,
+  { turnout, isPaperUnfinished, isPaperRestated, undecidedStrikes }: DecidedElection,
+  { verdict: t, format }: Layout1Locale,
 ): readonly string[] {
   const ballots = turnout.ballots.paper
   const voters = turnout.voters.paper ?? 0n

@@ -1,6 +1,6 @@
 /** Writes the numbers, lists and plural forms of layout 1 without `Intl`, whose data changes with Node.js. */
 
-export type Language = 'ar' | 'de' | 'en' | 'es' | 'fr' | 'ja' | 'ru'
+export type Layout1Language = 'ar' | 'de' | 'en' | 'es' | 'fr' | 'ja' | 'ru'
 
 type Whole = number | bigint
 type Form = 'zero' | 'one' | 'two' | 'few' | 'many' | 'other'
@@ -20,7 +20,7 @@ const SIGNS = {
   ru: { group: '\u00a0', point: ',', percent: '\u00a0%', comma: ', ', and: ' и ' },
 } as const
 
-export interface Format {
+export interface Layout1Format {
   number(value: Whole, places?: number): string
   /** Writes `weight / scale` exactly: `125.50` for a power of ten, otherwise a fraction such as `4/3`. */
   votes(weight: Whole, scale: Whole | undefined): string
@@ -34,14 +34,14 @@ export interface Format {
   all(names: readonly string[]): string
 }
 
-export function createLayoutFormat(language: Language): Format {
+export function createLayoutFormat(language: Layout1Language): Layout1Format {
   const { group, point, percent, comma, and } = SIGNS[language]
   const localised = (decimal: string): string => {
     const [whole = '', ...places] = decimal.split('.')
     const isGrouped = language !== 'es' || /\d{5}/.test(whole)
     return [isGrouped ? whole.replace(/\B(?=(?:\d{3})+$)/g, group) : whole, ...places].join(point)
   }
-  const number: Format['number'] = (value, places = 0) =>
+  const number: Layout1Format['number'] = (value, places = 0) =>
     localised(places === 0 ? `${value}` : Number(value).toFixed(places))
   return {
     number,
@@ -96,11 +96,11 @@ export function sideOf(part: bigint, whole: bigint, { numerator, denominator }: 
 type Forms = Readonly<Partial<Record<Form | number, string>> & { other: string }>
 
 /** Returns a function that chooses the text for a count, by the plural rules of Unicode's CLDR. */
-export function pluralIn(language: Language): (count: number, forms: Forms) => string {
+export function pluralIn(language: Layout1Language): (count: number, forms: Forms) => string {
   return (count, forms) => forms[count] ?? forms[pluralForm(language, count)] ?? forms.other
 }
 
-function pluralForm(language: Language, count: number): Form {
+function pluralForm(language: Layout1Language, count: number): Form {
   if (language === 'ja' || !Number.isInteger(count)) return 'other'
   const [lastDigit, lastTwo] = [count % 10, count % 100]
   if (language === 'ar') {

@@ -1,14 +1,14 @@
-/** Builds the HTML of layout 1. The tag `html` escapes every value that is not already `Html`. */
+/** Builds the HTML of layout 1. The tag `html` escapes every value that is not already `Layout1Html`. */
 
-export interface Html {
+export interface Layout1Html {
   readonly text: string
 }
 
-type Part = Html | string | undefined | readonly Part[]
+type Part = Layout1Html | string | undefined | readonly Part[]
 
 const ENTITIES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' } as const
 
-export function html(strings: TemplateStringsArray, ...parts: readonly Part[]): Html {
+export function html(strings: TemplateStringsArray, ...parts: readonly Part[]): Layout1Html {
   return { text: strings.map((text, i) => text + written(parts[i])).join('') }
 }
 
@@ -30,18 +30,18 @@ export function isolated(name: string): string {
   return `\u2068${visible(name)}\u2069`
 }
 
-export function userText(text: string): Html {
+export function userText(text: string): Layout1Html {
   return html`<bdi>${text}</bdi>`
 }
 
-export function lineHtml(line: string): Html {
+export function lineHtml(line: string): Layout1Html {
   return html`${line.split(/\u2068+|\u2069+/).map((part, i) => (i % 2 === 1 ? userText(part) : part))}`
 }
 
-export function linesHtml(lines: readonly string[]): Html {
+export function linesHtml(lines: readonly string[]): Layout1Html {
   return html`${lines.map((line) => html`<p>${lineHtml(line)}</p>`)}`
 }
 
-export function listed(names: readonly string[]): Html {
+export function listed(names: readonly string[]): Layout1Html {
   return html`${names.map((name, i) => html`${i > 0 ? ', ' : ''}${userText(name)}`)}`
 }

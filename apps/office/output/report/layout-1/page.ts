@@ -8,13 +8,13 @@
  */
 import {
   type CertifiedGenesis,
-  type Figures,
-  type Reconciliation,
+  type ElectionFigures,
+  type ReconciliationFigures,
   reconciliationOf,
-  type Trust,
+  type TrustRoot,
 } from '../../../../../client/index.ts'
 import { answerNames } from '../../../../../client/rules/index.ts'
-import { type DecidedQuestion, type Decision, decide } from '../../../../../client/verdict/index.ts'
+import { type DecidedQuestion, type DecidedElection, decide } from '../../../../../client/verdict/index.ts'
 import { toBase64, toHex } from '../../../../../core/base/index.ts'
 import { sha256 } from '../../../../../core/crypto/index.ts'
 import {
@@ -24,21 +24,21 @@ import {
   openingOf,
   registrarsOf,
 } from '../../../../../core/ledger/index.ts'
-import { type DeclaredResult, declaredFigures, type Layout, type Network } from '../declaration-layout.ts'
+import { type DeclaredResult, declaredFigures, type DeclarationLayout, type DeclaringNetwork } from '../declaration-layout.ts'
 import { drawQuestion, finalityLines, questionSentences, turnoutLines } from './decision.ts'
-import type { Language } from './format.ts'
-import { type Html, html, isolated, lineHtml, linesHtml, listed, userText } from './markup.ts'
+import type { Layout1Language } from './format.ts'
+import { type Layout1Html, html, isolated, lineHtml, linesHtml, listed, userText } from './markup.ts'
 import { STYLE } from './style.ts'
-import { hasLanguage, type Words, wordsIn } from './words.ts'
+import { hasLanguage, type Layout1Locale, layoutLocale } from './words.ts'
 
-export const LAYOUT_1: Layout = {
+export const LAYOUT_1: DeclarationLayout = {
   hasLanguage,
   draw: (results, network, language, timeZone) => {
-    const words = wordsIn(language as Language, timeZone)
+    const locale = layoutLocale(language as Layout1Language, timeZone)
     const sheets = results.map((result) =>
-      sheetHtml(result, network, { sentencesOf: questionSentences }, words),
+      sheetHtml(result, network, { sentencesOf: questionSentences }, locale),
     )
-    return pagesHtml(results, sheets, STYLE, words).text
+    return pagesHtml(results, sheets, STYLE, locale).text
   },
 }
 
@@ -46,29 +46,29 @@ export const LAYOUT_1: Layout = {
 interface SheetParts {
   readonly sentencesOf: typeof questionSentences
   /** Draws the figures that follow a question's table of votes, or take its place. */
-  readonly figuresOf?: (one: DecidedQuestion, words: Words) => Html | undefined
-  readonly signatures?: Html
+  readonly figuresOf?: (one: DecidedQuestion, locale: Layout1Locale) => Layout1Html | undefined
+  readonly signatures?: Layout1Html
   /** The result's decision, if the caller has already counted it. */
-  readonly decision?: Decision
+  readonly decision?: DecidedElection
 }
 
 export function pagesHtml(
   results: readonly DeclaredResult[],
-  sheets: readonly Html[],
+  sheets: readonly Layout1Html[],
   style: string,
-  words: Words,
-): Html {
+  locale: Layout1Locale,
+): Layout1Html {
   const { name, series = name } = results[0]!
   const hash = toBase64(sha256(style))
   const policy = `default-src 'none'; style-src 'sha256-${hash}='; base-uri 'none'; form-action 'none'`
   return html`<!DOCTYPE html>
-<html lang="${words.language}" dir="${words.language === 'ar' ? 'rtl' : 'ltr'}">
+<html lang="${locale.language}" dir="${locale.language === 'ar' ? 'rtl' : 'ltr'}">
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="referrer" content="no-referrer">
-<title>${words.page.kind}: ${results.length > 1 ? series : name}</title>
+<title>${locale.page.kind}: ${results.length > 1 ? series : name}</title>
 <style>${{ text: style }}</style>
 </head>
 <body>
@@ -81,18 +81,18 @@ ${sheets}</main>
 
 export function sheetHtml(
   result: DeclaredResult,
-  { trust, genesis }: Network,
+  { trust, genesis }: DeclaringNetwork,
   { sentencesOf, figuresOf, signatures, decision = decide(declaredFigures(result)) }: SheetParts,
-  words: Words,
-): Html {
-  const { page: t, time } = words
+  locale: Layout1Locale,
+): Layout1Html {
+  const { page: t, time } = locale
   const figures = declaredFigures(result)
-  const scaled = { ...words, weightScale: decision.rules?.weightScale }
+  const scaled = { ...locale, weightScale: decision.rules?.weightScale }
   const questions = decision.questions.map((one, i) =>
     drawQuestion(
       one,
       sentencesOf(one, decision, scaled),
-      lotLine(figures, i, words),
+      lotLine(figures, i, locale),
       decision,
       scaled,
       figuresOf?.(one, scaled),
@@ -106,42 +106,42 @@ export function sheetHtml(
     network: isolated(trust.genesis.network),
   }
   const said = new Set(questions.flatMap(({ reasons }) => reasons))
-  const turnout = turnoutLines(decision, words).filter((line) => !said.has(line))
+  const turnout = turnoutLines(decision, locale).filter((line) => !said.has(line))
   return html`<article>
 <header><p class="kind">${t.kind}</p>${above.map((name) => html`<p>${userText(name)}</p>`)}
 <h1>${userText(result.name)}</h1>${trust.genesis.practice && html`<p><strong>${t.practice}</strong></p>`}
 <p>${lineHtml(t.placeAndTime(period))}</p></header>
 ${questions.map(({ section }) => section)}
-<section><h2>${words.reconciliation.heading}</h2>
-${linesHtml(turnout)}${reconciliationHtml(result, words)}</section>
-<section class="declared">${linesHtml(finalityLines(decision, words))}
+<section><h2>${locale.reconciliation.heading}</h2>
+${linesHtml(turnout)}${reconciliationHtml(result, locale)}</section>
+<section class="declared">${linesHtml(finalityLines(decision, locale))}
 <p>${t.signers} <strong>${listed(signersOf(records, genesis))}</strong></p>${signatures}</section>
-<footer>${evidenceHtml(result, trust, words)}</footer>
+<footer>${evidenceHtml(result, trust, locale)}</footer>
 </article>
 `
 }
 
-function lotLine({ lots, questions }: Figures, question: number, { page, format }: Words): readonly string[] {
+function lotLine({ lots, questions }: ElectionFigures, question: number, { page, format }: Layout1Locale): readonly string[] {
   const order = lots?.find((lot) => lot.question === question)?.order
   const names = order?.map((answer) => isolated(answerNames(questions[question]!)[answer]!))
   return names === undefined ? [] : [page.lot({ names: format.names(names) })]
 }
 
 /** Draws the numbers of voters and ballots. The sum of a poll could hide a surplus, so its doubts name it. */
-function reconciliationHtml({ parts }: DeclaredResult, words: Words): Html {
+function reconciliationHtml({ parts }: DeclaredResult, locale: Layout1Locale): Layout1Html {
   const counted = parts.filter(({ record }) => hasResult(record))
   const all = counted.map(({ record }) => reconciliationOf(record))
   const doubts = counted.flatMap(({ electorate }, i) =>
     electorate === undefined
       ? []
-      : doubtLines(all[i]!, words).map((doubt) => `${isolated(electorate)}: ${doubt}`),
+      : doubtLines(all[i]!, locale).map((doubt) => `${isolated(electorate)}: ${doubt}`),
   )
   const lacking = parts.flatMap((part) => (counted.includes(part) ? [] : isolated(part.electorate!)))
-  if (lacking.length > 0) doubts.push(words.page.without({ names: words.format.names(lacking) }))
-  return html`<dl>${sumsHtml(all, words)}</dl>${linesHtml(doubts)}`
+  if (lacking.length > 0) doubts.push(locale.page.without({ names: locale.format.names(lacking) }))
+  return html`<dl>${sumsHtml(all, locale)}</dl>${linesHtml(doubts)}`
 }
 
-function sumsHtml(all: readonly Reconciliation[], { reconciliation: t, format }: Words): Html {
+function sumsHtml(all: readonly ReconciliationFigures[], { reconciliation: t, format }: Layout1Locale): Layout1Html {
   const sum = (key: keyof typeof t.rows | 'cutOffStrikes'): number | undefined =>
     all.some((one) => one[key] !== undefined)
       ? all.reduce((total, one) => total + (one[key] ?? 0), 0)
@@ -149,7 +149,7 @@ function sumsHtml(all: readonly Reconciliation[], { reconciliation: t, format }:
   const row = (
     name: keyof typeof t.rows,
     value: number | string | undefined = sum(name),
-  ): Html | undefined => {
+  ): Layout1Html | undefined => {
     const text = typeof value === 'number' ? format.number(value) : value
     return text === undefined ? undefined : html`<div><dt>${t.rows[name]}</dt><dd>${text}</dd></div>`
   }
@@ -167,8 +167,8 @@ function sumsHtml(all: readonly Reconciliation[], { reconciliation: t, format }:
 }
 
 function doubtLines(
-  { struckOff, cutOffStrikes, paperBallots = struckOff }: Reconciliation,
-  { reconciliation: t, format }: Words,
+  { struckOff, cutOffStrikes, paperBallots = struckOff }: ReconciliationFigures,
+  { reconciliation: t, format }: Layout1Locale,
 ): readonly string[] {
   const doubts: string[] = []
   if (cutOffStrikes > 0) doubts.push(t.cutOff({ voters: format.number(cutOffStrikes) }))
@@ -189,10 +189,10 @@ function signersOf(records: readonly ElectionRecord[], genesis: CertifiedGenesis
   ]
 }
 
-function evidenceHtml({ id, parts }: DeclaredResult, trust: Trust, { page: t }: Words): Html {
-  const pair = (name: string, value: Html): Html =>
+function evidenceHtml({ id, parts }: DeclaredResult, trust: TrustRoot, { page: t }: Layout1Locale): Layout1Html {
+  const pair = (name: string, value: Layout1Html): Layout1Html =>
     html`<tr><th scope="row">${name}</th><td>${value}</td></tr>`
-  const code = (text: string): Html => html`<code>${text}</code>`
+  const code = (text: string): Layout1Html => html`<code>${text}</code>`
   const block = parts.map((part) => part.block).reduce((last, one) => (one.height > last.height ? one : last))
   const archives = parts.map(({ record: { board, result }, electorate }) => {
     const whose = electorate === undefined ? undefined : html`${userText(electorate)}: `

@@ -1,6 +1,6 @@
 /** Writes an election's rules as the sentences of layout 1. */
 import {
-  type Answers,
+  type QuestionAnswers,
   answerNames,
   dependsOnEligible,
   type NamedBase,
@@ -13,43 +13,43 @@ import {
   type Majority,
   majoritiesOf,
   type QuestionRule,
-  type Rules,
-  type Share,
+  type ElectionRules,
+  type RequiredShare,
 } from '../../../../../core/election/rules/index.ts'
-import { amountText, type Words, weightText } from './words.ts'
+import { amountText, type Layout1Locale, weightText } from './words.ts'
 
 /** Returns the sentences that state a question's rule, the most important first. */
-export function ruleLines(question: Answers, rule: QuestionRule, words: Words): readonly string[] {
-  const { rules: t } = words
-  const names = answerNames(question).map(words.name)
-  const portion = (majority: Majority): string => majorityText(majority, rule.kind, words)
+export function ruleLines(question: QuestionAnswers, rule: QuestionRule, locale: Layout1Locale): readonly string[] {
+  const { rules: t } = locale
+  const names = answerNames(question).map(locale.name)
+  const portion = (majority: Majority): string => majorityText(majority, rule.kind, locale)
   switch (rule.kind) {
     case 'none':
       return []
     case 'motion':
       return [
         ...rule.majorities.map((majority) => t.motionNeeds({ portion: portion(majority) })),
-        ...meaningLines(question, rule, words),
+        ...meaningLines(question, rule, locale),
       ]
     case 'seats':
       return [
         t.seats({ count: rule.seats }),
         t.mostVotes,
         ...(rule.majority === undefined ? [] : [t.winnerNeeds({ portion: portion(rule.majority) })]),
-        ...meaningLines(question, rule, words),
-        tieLine(rule, names, words),
+        ...meaningLines(question, rule, locale),
+        tieLine(rule, names, locale),
       ]
     case 'lists':
-      return listLines(question, rule, words)
+      return listLines(question, rule, locale)
     case 'budget':
       return [
-        t.budget({ amount: amountText(rule.amount, rule, words) }),
+        t.budget({ amount: amountText(rule.amount, rule, locale) }),
         t.tooCostly[rule.tooCostly],
         ...(rule.minimumVotes === undefined
           ? []
-          : [t.minimumVotes({ votes: weightText(rule.minimumVotes, words) })]),
-        ...meaningLines(question, rule, words),
-        tieLine(rule, names, words),
+          : [t.minimumVotes({ votes: weightText(rule.minimumVotes, locale) })]),
+        ...meaningLines(question, rule, locale),
+        tieLine(rule, names, locale),
       ]
     case 'ranked':
       return [t.mistakes[rule.mistakes]]
@@ -58,9 +58,9 @@ export function ruleLines(question: Answers, rule: QuestionRule, words: Words): 
 
 /** Says which answers cannot win, or which are for and against a motion unless their names make that plain. */
 function meaningLines(
-  question: Answers,
+  question: QuestionAnswers,
   rule: QuestionRule,
-  { rules: t, name, format }: Words,
+  { rules: t, name, format }: Layout1Locale,
 ): readonly string[] {
   if ('cannotWin' in rule) {
     const names = rule.cannotWin.map((answer) => name(answerNames(question)[answer]!))
@@ -71,16 +71,16 @@ function meaningLines(
   return t.plainSides.split(', ').includes(`${yes}/${no}`) ? [] : [t.sides({ yes: name(yes), no: name(no) })]
 }
 
-function listLines(question: Answers, rule: ListsRule, words: Words): readonly string[] {
-  const { rules: t } = words
+function listLines(question: QuestionAnswers, rule: ListsRule, locale: Layout1Locale): readonly string[] {
+  const { rules: t } = locale
   const { seats, method, candidates, unfilled } = rule
   const hasCandidates = typeof question.answers[0] !== 'string'
   return [
     t.seats({ count: seats }),
     t.proportional({ method: t.methods[method] }),
-    ...majoritiesOf(rule).map((one) => t.listNeeds({ portion: majorityText(one, rule.kind, words) })),
-    ...meaningLines(question, rule, words),
-    tieLine(rule, answerNames(question).map(words.name), words),
+    ...majoritiesOf(rule).map((one) => t.listNeeds({ portion: majorityText(one, rule.kind, locale) })),
+    ...meaningLines(question, rule, locale),
+    tieLine(rule, answerNames(question).map(locale.name), locale),
     ...(hasCandidates ? [t.candidates[candidates], t.unfilled[unfilled]] : []),
   ]
 }
@@ -88,7 +88,7 @@ function listLines(question: Answers, rule: ListsRule, words: Words): readonly s
 function tieLine(
   { tieOrder, cannotWin = [] }: ContestRule,
   names: readonly string[],
-  { rules: t, format }: Words,
+  { rules: t, format }: Layout1Locale,
 ): string {
   if (tieOrder === undefined) return t.tiesOpen
   const order = tieOrder.filter((answer) => !cannotWin.includes(answer))
@@ -99,9 +99,9 @@ function tieLine(
 const FRACTIONAL = 2.5
 
 /** Returns the sentences that hold for the whole election: its quorum, and who counts as eligible. */
-export function quorumLines(rules: Rules | undefined, words: Words): readonly string[] {
+export function quorumLines(rules: ElectionRules | undefined, locale: Layout1Locale): readonly string[] {
   if (rules === undefined) return []
-  const { rules: t, format } = words
+  const { rules: t, format } = locale
   const { quorum, eligible, weightScale } = rules
   const lines: string[] = []
   if (quorum !== undefined) {
@@ -110,7 +110,7 @@ export function quorumLines(rules: Rules | undefined, words: Words): readonly st
     const portion =
       typeof needs === 'number'
         ? t.atLeast[counts]({ count: scale ? FRACTIONAL : needs, number: format.votes(needs, scale) })
-        : portionText(needs, t.of[counts === 'people' ? 'people' : 'eligible'], words)
+        : portionText(needs, t.of[counts === 'people' ? 'people' : 'eligible'], locale)
     lines.push(t.quorum({ portion }))
   }
   if (eligible !== undefined)
@@ -126,11 +126,11 @@ export function quorumLines(rules: Rules | undefined, words: Words): readonly st
 }
 
 /** Writes a share with its base, such as `at least 2/3 of the valid ballots`. */
-export function majorityText(majority: Majority, kind: QuestionRule['kind'], words: Words): string {
-  return portionText(majority, baseText(namedBase(majority.base, kind), words), words)
+export function majorityText(majority: Majority, kind: QuestionRule['kind'], locale: Layout1Locale): string {
+  return portionText(majority, baseText(namedBase(majority.base, kind), locale), locale)
 }
 
-function portionText(share: Share, of: string, { rules: t, format }: Words): string {
+function portionText(share: RequiredShare, of: string, { rules: t, format }: Layout1Locale): string {
   const isMore = share.comparison === 'more-than'
   const isHalf = 2 * share.numerator === share.denominator
   if (isMore && isHalf) return t.moreThanHalf({ of })
@@ -138,11 +138,11 @@ function portionText(share: Share, of: string, { rules: t, format }: Words): str
 }
 
 /** Writes a base, such as `of the valid ballots, also counting blank ballots`. */
-export function baseText({ name, plus }: NamedBase, words: Words): string {
-  const of = words.rules.of[name]
-  return plus === undefined ? of : words.rules.plus({ of, parts: partsText(plus, words) })
+export function baseText({ name, plus }: NamedBase, locale: Layout1Locale): string {
+  const of = locale.rules.of[name]
+  return plus === undefined ? of : locale.rules.plus({ of, parts: partsText(plus, locale) })
 }
 
-function partsText(parts: readonly BasePart[], { rules: t, format }: Words): string {
+function partsText(parts: readonly BasePart[], { rules: t, format }: Layout1Locale): string {
   return format.all(parts.map((part) => t.parts[part]))
 }

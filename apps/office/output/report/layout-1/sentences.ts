@@ -1,6 +1,6 @@
 /** Writes the verdict on a question as the sentences of layout 1. */
-import type { Counted } from '../../../../../client/counting/index.ts'
-import { type Answers, answerNames } from '../../../../../client/rules/index.ts'
+import type { CountedNumbers } from '../../../../../client/counting/index.ts'
+import { type QuestionAnswers, answerNames } from '../../../../../client/rules/index.ts'
 import { candidateNames, type DecidedVotes } from '../../../../../client/verdict/index.ts'
 import { assert } from '../../../../../core/base/index.ts'
 import type { BudgetRule, MotionRule, QuestionRule } from '../../../../../core/election/rules/index.ts'
@@ -12,9 +12,9 @@ import type {
   SeatTie,
 } from '../../../../../core/election/verdict/index.ts'
 import { majorityText } from './rules.ts'
-import { amountText, type Words, weightText } from './words.ts'
+import { amountText, type Layout1Locale, weightText } from './words.ts'
 
-export interface Sentences {
+export interface Layout1Sentences {
   readonly headline: readonly string[]
   readonly reasons: readonly string[]
 }
@@ -24,13 +24,13 @@ type Names = (numbers: readonly number[]) => string
 
 /** Writes a verdict that follows from `rule`. */
 export function verdictSentences(
-  question: Answers,
+  question: QuestionAnswers,
   rule: QuestionRule,
   verdict: DecidedVotes['verdict'],
-  words: Words,
-): Sentences {
-  const { verdict: t } = words
-  const names = namesAmong(answerNames(question), words)
+  locale: Layout1Locale,
+): Layout1Sentences {
+  const { verdict: t } = locale
+  const names = namesAmong(answerNames(question), locale)
   switch (verdict.kind) {
     case 'withheld':
       assert(verdict.gap !== 'uncertain' && verdict.gap !== 'voided', 'layout 1 draws no later gap')
@@ -41,43 +41,43 @@ export function verdictSentences(
       return {
         headline: [],
         reasons: verdict.equal.map(({ answers, votes }) =>
-          t.equalVotes({ names: names(answers), votes: weightText(votes, words) }),
+          t.equalVotes({ names: names(answers), votes: weightText(votes, locale) }),
         ),
       }
     case 'motion':
       assert(rule.kind === 'motion', 'a verdict has the kind of its rule')
-      return motionSentences(rule, verdict, names, words)
+      return motionSentences(rule, verdict, names, locale)
     case 'seats': {
       const { elected } = verdict
       const won = elected.length === 0 ? [] : [t.elected({ count: elected.length, names: names(elected) })]
-      return seatSentences(won, verdict, names, words)
+      return seatSentences(won, verdict, names, locale)
     }
     case 'lists':
-      return listSentences(question, verdict, names, words)
+      return listSentences(question, verdict, names, locale)
     case 'budget':
       assert(rule.kind === 'budget', 'a verdict has the kind of its rule')
-      return budgetSentences(rule, verdict, names, words)
+      return budgetSentences(rule, verdict, names, locale)
   }
 }
 
-function namesAmong(all: readonly string[], { format, name }: Words): Names {
+function namesAmong(all: readonly string[], { format, name }: Layout1Locale): Names {
   return (numbers) => format.all(numbers.map((number) => name(all[number]!)))
 }
 
-function motionSentences(rule: MotionRule, verdict: MotionVerdict, names: Names, words: Words): Sentences {
-  const { verdict: t } = words
+function motionSentences(rule: MotionRule, verdict: MotionVerdict, names: Names, locale: Layout1Locale): Layout1Sentences {
+  const { verdict: t } = locale
   const { yes, no, status } = verdict
   const reasons = [
     t.sides({
       yesName: names([rule.yes]),
-      yes: weightText(yes, words),
+      yes: weightText(yes, locale),
       noName: names([rule.no]),
-      no: weightText(no, words),
+      no: weightText(no, locale),
     }),
-    ...hurdleLines(verdict, words),
+    ...hurdleLines(verdict, locale),
   ]
   if (yes === no && yes > 0n)
-    reasons.push(t.equalVotes({ names: names([rule.yes, rule.no]), votes: weightText(yes, words) }))
+    reasons.push(t.equalVotes({ names: names([rule.yes, rule.no]), votes: weightText(yes, locale) }))
   return { headline: [t[status]], reasons }
 }
 
@@ -86,38 +86,38 @@ function seatSentences(
   won: readonly string[],
   verdict: SeatsVerdict | ListsVerdict,
   names: Names,
-  words: Words,
-): Sentences {
-  const { verdict: t } = words
+  locale: Layout1Locale,
+): Layout1Sentences {
+  const { verdict: t } = locale
   const { status, tie, emptySeats } = verdict
   const headline = status === 'nobody' ? [t.nobody] : [...won]
-  const reasons = [...brokenTieLines(tie, names, words)]
+  const reasons = [...brokenTieLines(tie, names, locale)]
   if (status === 'tied' && tie !== undefined) {
     headline.push(t.tied({ names: names(tie.answers), count: tie.seats }))
     reasons.push(t.tieOpen)
   }
   if (emptySeats > 0) reasons.push(t.emptySeats({ count: emptySeats }))
-  return { headline, reasons: [...reasons, ...hurdleLines(verdict, words)] }
+  return { headline, reasons: [...reasons, ...hurdleLines(verdict, locale)] }
 }
 
-function listSentences(question: Answers, verdict: ListsVerdict, names: Names, words: Words): Sentences {
-  const { verdict: t } = words
+function listSentences(question: QuestionAnswers, verdict: ListsVerdict, names: Names, locale: Layout1Locale): Layout1Sentences {
+  const { verdict: t } = locale
   const winners = [...verdict.lists.entries()].filter(([, { seats }]) => seats > 0)
   winners.sort(([, one], [, other]) => other.seats - one.seats)
   const won = winners.map(([list, { seats }]) => t.listSeats({ list: names([list]), count: seats }))
-  const { headline, reasons } = seatSentences(won, verdict, names, words)
+  const { headline, reasons } = seatSentences(won, verdict, names, locale)
   const people = winners.flatMap(([list, { elected, tie }]) => {
     if (elected.length === 0) return []
-    const candidates = namesAmong(candidateNames(question, list), words)
+    const candidates = namesAmong(candidateNames(question, list), locale)
     return [
       t.electedFrom({ list: names([list]), names: candidates(elected) }),
-      ...brokenTieLines(tie, candidates, words),
+      ...brokenTieLines(tie, candidates, locale),
     ]
   })
   return { headline, reasons: [...reasons, ...people] }
 }
 
-function brokenTieLines(tie: SeatTie | undefined, names: Names, { verdict: t }: Words): readonly string[] {
+function brokenTieLines(tie: SeatTie | undefined, names: Names, { verdict: t }: Layout1Locale): readonly string[] {
   if (tie?.chosen === undefined) return []
   const decided = tie.isByLot ? t.lotDecided : t.tieDecided
   return [t.tied({ names: names(tie.answers), count: tie.seats }), decided({ names: names(tie.chosen) })]
@@ -125,22 +125,22 @@ function brokenTieLines(tie: SeatTie | undefined, names: Names, { verdict: t }: 
 
 function hurdleLines(
   { kind, hurdles }: MotionVerdict | SeatsVerdict | ListsVerdict,
-  words: Words,
+  locale: Layout1Locale,
 ): readonly string[] {
-  const { verdict: t, format } = words
+  const { verdict: t, format } = locale
   return hurdles.map((hurdle) =>
     t.needed({
-      needed: weightText(hurdle.needed, words),
-      portion: majorityText(hurdle, kind, words),
-      of: [weightText(hurdle.of, words), ...(hurdle.per > 1 ? [format.number(hurdle.per)] : [])].join(' ÷ '),
+      needed: weightText(hurdle.needed, locale),
+      portion: majorityText(hurdle, kind, locale),
+      of: [weightText(hurdle.of, locale), ...(hurdle.per > 1 ? [format.number(hurdle.per)] : [])].join(' ÷ '),
     }),
   )
 }
 
-function budgetSentences(rule: BudgetRule, verdict: BudgetVerdict, names: Names, words: Words): Sentences {
-  const { verdict: t } = words
+function budgetSentences(rule: BudgetRule, verdict: BudgetVerdict, names: Names, locale: Layout1Locale): Layout1Sentences {
+  const { verdict: t } = locale
   const { status, funded, spent, left, ties } = verdict
-  const money = (amount: number): string => amountText(amount, rule, words)
+  const money = (amount: number): string => amountText(amount, rule, locale)
   const headline = funded.length === 0 ? [] : [t.funded({ names: names(funded) })]
   if (status === 'nobody') headline.push(t.noneFunded)
   const reasons: string[] = []
@@ -151,7 +151,7 @@ function budgetSentences(rule: BudgetRule, verdict: BudgetVerdict, names: Names,
       reasons.push(t.tieOpen)
     } else if (chosen.length > 0)
       reasons.push(tied, (isByLot ? t.lotDecided : t.tieDecided)({ names: names(chosen) }))
-    else reasons.push(tied, ...(isByLot ? [t.lotTooCostly] : []), words.rules.tooCostly.stop)
+    else reasons.push(tied, ...(isByLot ? [t.lotTooCostly] : []), locale.rules.tooCostly.stop)
   }
   return {
     headline,
@@ -160,10 +160,10 @@ function budgetSentences(rule: BudgetRule, verdict: BudgetVerdict, names: Names,
 }
 
 /** Names the winners of a ranked or graded question, and says what decided each tie. */
-export function countSentences({ answers, method, settings, outcome }: Counted, words: Words): Sentences {
-  const { counting: t, format, name } = words
+export function countSentences({ answers, method, settings, outcome }: CountedNumbers, locale: Layout1Locale): Layout1Sentences {
+  const { counting: t, format, name } = locale
   const { winners, seats, ties } = outcome
-  const names = namesAmong(answers, words)
+  const names = namesAmong(answers, locale)
   const won =
     winners.length === 1
       ? t.winner({ name: name(answers[winners[0]!]!) })

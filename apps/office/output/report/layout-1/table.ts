@@ -1,10 +1,10 @@
 /** Draws the table of a question's votes in layout 1. */
-import { type Amounts, amountsOf, type ResultRow, rowCells } from '../../../../../client/result/index.ts'
+import { type VoteAmounts, amountsOf, type ResultRow, rowCells } from '../../../../../client/result/index.ts'
 import {
   answerRows,
   candidateRows,
   type DecidedVotes,
-  type Decision,
+  type DecidedElection,
   openTieOf,
   withdrawnAnswers,
   withdrawnCandidates,
@@ -12,9 +12,9 @@ import {
 import { abstentionsOf } from '../../../../../core/election/rules/index.ts'
 import { compareVotes } from '../../../../../core/election/verdict/index.ts'
 import { sideOf } from './format.ts'
-import { type Html, html, userText } from './markup.ts'
+import { type Layout1Html, html, userText } from './markup.ts'
 import { baseText } from './rules.ts'
-import { amountText, type Words, weightText } from './words.ts'
+import { amountText, type Layout1Locale, weightText } from './words.ts'
 
 interface Mark {
   readonly mark?: string
@@ -24,7 +24,7 @@ interface Mark {
 interface Row extends Mark {
   readonly kind: 'answer' | 'list' | 'candidate' | 'blank' | 'invalid'
   readonly name: string
-  readonly votes: Amounts
+  readonly votes: VoteAmounts
   /** Whether the row's votes are a part of the base, and so have a share. */
   readonly isInBase: boolean
   /** The number of the answer or list. Missing in other rows. */
@@ -38,16 +38,16 @@ interface Column {
 
 const UNMARKED: Mark = { isWinner: false }
 
-export function tableHtml(question: DecidedVotes, decision: Decision, words: Words): Html {
-  const columns = columnsOf(question, decision, words)
+export function tableHtml(question: DecidedVotes, decision: DecidedElection, locale: Layout1Locale): Layout1Html {
+  const columns = columnsOf(question, decision, locale)
   const headings = columns.map(({ heading }) => html`<th scope="col" class="number">${heading}</th>`)
-  const head = html`<thead><tr><th scope="col">${words.verdict.columns.answer}</th>${headings}</tr></thead>`
+  const head = html`<thead><tr><th scope="col">${locale.verdict.columns.answer}</th>${headings}</tr></thead>`
   const caption = html`<caption>${userText(question.question.question)}</caption>`
-  const rows = entriesOf(question, words).map((row) => rowHtml(row, columns))
+  const rows = entriesOf(question, locale).map((row) => rowHtml(row, columns))
   return html`<table class="votes">${caption}${head}<tbody>${rows}</tbody></table>`
 }
 
-function rowHtml(row: Row, columns: readonly Column[]): Html {
+function rowHtml(row: Row, columns: readonly Column[]): Layout1Html {
   const { kind, name, mark, isWinner } = row
   const label = [
     kind === 'blank' || kind === 'invalid' ? name : userText(name),
@@ -59,8 +59,8 @@ function rowHtml(row: Row, columns: readonly Column[]): Html {
   return html`<tr class="is-${kind}${isWinner ? ' is-winner' : ''}"><th scope="row">${label}</th>${cells}</tr>`
 }
 
-function entriesOf(question: DecidedVotes, words: Words): readonly Row[] {
-  const { verdict: t } = words
+function entriesOf(question: DecidedVotes, locale: Layout1Locale): readonly Row[] {
+  const { verdict: t } = locale
   const { rule, shown, rows, invalid } = question
   const abstentions = abstentionsOf(rule, question.question)
   const entryOf = (row: ResultRow, mark: Mark, isInBase: boolean): Row => {
@@ -70,11 +70,11 @@ function entriesOf(question: DecidedVotes, words: Words): readonly Row[] {
   for (const [answer, row] of byVotes(answerRows(question))) {
     const isInBase = !abstentions.includes(answer) || shown.parts.includes('abstentions')
     entries.push({
-      ...entryOf(row, answerMark(question, answer, row.sum, words), isInBase),
+      ...entryOf(row, answerMark(question, answer, row.sum, locale), isInBase),
       answer,
     })
     for (const [candidate, own] of byVotes(candidateRows(question, row)))
-      entries.push(entryOf(own, candidateMark(question, answer, candidate, words), false))
+      entries.push(entryOf(own, candidateMark(question, answer, candidate, locale), false))
   }
   const blank = rows.find(({ kind }) => kind === 'blank')
   if (blank !== undefined) entries.push(entryOf(blank, UNMARKED, shown.parts.includes('blank')))
@@ -98,7 +98,7 @@ function answerMark(
   { rule, verdict, withdrawn }: DecidedVotes,
   answer: number,
   votes: bigint,
-  { verdict: { marks } }: Words,
+  { verdict: { marks } }: Layout1Locale,
 ): Mark {
   if (withdrawnAnswers(withdrawn).includes(answer)) return { mark: marks.withdrawn, isWinner: false }
   if ('cannotWin' in rule && rule.cannotWin.includes(answer))
@@ -129,7 +129,7 @@ function candidateMark(
   { verdict, withdrawn }: DecidedVotes,
   list: number,
   candidate: number,
-  { verdict: { marks }, format }: Words,
+  { verdict: { marks }, format }: Layout1Locale,
 ): Mark {
   if (withdrawnCandidates(withdrawn, list).includes(candidate))
     return { mark: marks.withdrawn, isWinner: false }
@@ -142,24 +142,24 @@ function candidateMark(
     : { mark: marks.substitute({ number: format.number(place + 1) }), isWinner: false }
 }
 
-function columnsOf(question: DecidedVotes, decision: Decision, words: Words): readonly Column[] {
-  const { verdict: t, format } = words
+function columnsOf(question: DecidedVotes, decision: DecidedElection, locale: Layout1Locale): readonly Column[] {
+  const { verdict: t, format } = locale
   const { rule, verdict, base } = question
   const columns = decision.columns.map(
     (name, i): Column => ({
       heading: t.columns[name],
-      cell: ({ votes }) => weightText(rowCells(votes)[i]!, words),
+      cell: ({ votes }) => weightText(rowCells(votes)[i]!, locale),
     }),
   )
   if (base !== undefined && base.votes > 0n)
     columns.push({
       heading: t.columns.share,
-      cell: ({ votes, isInBase }) => (isInBase ? shareText(votes.sum, base.votes, question, words) : ''),
+      cell: ({ votes, isInBase }) => (isInBase ? shareText(votes.sum, base.votes, question, locale) : ''),
     })
   if (rule.kind === 'budget')
     columns.push(
       answerColumn(t.columns.cost, (answer) =>
-        rule.cannotWin?.includes(answer) ? '' : amountText(rule.costs[answer]!, rule, words),
+        rule.cannotWin?.includes(answer) ? '' : amountText(rule.costs[answer]!, rule, locale),
       ),
     )
   if (verdict.kind === 'lists')
@@ -176,7 +176,7 @@ function shareText(
   part: bigint,
   whole: bigint,
   { shown: { majority } }: DecidedVotes,
-  { verdict: t, format }: Words,
+  { verdict: t, format }: Layout1Locale,
 ): string {
   if (majority === undefined) return format.share(part, whole)
   const isRounded = (1000n * part) % whole !== 0n
@@ -188,13 +188,13 @@ function shareText(
 /** Returns the sentences that name the base of the shares. */
 export function tableNotes(
   { question, base }: DecidedVotes,
-  decision: Decision,
-  words: Words,
+  decision: DecidedElection,
+  locale: Layout1Locale,
 ): readonly string[] {
-  const { verdict: t } = words
+  const { verdict: t } = locale
   const notes = decision.lacksPaperTotals ? [t.onlyElectronic] : []
   if (base !== undefined && base.votes > 0n) {
-    notes.push(t.base({ of: baseText(base, words), total: weightText(base.votes, words) }))
+    notes.push(t.base({ of: baseText(base, locale), total: weightText(base.votes, locale) }))
     if (!('type' in question) && question.max > 1 && base.name !== 'lists') notes.push(t.several)
   }
   if (decision.turnout.weights !== undefined) notes.push(t.byWeight)

@@ -3,11 +3,11 @@
 import { isoTime } from '../../../../../core/base/index.ts'
 import { type BudgetRule, hasCents } from '../../../../../core/election/rules/index.ts'
 import { clockAt } from '../../../local-time.ts'
-import { createLayoutFormat, type Format, type Language } from './format.ts'
+import { createLayoutFormat, type Layout1Format, type Layout1Language } from './format.ts'
 import { isolated } from './markup.ts'
 import { AR } from './messages/ar.ts'
 import { DE } from './messages/de.ts'
-import { EN, type Messages } from './messages/en.ts'
+import { EN, type Layout1Messages } from './messages/en.ts'
 import { ES } from './messages/es.ts'
 import { FR } from './messages/fr.ts'
 import { JA } from './messages/ja.ts'
@@ -15,31 +15,31 @@ import { RU } from './messages/ru.ts'
 
 const MESSAGES = { ar: AR, de: DE, en: EN, es: ES, fr: FR, ja: JA, ru: RU }
 
-export interface Words extends Messages {
-  readonly language: Language
-  readonly format: Format
+export interface Layout1Locale extends Layout1Messages {
+  readonly language: Layout1Language
+  readonly format: Layout1Format
   readonly name: (name: string) => string
   readonly time: (ms: number) => string
   /** The `weightScale` of the election's rules. */
   readonly weightScale?: number | undefined
 }
 
-export function hasLanguage(tag: string): tag is Language {
+export function hasLanguage(tag: string): tag is Layout1Language {
   return Object.hasOwn(MESSAGES, tag)
 }
 
-export function wordsIn(language: Language, timeZone: string): Words {
+export function layoutLocale(language: Layout1Language, timeZone: string): Layout1Locale {
   const time = (ms: number): string =>
     `${isoTime(clockAt(ms, timeZone)).slice(0, 16).replace('T', ' ')} (${timeZone})`
   return { ...MESSAGES[language], language, format: createLayoutFormat(language), name: isolated, time }
 }
 
 /** Writes a weight, or a sum of weights, as a number of votes. */
-export function weightText(weight: number | bigint, { weightScale, format }: Words): string {
+export function weightText(weight: number | bigint, { weightScale, format }: Layout1Locale): string {
   return format.votes(weight, weightScale)
 }
 
 /** Writes an amount such as `25,000 EUR`. If one amount of the budget has cents, all are written with them. */
-export function amountText(amount: number, rule: BudgetRule, { format }: Words): string {
+export function amountText(amount: number, rule: BudgetRule, { format }: Layout1Locale): string {
   return `${format.number(amount, hasCents(rule) ? 2 : 0)} ${rule.currency}`
 }

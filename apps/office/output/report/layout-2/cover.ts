@@ -1,69 +1,69 @@
 /** Draws the first sheet of a declaration with several results: the table of the vote, in layout 2. */
-import { answerRows, type DecidedQuestion, type Decision } from '../../../../../client/verdict/index.ts'
+import { answerRows, type DecidedQuestion, type DecidedElection } from '../../../../../client/verdict/index.ts'
 import { companionOf } from '../../../../../core/ledger/index.ts'
-import type { DeclaredResult, Network } from '../declaration-layout.ts'
+import type { DeclaredResult, DeclaringNetwork } from '../declaration-layout.ts'
 import { turnoutLines } from '../layout-1/decision.ts'
-import { type Html, html, lineHtml, linesHtml, userText } from '../layout-1/markup.ts'
-import { type Words, weightText } from '../layout-1/words.ts'
+import { type Layout1Html, html, lineHtml, linesHtml, userText } from '../layout-1/markup.ts'
+import { type Layout1Locale, weightText } from '../layout-1/words.ts'
 import { countTable } from './figures.ts'
 import { LABELS } from './labels.ts'
 import { sentencesOf } from './sentences.ts'
 
-type Decided = DeclaredResult & { readonly decision: Decision }
+type Decided = DeclaredResult & { readonly decision: DecidedElection }
 
 export function coverHtml(
   results: readonly Decided[],
-  { trust }: Network,
-  signatures: Html,
-  words: Words,
-): Html {
-  const t = LABELS[words.language]
+  { trust }: DeclaringNetwork,
+  signatures: Layout1Html,
+  locale: Layout1Locale,
+): Layout1Html {
+  const t = LABELS[locale.language]
   const { name, series = name, parts, absent = [] } = results[0]!
   const organiser = companionOf(parts[0]!.record).appearance?.organiser
-  const heads = [t.subject, t.outcome, words.verdict.columns.votes].map(
+  const heads = [t.subject, t.outcome, locale.verdict.columns.votes].map(
     (one) => html`<th scope="col">${one}</th>`,
   )
   const rows = [
-    results.map((one) => rowsHtml(one, { ...words, weightScale: one.decision.rules?.weightScale })),
+    results.map((one) => rowsHtml(one, { ...locale, weightScale: one.decision.rules?.weightScale })),
     absent.map((one) => html`<tr><th scope="row">${userText(one)}</th><td colspan="2">${t.absent}</td></tr>`),
   ]
-  const practice = trust.genesis.practice && html`<p><strong>${words.page.practice}</strong></p>`
+  const practice = trust.genesis.practice && html`<p><strong>${locale.page.practice}</strong></p>`
   return html`<section class="cover">
-<p class="kind">${words.page.kind}</p>${organiser && html`<p>${userText(organiser.name)}</p>`}
+<p class="kind">${locale.page.kind}</p>${organiser && html`<p>${userText(organiser.name)}</p>`}
 <h1>${userText(series)}</h1>${practice}
 <table><caption>${t.title}</caption><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>
 ${signatures}</section>
 `
 }
 
-function rowsHtml({ name, decision }: Decided, words: Words): readonly Html[] {
-  const turnout = linesHtml(turnoutLines(decision, words).slice(0, 1))
+function rowsHtml({ name, decision }: Decided, locale: Layout1Locale): readonly Layout1Html[] {
+  const turnout = linesHtml(turnoutLines(decision, locale).slice(0, 1))
   return decision.questions.map((one) => {
-    const { headline, reasons } = sentencesOf(one, decision, words)
+    const { headline, reasons } = sentencesOf(one, decision, locale)
     return html`<tr><th scope="row"><strong>${userText(name)}</strong><p>${userText(one.question.question)}</p>
 <div class="note">${turnout}</div></th>
 <td><div class="headline">${linesHtml(headline)}</div><div class="note">${linesHtml(reasons)}</div></td>
-<td>${votesHtml(one, words)}</td></tr>
+<td>${votesHtml(one, locale)}</td></tr>
 `
   })
 }
 
 /** Lists each answer's votes, points or middle grade. Of a count in rounds, it has the first and the last. */
-function votesHtml(one: DecidedQuestion, words: Words): Html | undefined {
-  const item = (name: string, value: string): Html =>
+function votesHtml(one: DecidedQuestion, locale: Layout1Locale): Layout1Html | undefined {
+  const item = (name: string, value: string): Layout1Html =>
     html`<div><dt>${lineHtml(name)}</dt><dd>${lineHtml(value)}</dd></div>`
   if (one.kind === 'votes') {
     const items = [...answerRows(one).entries()]
       .sort(([, row], [, other]) => Number(other.sum - row.sum))
       .map(([answer, row]) => {
-        const name = words.name('name' in row ? row.name : '')
+        const name = locale.name('name' in row ? row.name : '')
         const isOut = one.withdrawn.some((left) => left.answer === answer && left.candidate === undefined)
-        return item(isOut ? `${name} (${words.verdict.marks.withdrawn})` : name, weightText(row.sum, words))
+        return item(isOut ? `${name} (${locale.verdict.marks.withdrawn})` : name, weightText(row.sum, locale))
       })
     return html`<dl>${items}</dl>`
   }
   if (one.verdict.kind !== 'count' || one.verdict.counted.outcome.kind === 'pairs') return undefined
-  const { columns, rows } = countTable(one.verdict.counted, words)
+  const { columns, rows } = countTable(one.verdict.counted, locale)
   const hasRounds = one.verdict.counted.outcome.kind === 'rounds'
   const ends = (all: readonly string[]): string =>
     all.filter((_, i) => i === all.length - 1 || (hasRounds && i === 0)).join(' / ')

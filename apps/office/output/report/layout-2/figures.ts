@@ -1,9 +1,9 @@
 /** Draws each answer's figures in a count of rankings or grades, and the invalid ballots, in layout 2. */
-import type { Counted } from '../../../../../client/counting/index.ts'
+import type { CountedNumbers } from '../../../../../client/counting/index.ts'
 import type { DecidedQuestion } from '../../../../../client/verdict/index.ts'
-import { addFractions, type Fraction, standingAnswers } from '../../../../../core/election/counting/index.ts'
-import { type Html, html, lineHtml } from '../layout-1/markup.ts'
-import type { Words } from '../layout-1/words.ts'
+import { addFractions, type Fraction, remainingAnswers } from '../../../../../core/election/counting/index.ts'
+import { type Layout1Html, html, lineHtml } from '../layout-1/markup.ts'
+import type { Layout1Locale } from '../layout-1/words.ts'
 import { LABELS } from './labels.ts'
 
 /** Maximum number of columns of figures on a sheet. A wider table is divided. */
@@ -20,29 +20,29 @@ interface CountTable {
 }
 
 /** A count without a verdict has no figures, because they would name winners. */
-export function figuresOf(one: DecidedQuestion, words: Words): Html | undefined {
-  const { verdict: t, format } = words
+export function figuresOf(one: DecidedQuestion, locale: Layout1Locale): Layout1Html | undefined {
+  const { verdict: t, format } = locale
   // The table of votes has a row for invalid ballots only if there are any.
   if (one.kind === 'votes') return one.invalid === 0n ? html`<p>${t.invalid}: 0</p>` : undefined
   if (one.verdict.kind !== 'count') return undefined
   const { counted } = one.verdict
   const { valid, blank, invalid } = counted.outcome
-  const labels = LABELS[words.language]
+  const labels = LABELS[locale.language]
   const facts = [
     labels.methods[counted.method],
     `${labels.valid}: ${format.number(valid)}`,
     `${t.blank}: ${format.number(blank)}`,
     `${t.invalid}: ${format.number(invalid.length)}`,
   ]
-  return html`${tablesHtml(countTable(counted, words), words)}<p>${facts.join(' · ')}</p>`
+  return html`${tablesHtml(countTable(counted, locale), locale)}<p>${facts.join(' · ')}</p>`
 }
 
 /** Returns the figures of all answers that have not withdrawn, the winners first. */
-export function countTable({ answers, outcome, grades, settings }: Counted, words: Words): CountTable {
-  const { format, name } = words
-  const t = LABELS[words.language]
+export function countTable({ answers, outcome, grades, settings }: CountedNumbers, locale: Layout1Locale): CountTable {
+  const { format, name } = locale
+  const t = LABELS[locale.language]
   const ranked = 'ranking' in outcome ? outcome.ranking.flat() : []
-  const order = [...new Set([...outcome.winners, ...ranked, ...standingAnswers(settings)])]
+  const order = [...new Set([...outcome.winners, ...ranked, ...remainingAnswers(settings)])]
   const rowsOf = (cells: (answer: number) => readonly string[]): CountTable['rows'] =>
     order.map((i) => ({ name: name(answers[i]!), cells: cells(i), isWinner: outcome.winners.includes(i) }))
   const numbered = (all: readonly unknown[]): readonly string[] => all.map((_, i) => format.number(i + 1))
@@ -87,9 +87,9 @@ export function countTable({ answers, outcome, grades, settings }: Counted, word
   }
 }
 
-function tablesHtml({ caption, columns, rows }: CountTable, { verdict: t }: Words): readonly Html[] {
+function tablesHtml({ caption, columns, rows }: CountTable, { verdict: t }: Layout1Locale): readonly Layout1Html[] {
   return Array.from({ length: Math.ceil(columns.length / MAX_COLUMNS) }, (_, i) => {
-    const part = (all: readonly string[]): readonly Html[] =>
+    const part = (all: readonly string[]): readonly Layout1Html[] =>
       all.slice(i * MAX_COLUMNS, (i + 1) * MAX_COLUMNS).map(lineHtml)
     const heads = part(columns).map((head) => html`<th scope="col" class="number">${head}</th>`)
     const body = rows.map(({ name, cells, isWinner }) => {

@@ -1,10 +1,10 @@
 /** The messages that layout 2 adds. Never change them, not even to correct a mistake. */
-import type { Language } from '../layout-1/format.ts'
+import type { Layout1Language } from '../layout-1/format.ts'
 
 type Messages = Record<'withheld' | 'weight' | 'harmless' | 'accepted' | 'lot', string> &
   Record<'surplus' | 'missing' | 'sealed' | 'openTie' | 'idleTie', (value: string) => string>
 
-export const MESSAGES: Readonly<Record<Language, Readonly<Messages>>> = {
+export const MESSAGES: Readonly<Record<Layout1Language, Readonly<Messages>>> = {
   ar: {
     withheld: 'لا قرار: بعض الأوراق غير مؤكدة وقد تغيّر النتيجة.',
     surplus: (number) => `أوراق ورقية بلا ناخب مشطوب: ${number}.`,

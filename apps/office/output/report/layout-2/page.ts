@@ -7,12 +7,12 @@
 import { decide } from '../../../../../client/verdict/index.ts'
 import { toHex } from '../../../../../core/base/index.ts'
 import { registrarsOf } from '../../../../../core/ledger/index.ts'
-import { type DeclaredResult, declaredFigures, type Layout, type Network } from '../declaration-layout.ts'
-import type { Language } from '../layout-1/format.ts'
-import { type Html, html, userText } from '../layout-1/markup.ts'
+import { type DeclaredResult, declaredFigures, type DeclarationLayout, type DeclaringNetwork } from '../declaration-layout.ts'
+import type { Layout1Language } from '../layout-1/format.ts'
+import { type Layout1Html, html, userText } from '../layout-1/markup.ts'
 import { pagesHtml, sheetHtml } from '../layout-1/page.ts'
 import { STYLE } from '../layout-1/style.ts'
-import { hasLanguage, type Words, wordsIn } from '../layout-1/words.ts'
+import { hasLanguage, type Layout1Locale, layoutLocale } from '../layout-1/words.ts'
 import { coverHtml } from './cover.ts'
 import { figuresOf } from './figures.ts'
 import { LABELS } from './labels.ts'
@@ -35,24 +35,24 @@ html { line-height: 1.18 }
 @media print { .cover { padding: 0; border: 0 } }
 `
 
-export const LAYOUT_2: Layout = {
+export const LAYOUT_2: DeclarationLayout = {
   hasLanguage,
   draw: (results, network, language, timeZone) => {
-    const words = wordsIn(language as Language, timeZone)
+    const locale = layoutLocale(language as Layout1Language, timeZone)
     const decided = results.map((result) => ({ ...result, decision: decide(declaredFigures(result)) }))
     const sheets = decided.map(({ decision, ...result }) => {
-      const signatures = signaturesHtml([result], network, words)
-      return sheetHtml(result, network, { sentencesOf, figuresOf, signatures, decision }, words)
+      const signatures = signaturesHtml([result], network, locale)
+      return sheetHtml(result, network, { sentencesOf, figuresOf, signatures, decision }, locale)
     })
     if (results.length > 1)
-      sheets.unshift(coverHtml(decided, network, signaturesHtml(results, network, words), words))
-    return pagesHtml(results, sheets, STYLE + MORE_STYLE, words).text
+      sheets.unshift(coverHtml(decided, network, signaturesHtml(results, network, locale), locale))
+    return pagesHtml(results, sheets, STYLE + MORE_STYLE, locale).text
   },
 }
 
 /** Draws a line for the place and date, and a named line for each registrar. */
-function signaturesHtml(results: readonly DeclaredResult[], { genesis }: Network, words: Words): Html {
-  const t = LABELS[words.language]
+function signaturesHtml(results: readonly DeclaredResult[], { genesis }: DeclaringNetwork, locale: Layout1Locale): Layout1Html {
+  const t = LABELS[locale.language]
   const keys = results.flatMap(({ parts }) => parts.flatMap(({ record }) => registrarsOf(record)))
   const names = new Map(keys.map((key) => [toHex(key), genesis.nameOf('registrar', key)]))
   const lines = [...names].map(

@@ -1,32 +1,32 @@
 /** Adds sentences about uncertain ballots, and about lots in rankings and grades, to those of layout 1. */
-import { type Counted, isByLot } from '../../../../../client/counting/index.ts'
-import type { DecidedQuestion, Decision } from '../../../../../client/verdict/index.ts'
+import { type CountedNumbers, isByLot } from '../../../../../client/counting/index.ts'
+import type { DecidedQuestion, DecidedElection } from '../../../../../client/verdict/index.ts'
 import { questionSentences, sourceLines } from '../layout-1/decision.ts'
-import { countSentences, type Sentences } from '../layout-1/sentences.ts'
-import type { Words } from '../layout-1/words.ts'
+import { countSentences, type Layout1Sentences } from '../layout-1/sentences.ts'
+import type { Layout1Locale } from '../layout-1/words.ts'
 import { MESSAGES } from './messages.ts'
 
-export function sentencesOf(one: DecidedQuestion, decision: Decision, words: Words): Sentences {
-  const { headline, reasons } = verdictSentences(one, decision, words)
-  return { headline, reasons: [...reasons, ...uncertainLines(one, decision, words)] }
+export function sentencesOf(one: DecidedQuestion, decision: DecidedElection, locale: Layout1Locale): Layout1Sentences {
+  const { headline, reasons } = verdictSentences(one, decision, locale)
+  return { headline, reasons: [...reasons, ...uncertainLines(one, decision, locale)] }
 }
 
-function verdictSentences(one: DecidedQuestion, decision: Decision, words: Words): Sentences {
+function verdictSentences(one: DecidedQuestion, decision: DecidedElection, locale: Layout1Locale): Layout1Sentences {
   const { verdict } = one
   if (verdict.kind === 'withheld' && verdict.gap === 'uncertain')
-    return { headline: [MESSAGES[words.language].withheld], reasons: [] }
+    return { headline: [MESSAGES[locale.language].withheld], reasons: [] }
   if (verdict.kind !== 'count' || verdict.counted.lot === undefined)
-    return questionSentences(one, decision, words)
-  const { headline, reasons } = lotSentences(verdict.counted, words)
-  return { headline, reasons: [...reasons, ...sourceLines(decision, words)] }
+    return questionSentences(one, decision, locale)
+  const { headline, reasons } = lotSentences(verdict.counted, locale)
+  return { headline, reasons: [...reasons, ...sourceLines(decision, locale)] }
 }
 
-function lotSentences(counted: Counted, words: Words): Sentences {
-  const t = MESSAGES[words.language]
+function lotSentences(counted: CountedNumbers, locale: Layout1Locale): Layout1Sentences {
+  const t = MESSAGES[locale.language]
   const { answers, outcome, lot, openTie } = counted
   const names = (some: readonly number[]): string =>
-    words.format.all(some.map((one) => words.name(answers[one]!)))
-  const usual = countSentences(counted, { ...words, counting: { ...words.counting, givenOrder: t.lot } })
+    locale.format.all(some.map((one) => locale.name(answers[one]!)))
+  const usual = countSentences(counted, { ...locale, counting: { ...locale.counting, givenOrder: t.lot } })
   const won = outcome.winners.length === 0 ? [] : usual.headline.slice(0, 1)
   return {
     headline: openTie === undefined ? usual.headline : [...won, t.openTie(names(openTie.answers))],
@@ -38,8 +38,8 @@ function lotSentences(counted: Counted, words: Words): Sentences {
 
 function uncertainLines(
   { verdict, isUncertain }: DecidedQuestion,
-  { uncertain }: Decision,
-  { language, format }: Words,
+  { uncertain }: DecidedElection,
+  { language, format }: Layout1Locale,
 ): readonly string[] {
   if (uncertain === undefined) return []
   const t = MESSAGES[language]

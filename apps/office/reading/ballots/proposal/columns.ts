@@ -20,18 +20,18 @@ import {
   isWholeNumber,
   numberedHeading,
   placeIn,
-  remembering,
+  memoizeCells,
   wordKey,
 } from '../cells.ts'
 import { isLabel, subjectOf } from '../headings.ts'
 import { isStrictRanking, KINDS } from '../kinds.ts'
-import { type Column, columnNamed, columnText, type Table } from '../layout.ts'
-import { fault, LISTED_MAX, neededKind, numbered, quote, type RankingOptions } from '../rankings.ts'
+import { type BallotColumn, columnNamed, columnText, type BallotTable } from '../layout.ts'
+import { rejectFile, LISTED_MAX, neededKind, numbered, quote, type RankingOptions } from '../rankings.ts'
 import { isCounts } from './copies.ts'
 import { canBePlaces, hasNames, numbersRows, rolesOf } from './roles.ts'
 
-export interface Choice {
-  readonly used: readonly Column[]
+export interface ChosenColumns {
+  readonly used: readonly BallotColumn[]
   /** The answer of each column. If it is missing, the columns are places, best first. */
   readonly answers?: readonly string[]
 }
@@ -42,7 +42,7 @@ export function isSettled({ answers, places, isInherited }: RankingOptions): boo
 }
 
 /** Returns the columns with the votes, or refuses the sheet. */
-export function chooseColumns(table: Table, options: RankingOptions): Choice {
+export function chooseColumns(table: BallotTable, options: RankingOptions): ChosenColumns {
   const { columns } = table
   const { places, answers } = options
   if (places !== undefined) return { used: namedPlaces(places, table) }
@@ -71,7 +71,7 @@ export function chooseColumns(table: Table, options: RankingOptions): Choice {
     headed.every(({ heading }) => /\p{L}[ _#]?\d+(?![.\p{L}])/u.test(heading))
   const hasVotes = canBeAnswers && answers === undefined && !headed.some((one) => hasNames(one, table))
   if (headed.length > 1 && hasVotes)
-    fault(`its headings can be places or answers. ${asAnswers(headed)} ${asPlaces(headed)}`)
+    rejectFile(`its headings can be places or answers. ${asAnswers(headed)} ${asPlaces(headed)}`)
   if (headed.length > 0) return { used: headedPlaces(headed, table, options) }
   const roles = rolesOf(table, options)
   const possible = columns.filter((_, i) => roles[i] !== 'other')
@@ -102,10 +102,10 @@ export function chooseColumns(table: Table, options: RankingOptions): Choice {
   )
     return { used: unheadedPlaces(open, numbers, table, options) }
   if (possible.length === 0)
-    fault(`no column seems to have votes. ${asAnswers(columns)} ${asPlaces(columns)} ${ONLY_THESE}`)
+    rejectFile(`no column seems to have votes. ${asAnswers(columns)} ${asPlaces(columns)} ${ONLY_THESE}`)
   if (!table.hasHeading) return unnamedAnswers(possible, table, options)
   if (answers !== undefined) return knownAnswers([], table, options)
-  const marksInvalid = (one: Column): boolean =>
+  const marksInvalid = (one: BallotColumn): boolean =>
     possible.includes(one) && isInvalidWord(one.heading) && one.texts.some(table.number)
   return inferredAnswers(
     possible,
@@ -119,7 +119,7 @@ export function chooseColumns(table: Table, options: RankingOptions): Choice {
  * Returns the columns whose headings are places. A single place is not enough if it stands in a longer text,
  * such as "Why is that your first choice?", or if several columns have numbers, marks or grades.
  */
-function headedAsPlaces(columns: readonly Column[], { number }: Table): readonly Column[] {
+function headedAsPlaces(columns: readonly BallotColumn[], { number }: BallotTable): readonly BallotColumn[] {
   const headed = columns.filter(({ heading }) => placeIn(heading) !== undefined)
   const places = headed.map(({ heading }) => placeIn(heading)!)
   if (new Set(places.map(({ place }) => place)).size > 1) return headed
@@ -128,7 +128,7 @@ function headedAsPlaces(columns: readonly Column[], { number }: Table): readonly
 }
 
 /** Finds the named columns. A sheet's only heading stands for the whole ballot, which goes on to its right. */
-function namedPlaces(places: readonly string[], table: Table): readonly Column[] {
+function namedPlaces(places: readonly string[], table: BallotTable): readonly BallotColumn[] {
   const [first, ...others] = table.columns
   const isWhole =
     places.length === 1 && isAmong(first!.heading, places) && others.every((one) => !one.heading)
@@ -136,7 +136,7 @@ function namedPlaces(places: readonly string[], table: Table): readonly Column[]
 }
 
 /** Uses the columns that known answers head. If an answer has none, another column can be a misspelling. */
-function knownAnswers(used: readonly Column[], table: Table, options: RankingOptions): Choice {
+function knownAnswers(used: readonly BallotColumn[], table: BallotTable, options: RankingOptions): ChosenColumns {
   const { answers: all = [] } = options
   const answers = used.map((column) => answerOf(column, all))
   if (new Set(answers.map(wordKey)).size < used.length) refuseQuestions(used)
@@ -150,17 +150,17 @@ function knownAnswers(used: readonly Column[], table: Table, options: RankingOpt
       !(isComplete && (subjectOf(one.heading) || hasNames(one, table))),
   )
   const reason = `is none of the answers ${listText(all)}`
-  if (used.length === 0) fault(`${columnText(strays[0]!)} ${reason}; correct the name. ${asPlaces(strays)}`)
+  if (used.length === 0) rejectFile(`${columnText(strays[0]!)} ${reason}; correct the name. ${asPlaces(strays)}`)
   refuseStrays(strays, reason, 'If it is one of them, correct the name.')
   return { used, answers }
 }
 
 function inferredAnswers(
-  used: readonly Column[],
-  unclear: readonly Column[],
-  table: Table,
+  used: readonly BallotColumn[],
+  unclear: readonly BallotColumn[],
+  table: BallotTable,
   options: RankingOptions,
-): Choice {
+): ChosenColumns {
   const { number, rows } = table
   const first = used[0]!
   refuseStrays(
@@ -176,7 +176,7 @@ function inferredAnswers(
     isStrictRanking(cells.map((cell) => number(cell) ?? Infinity))
   if (rows.length > 2 && used.every(({ cells }) => isRanking(cells))) {
     const rankings = rows.filter((_, row) => isRanking(used.map(({ cells }) => cells[row]!)))
-    if (2 * rankings.length < rows.length) fault(`${TURNED}. ${asAnswers(used)}`)
+    if (2 * rankings.length < rows.length) rejectFile(`${TURNED}. ${asAnswers(used)}`)
   }
   // The reader of the cells refuses a column that it cannot read, and names the cell.
   if (unclear.every(({ texts }) => texts.every((text) => number(text) !== undefined)))
@@ -185,41 +185,41 @@ function inferredAnswers(
 }
 
 /** Uses the columns of numbers in a sheet without a heading. */
-function unnamedAnswers(used: readonly Column[], table: Table, options: RankingOptions): Choice {
+function unnamedAnswers(used: readonly BallotColumn[], table: BallotTable, options: RankingOptions): ChosenColumns {
   const { answers } = options
   const top = used.map(({ cells }) => cells[0]!).filter(Boolean)
   if (
     answers === undefined &&
     (used.length === 1 || needsHeading(table, options) || rolesOf(table, options).includes('unclear'))
   )
-    fault(
+    rejectFile(
       `it has no heading, so its numbers can be votes or the numbers of answers. ${asAnswers(used)} ` +
         `${asPlaces(used)} If the first row has the answers, give ${optionText('--answers', top)}`,
     )
   if (answers !== undefined && used.length > answers.length)
-    fault(
+    rejectFile(
       `it has no heading, and ${used.length} columns for ${answers.length} answers; name the other ` +
         `columns, as in ${columnsOption('--leave-out', ...used.slice(0, -answers.length))}`,
     )
   const isNumbering =
     top.length === used.length && (areSameNames(top, answers) || top.every((cell, i) => cell === `${i + 1}`))
   if (isNumbering && table.rows.slice(0, 2).some(({ cells }) => /^\p{L}[^\d@]*$/u.test(cells[0] ?? '')))
-    fault('its first row can be a heading or a ballot; write a heading with words, such as "Photo 1"')
+    rejectFile('its first row can be a heading or a ballot; write a heading with words, such as "Photo 1"')
   // An answer without votes has an empty column, which shifts the names of the others.
   const ids = used.find(numbersRows)
   if (ids !== undefined)
-    fault(
+    rejectFile(
       `it has no heading, and ${columnText(ids)} can number the ballots; write a row with the answers' names`,
     )
   if (answers !== undefined && used.length < answers.length)
-    fault(
+    rejectFile(
       `it has votes in ${used.length} columns, for ${answers.length} answers; write a row with their names`,
     )
   return { used, answers: numbered(used.length) }
 }
 
 /** Whether the numbers of a list without a heading can be those of answers, in all rows or in the first. */
-function needsHeading({ columns, number }: Table, { method = 'stv' }: RankingOptions): boolean {
+function needsHeading({ columns, number }: BallotTable, { method = 'stv' }: RankingOptions): boolean {
   if (columns.some((column, i) => column.at !== i || numbersRows(column))) return true
   // A first row such as "Yes, No" above crosses is no ballot.
   const below = new Set(columns.flatMap(({ cells }) => cells.slice(1)))
@@ -233,18 +233,18 @@ function needsHeading({ columns, number }: Table, { method = 'stv' }: RankingOpt
 const TURNED = 'it seems to have a column for each ballot; transpose the list so that each ballot is a row'
 
 /** Refuses a sheet whose rows seem to be answers, or whose columns seem to be ballots. */
-function refuseTurned(words: readonly Column[], { columns }: Table, { answers }: RankingOptions): void {
+function refuseTurned(words: readonly BallotColumn[], { columns }: BallotTable, { answers }: RankingOptions): void {
   const numbers = columns.filter((column) => !words.includes(column))
   const ballots = columns.filter(({ heading }) => subjectOf(heading) === 'id' && /\d/.test(heading))
   if (ballots.length > 1)
-    fault(`${TURNED}. ${words.includes(ballots[0]!) ? asPlaces(ballots) : asAnswers(ballots)}`)
+    rejectFile(`${TURNED}. ${words.includes(ballots[0]!) ? asPlaces(ballots) : asAnswers(ballots)}`)
   const side = words.find(
     ({ heading, cells }) =>
       /^(?:[ck]andidat|option|answer|project)\w*$/i.test(heading) ||
       (cells.length === answers?.length && answers.every((name) => isAmong(name, cells))),
   )
   if (side !== undefined && numbers.filter(({ texts }) => !texts.every(isStamp)).length > 1)
-    fault(
+    rejectFile(
       `${TURNED}. If the other columns are answers, give ${columnsOption('--leave-out', side)}. ` +
         asPlaces([side]),
     )
@@ -253,34 +253,34 @@ function refuseTurned(words: readonly Column[], { columns }: Table, { answers }:
 /** Matches a heading of an online form, such as "Rank the candidates [Ann]". */
 const ASKED = /^(.*)\[([^[\]]+)\]$/s
 
-function answerOf({ heading }: Column, answers?: readonly string[]): string {
+function answerOf({ heading }: BallotColumn, answers?: readonly string[]): string {
   return isAmong(heading, answers) ? heading : (ASKED.exec(heading)?.[2]?.trim() ?? heading)
 }
 
-function questionOf({ heading }: Column): string | undefined {
+function questionOf({ heading }: BallotColumn): string | undefined {
   return ASKED.exec(heading)?.[1]?.trim()
 }
 
 /** Returns the columns of a form's questions, if one question has several. */
-function questionColumns(columns: readonly Column[]): readonly Column[] {
+function questionColumns(columns: readonly BallotColumn[]): readonly BallotColumn[] {
   const asked = columns.filter((column) => questionOf(column) !== undefined)
   return new Set(asked.map(questionOf)).size < asked.length ? asked : []
 }
 
-function refuseQuestions(columns: readonly Column[]): void {
+function refuseQuestions(columns: readonly BallotColumn[]): void {
   const choices = [...new Set(columns.map(questionOf))].map((question) => {
     const others = columns.filter((column) => questionOf(column) !== question)
     return `For ${quote(question ?? '')}, give ${columnsOption('--leave-out', ...others)}`
   })
-  if (choices.length > 1) fault(`it has several questions. ${choices.join('. ')}`)
+  if (choices.length > 1) rejectFile(`it has several questions. ${choices.join('. ')}`)
 }
 
 /** Sorts columns with headings such as "2nd choice". No other column may look like one more place. */
-function headedPlaces(headed: readonly Column[], table: Table, options: RankingOptions): readonly Column[] {
+function headedPlaces(headed: readonly BallotColumn[], table: BallotTable, options: RankingOptions): readonly BallotColumn[] {
   if (options.grades !== undefined)
-    fault(`its headings are places, not answers with grades. ${asAnswers(headed)}`)
+    rejectFile(`its headings are places, not answers with grades. ${asAnswers(headed)}`)
   const others = table.columns.filter((one) => !headed.includes(one) && !isLabel(one.heading))
-  const isNext = (one: Column): boolean =>
+  const isNext = (one: BallotColumn): boolean =>
     !isSettled(options) && one.at === headed.at(-1)!.at + 1 && hasBallots(one)
   const strays = others.filter(
     (one) =>
@@ -295,11 +295,11 @@ function headedPlaces(headed: readonly Column[], table: Table, options: RankingO
 
 /** Sorts columns of names that have no headings, or headings that differ only by a number. */
 function unheadedPlaces(
-  words: readonly Column[],
-  numbers: readonly Column[],
-  table: Table,
+  words: readonly BallotColumn[],
+  numbers: readonly BallotColumn[],
+  table: BallotTable,
   options: RankingOptions,
-): readonly Column[] {
+): readonly BallotColumn[] {
   const { answers } = options
   const isNamed = isSettled(options) && table.hasHeading && words.some((one) => namesAny(one, answers))
   const open = words.filter(
@@ -326,44 +326,44 @@ function unheadedPlaces(
       (column) => open.includes(column) || (column.heading === '' && column.texts.every(isEmptyPlace)),
     )
   if (/\bpoint|punkt|punto|\bpts?\b|балл|点/i.test(first.heading))
-    fault(
+    rejectFile(
       `${columnText(first)} seems to give points, so the highest number can be best. ` +
         asPlaces([...inOrder(open, numberedHeading)].reverse()),
     )
   const sorted = inOrder(open, numberedHeading)
   const namesPlace = canBePlace(first.heading) && !/vot|stimme/i.test(first.heading)
   if (sorted[0] !== first && !namesPlace)
-    fault(`the numbers in its headings can be places or points. ${asPlaces(open)}`)
+    rejectFile(`the numbers in its headings can be places or points. ${asPlaces(open)}`)
   return sorted
 }
 
-function inOrder(columns: readonly Column[], read: typeof placeIn): readonly Column[] {
+function inOrder(columns: readonly BallotColumn[], read: typeof placeIn): readonly BallotColumn[] {
   const sorted = columns
     .map((column) => ({ column, place: 0, rest: '', ...read(column.heading) }))
     .sort((one, other) => one.place - other.place)
   if (sorted.some(({ place, rest }, i) => place !== i + 1 || rest !== sorted[0]!.rest))
-    fault(
+    rejectFile(
       `the headings are not the places 1, 2 and so on of one ranking. ${asPlaces(columns)} ` +
         `${ONLY_THESE}. ${AS_VOTES} If that row is a ballot, name all answers with --answers`,
     )
   return sorted.map(({ column }) => column)
 }
 
-function hasMostlyRankings({ cells }: Column): boolean {
+function hasMostlyRankings({ cells }: BallotColumn): boolean {
   return 2 * cells.filter((cell) => cell.includes('>')).length >= cells.length
 }
 
 /** Whether a column repeats a text or has lists of names, as ballots do and voters' names do not. */
-function hasBallots({ cells, texts }: Column): boolean {
+function hasBallots({ cells, texts }: BallotColumn): boolean {
   return texts.length < cells.filter(Boolean).length || texts.some((text) => /[>;]/.test(text))
 }
 
-function hasRankings({ texts }: Column): boolean {
+function hasRankings({ texts }: BallotColumn): boolean {
   return texts.some((text) => /\S ?> ?\S/.test(text))
 }
 
 /** Whether a cell of a column names one of the answers. A number does not, because it can be a vote. */
-function namesAny({ texts }: Column, answers: readonly string[] = []): boolean {
+function namesAny({ texts }: BallotColumn, answers: readonly string[] = []): boolean {
   const keys = new Set(answers.map(wordKey).filter((key) => !/^\d+$/.test(key)))
   return (
     keys.size > 0 &&
@@ -371,20 +371,20 @@ function namesAny({ texts }: Column, answers: readonly string[] = []): boolean {
   )
 }
 
-function sharesName(column: Column, columns: readonly Column[]): boolean {
-  const keysOf = ({ texts }: Column): readonly string[] =>
+function sharesName(column: BallotColumn, columns: readonly BallotColumn[]): boolean {
+  const keysOf = ({ texts }: BallotColumn): readonly string[] =>
     texts.flatMap((text) => (isEmptyPlace(text) ? [] : text.split('=').map(wordKey)))
   const keys = new Set(keysOf(column))
   return columns.some((other) => other !== column && keysOf(other).some((key) => keys.has(key)))
 }
 
 /** Refuses words that many rows repeat. A ranking names each answer only once, so they can be grades. */
-function refuseGrades(columns: readonly Column[], { rows }: Table): void {
-  const isWord = remembering((cell: string) => !isEmptyPlace(cell))
+function refuseGrades(columns: readonly BallotColumn[], { rows }: BallotTable): void {
+  const isWord = memoizeCells((cell: string) => !isEmptyPlace(cell))
   const words = rows.map(({ cells }) => columns.map(({ at }) => cells[at] ?? '').filter(isWord))
   if (words.filter((row) => new Set(row).size < row.length).length <= rows.length / 4) return
   const grades = [...new Set(words.flat())].slice(0, LISTED_MAX)
-  fault(
+  rejectFile(
     `its cells seem to have grades; name them, best first: ${optionText('--grades', grades)}. ` +
       asPlaces(columns),
   )
@@ -392,13 +392,13 @@ function refuseGrades(columns: readonly Column[], { rows }: Table): void {
 
 const ONLY_THESE = 'Delete from the option what does not belong there'
 
-function asAnswers(columns: readonly Column[]): string {
+function asAnswers(columns: readonly BallotColumn[]): string {
   const headings = columns.map(({ heading }) => heading).filter(Boolean)
   const answers = headings.length > 0 ? headings : numbered(columns.length)
   return `If all of these are answers, give ${optionText('--answers', answers)}.`
 }
 
-function asPlaces(columns: readonly Column[]): string {
+function asPlaces(columns: readonly BallotColumn[]): string {
   return `If the cells name answers, give ${columnsOption('--places', ...columns)}, with the best place first.`
 }
 
@@ -406,12 +406,12 @@ function asPlaces(columns: readonly Column[]): string {
 const AS_VOTES = 'If the headings are answers, write marks as x, and numbers without words.'
 
 /** Refuses columns that can be read in both layouts. */
-function refusePlacesOrAnswers(columns: readonly Column[]): never {
-  fault(`${columnText(columns[0]!)} can be a place or an answer. ${asAnswers(columns)} ${asPlaces(columns)}`)
+function refusePlacesOrAnswers(columns: readonly BallotColumn[]): never {
+  rejectFile(`${columnText(columns[0]!)} can be a place or an answer. ${asAnswers(columns)} ${asPlaces(columns)}`)
 }
 
 /** Refuses to leave out columns unasked. `otherwise` says how to count them. */
-function refuseStrays(strays: readonly Column[], reason: string, otherwise?: string): void {
+function refuseStrays(strays: readonly BallotColumn[], reason: string, otherwise?: string): void {
   if (strays.length === 0) return
   const listed = strays.slice(0, LISTED_MAX)
   const ways = listed.map(
@@ -421,11 +421,11 @@ function refuseStrays(strays: readonly Column[], reason: string, otherwise?: str
     cells.every((cell) => isWholeNumber(cell) && Number(cell) !== 0),
   )
   const copies = counts.slice(0, 1).map(asCopies)
-  fault([`${columnText(strays[0]!)} ${reason}.`, ...ways, otherwise ?? [], ...copies].flat().join(' '))
+  rejectFile([`${columnText(strays[0]!)} ${reason}.`, ...ways, otherwise ?? [], ...copies].flat().join(' '))
 }
 
 /** Says how to count each row as often as a column says. */
-export function asCopies(column: Column): string {
+export function asCopies(column: BallotColumn): string {
   const option = columnsOption('--copies', column)
   return `If ${columnText(column)} counts equal ballots, head it "ballots" or give ${option}`
 }

@@ -1,20 +1,20 @@
 /** Finds the column that says how many equal ballots each row stands for. */
 
 import { headingKey } from '../../tables/headings.ts'
-import { isAmong, isEmptyPlace, isStamp, isWholeNumber, numberIn, remembering } from '../cells.ts'
+import { isAmong, isEmptyPlace, isStamp, isWholeNumber, numberIn, memoizeCells } from '../cells.ts'
 import { isCopiesHeading, isLabel } from '../headings.ts'
-import type { Column, Table } from '../layout.ts'
+import type { BallotColumn, BallotTable } from '../layout.ts'
 import type { RankingOptions } from '../rankings.ts'
 import { isRising, NUMBERED_ROWS_MIN, numbersRows } from './roles.ts'
 
 /** Whether a column has numbers under a heading such as "Count". */
-export function isHeadedAsCopies({ heading, texts }: Column, { answers }: RankingOptions): boolean {
+export function isHeadedAsCopies({ heading, texts }: BallotColumn, { answers }: RankingOptions): boolean {
   const isAmount = (text: string): boolean => /^\p{Nd}(?:\P{L}|e[+-]?\d)*$/iu.test(text)
   return isCopiesHeading(heading) && !isAmong(heading, answers) && texts.some(isAmount)
 }
 
 /** Whether a column that seems to count equal ballots can number the rows instead. */
-export function canBeIds(column: Column): boolean {
+export function canBeIds(column: BallotColumn): boolean {
   const heading = headingKey(column.heading)
   if (heading === 'ballots') return false
   const namesOneVote = ['vote', 'stimme', 'voto', 'stem', 'голос'].includes(heading)
@@ -23,7 +23,7 @@ export function canBeIds(column: Column): boolean {
 }
 
 /** Whether a column that seems to count equal ballots has the number of marks in each row instead. */
-export function countsMarks({ heading, cells }: Column, used: readonly Column[], { number }: Table): boolean {
+export function countsMarks({ heading, cells }: BallotColumn, used: readonly BallotColumn[], { number }: BallotTable): boolean {
   const marksIn = (row: number): number => used.filter((one) => number(one.cells[row]!) !== 0).length
   const isMarks = cells.every((cell, row) => number(cell) === marksIn(row))
   return isMarks && !/ballots|papers|voters|weight/i.test(heading) && cells.some((cell) => number(cell) !== 1)
@@ -36,7 +36,7 @@ const NAMING = /^(?:voters|ballots|papers|vote)$/i
 const WRITTEN_AMOUNT = /^[x×]? ?\p{Nd}|^[IVX|/ ]+$/iu
 
 /** Whether a column that is left out can say how often each of the different ballots was cast. */
-export function canBeCopies(column: Column, used: readonly Column[]): boolean {
+export function canBeCopies(column: BallotColumn, used: readonly BallotColumn[]): boolean {
   const { heading, cells, texts } = column
   const hasAmount = texts.some((text) => WRITTEN_AMOUNT.test(text))
   if (NAMING.test(heading)) return hasAmount
@@ -52,7 +52,7 @@ export function canBeCopies(column: Column, used: readonly Column[]): boolean {
  * Whether most cells of a column are amounts. A column of ones or of row numbers does not count. The heading
  * is ignored, so that an unknown word cannot hide a column of equal ballots.
  */
-export function hasAmounts(column: Column): boolean {
+export function hasAmounts(column: BallotColumn): boolean {
   const filled = column.cells.filter((cell) => cell !== '' && cell !== '-')
   const amounts = filled.filter((cell) => WRITTEN_AMOUNT.test(cell) && !isStamp(cell))
   if (2 * amounts.length < filled.length || amounts.every((cell) => cell === '1')) return false
@@ -60,7 +60,7 @@ export function hasAmounts(column: Column): boolean {
 }
 
 /** Whether a column has whole numbers, and otherwise only empty cells or signs such as "-". */
-function hasWholeNumbers({ texts }: Column): boolean {
+function hasWholeNumbers({ texts }: BallotColumn): boolean {
   return texts.some(isWholeNumber) && texts.every((text) => isWholeNumber(text) || isEmptyPlace(text))
 }
 
@@ -72,18 +72,18 @@ function areRowNumbers(numbers: readonly number[]): boolean {
 }
 
 /** Whether each number above 1 in a column is the sum of its row, in which a name counts as 1. */
-function addsUpRows({ cells }: Column, used: readonly Column[]): boolean {
-  const pointsIn = remembering((cell: string) => numberIn(cell) ?? 1)
+function addsUpRows({ cells }: BallotColumn, used: readonly BallotColumn[]): boolean {
+  const pointsIn = memoizeCells((cell: string) => numberIn(cell) ?? 1)
   const sumOf = (row: number): number => used.reduce((sum, one) => sum + pointsIn(one.cells[row]!), 0)
   return cells.every((cell, row) => pointsIn(cell) === 0 || Number(cell) <= 1 || Number(cell) === sumOf(row))
 }
 
 /** Whether a column without a label has numbers, other than the numbers of the rows. */
-export function isCounts(column: Column): boolean {
+export function isCounts(column: BallotColumn): boolean {
   return !isLabel(column.heading) && hasWholeNumbers(column) && !isRunning(column)
 }
 
 /** Whether a column numbers the rows from 0 or 1. A blank ballot can have "-" instead of its number. */
-function isRunning({ cells }: Column): boolean {
+function isRunning({ cells }: BallotColumn): boolean {
   return [0, 1].some((first) => cells.every((cell, i) => cell === '-' || Number(cell) === first + i))
 }

@@ -1,17 +1,17 @@
 /** Finds rows that may be no ballots: sums, invalid ballots and further headings. */
 
-import type { Ballot } from '../../../../../core/election/counting/index.ts'
-import type { Row } from '../../tables/table.ts'
+import type { NumbersBallot } from '../../../../../core/election/counting/index.ts'
+import type { TableRow } from '../../tables/table.ts'
 import { columnsOption, optionText } from '../advice.ts'
 import { isAmong, isInvalidWord } from '../cells.ts'
 import { isStrictRanking } from '../kinds.ts'
-import { type Column, columnText, type Parts, rowText, type Table } from '../layout.ts'
-import { fault, neededKind, quote, type RankingOptions, someOf } from '../rankings.ts'
+import { type BallotColumn, columnText, type CountColumns, rowText, type BallotTable } from '../layout.ts'
+import { rejectFile, neededKind, quote, type RankingOptions, someOf } from '../rankings.ts'
 
 /** Refuses or warns of invalid ballots, and of a last row that has the sums for `answers`. */
-export function rowDoubts(
-  table: Table,
-  { role, used, copies }: Parts,
+export function rowWarnings(
+  table: BallotTable,
+  { role, used, copies }: CountColumns,
   answers: readonly string[],
   options: RankingOptions,
 ): readonly string[] {
@@ -22,27 +22,27 @@ export function rowDoubts(
   if (!hasSumRow(ballots, options)) return []
   const sum = `${rowText(rows.at(-1)!)} adds up the other rows`
   if (options.answers !== undefined) return [`${sum}, but counts as a ballot`]
-  return fault(
+  return rejectFile(
     `${sum}; ${skipping(rows.at(-1)!)}. If it is a ballot, give ${optionText('--answers', answers)}`,
   )
 }
 
-function skipping({ number }: Row): string {
+function skipping({ number }: TableRow): string {
   return `delete it, or give --skip-rows ${number}`
 }
 
 /** Whether the last row has the sums of the other rows. */
-function hasSumRow(ballots: readonly Ballot[], options: RankingOptions): boolean {
+function hasSumRow(ballots: readonly NumbersBallot[], options: RankingOptions): boolean {
   const last = ballots.at(-1)!
   const isSum = last.every((sum, i) => ballots.reduce((all, one) => all + one[i]!, 0) === 2 * sum)
-  const most = ballots.slice(0, -1).reduce((found, ballot) => Math.max(found, ...ballot), 0)
-  return isSum && Math.max(...last) > most && !(neededKind(options) === 'places' && isStrictRanking(last))
+  const max = ballots.slice(0, -1).reduce((found, ballot) => Math.max(found, ...ballot), 0)
+  return isSum && Math.max(...last) > max && !(neededKind(options) === 'places' && isStrictRanking(last))
 }
 
 /** Names the first row below the heading if it has no digit in a column in which all later rows have one. */
-export function secondHeading({ headingRow, rows, columns, number }: Table): readonly string[] {
+export function secondHeading({ headingRow, rows, columns, number }: BallotTable): readonly string[] {
   const hasDigit = (cell: string): boolean => /^\p{Nd}/u.test(cell)
-  const differs = ({ cells: [top = '', ...below] }: Column): boolean => {
+  const differs = ({ cells: [top = '', ...below] }: BallotColumn): boolean => {
     const others = top === '' ? below : below.filter(Boolean)
     return !hasDigit(top) && others.length > 0 && others.every(hasDigit)
   }
@@ -56,7 +56,7 @@ export function secondHeading({ headingRow, rows, columns, number }: Table): rea
 }
 
 /** Refuses to leave out a column that calls ballots invalid, because they would count. */
-function refuseInvalid(column: Column, { rows, number }: Table): void {
+function refuseInvalid(column: BallotColumn, { rows, number }: BallotTable): void {
   const { heading, cells, texts } = column
   const asked = validityIn(heading)
   const isNo = (text: string): boolean => number(text) === 0 || /^[nf]$/i.test(text)
@@ -65,7 +65,7 @@ function refuseInvalid(column: Column, { rows, number }: Table): void {
     return said === undefined ? asked === (isNo(text) ? 'valid' : 'invalid') : said === 'invalid'
   })
   if (word !== undefined)
-    fault(
+    rejectFile(
       `line ${rows[cells.indexOf(word)]!.number}: ${columnText(column)} has ${quote(word)}. If that calls ` +
         `the ballot invalid, delete such rows, or name them with --skip-rows. ` +
         `Otherwise count them with ${columnsOption('--leave-out', column)}`,
@@ -89,13 +89,13 @@ function validityIn(label: string): 'valid' | 'invalid' | undefined {
 const SUM = /^(?:(?:grand |sub)?totals?|sum|average|summe|gesamt|suma|totale|итого|всего|合計|المجموع):?$/i
 
 /** Refuses a row that adds up other rows, because it would count as a ballot. */
-export function refuseSums({ rows, columns }: Table, { answers, grades }: RankingOptions): void {
+export function refuseSums({ rows, columns }: BallotTable, { answers, grades }: RankingOptions): void {
   for (const row of rows) {
     const first = row.cells.findIndex((cell) => cell !== '')
     const label = row.cells[first] ?? ''
     const column = columns.find(({ at }) => at === first)
     if (column !== undefined && SUM.test(label) && !isAmong(label, answers) && !isAmong(label, grades))
-      fault(
+      rejectFile(
         `${rowText(row)} seems to add up other rows; ${skipping(row)}. If it is a ballot, name ` +
           `${quote(label)} in --grades or --answers, or give ${columnsOption('--leave-out', column)}`,
       )
@@ -103,7 +103,7 @@ export function refuseSums({ rows, columns }: Table, { answers, grades }: Rankin
 }
 
 /** Warns of rows that can be sums: a left-out column says so, or has a word among numbers or times. */
-export function labelledRows({ cells }: Column, rows: readonly Row[]): readonly string[] {
+export function labelledRows({ cells }: BallotColumn, rows: readonly TableRow[]): readonly string[] {
   const hasNumbers = 2 * cells.filter((cell) => /^\p{Nd}/u.test(cell)).length > cells.length
   const isSumLabel = (cell: string): boolean =>
     cell.split(' ').some((word) => SUM.test(word)) || (hasNumbers && /^\P{Nd}{2,}$/u.test(cell))

@@ -10,31 +10,31 @@ import { byPlace } from '../by-place.ts'
 import { isEmptyPlace, placeIn } from '../cells.ts'
 import { isCopiesHeading, isLabel, isRankingHeading } from '../headings.ts'
 import {
-  type Column,
+  type BallotColumn,
   columnNamed,
   columnText,
   findColumn,
-  type Parts,
+  type CountColumns,
   partsOf,
   rolesIn,
-  type Table,
+  type BallotTable,
 } from '../layout.ts'
 import type { BallotMapping } from '../mapping.ts'
-import { fault, neededKind, numbered, quote, type RankingOptions, refusing } from '../rankings.ts'
+import { rejectFile, neededKind, numbered, quote, type RankingOptions, catchRejection } from '../rankings.ts'
 import { OWN_HEADING } from '../write.ts'
 import { asCopies, chooseColumns, isSettled } from './columns.ts'
 import { canBeCopies, canBeIds, countsMarks, hasAmounts, isHeadedAsCopies } from './copies.ts'
-import { labelledRows, refuseSums, rowDoubts } from './doubts.ts'
+import { labelledRows, refuseSums, rowWarnings } from './doubts.ts'
 import { fitOf } from './roles.ts'
 
-export interface Proposal {
+export interface BallotMappingProposal {
   readonly mapping: BallotMapping
   /** Warnings of rows and columns that can mean something else. */
   readonly doubts: readonly string[]
 }
 
 /** Completes what the options and their mapping state. A fault names the option that settles the sheet. */
-export function proposeColumns(whole: Table, given: RankingOptions, isOtherFile: boolean): Proposal {
+export function proposeColumns(whole: BallotTable, given: RankingOptions, isOtherFile: boolean): BallotMappingProposal {
   const { mapping } = given
   const isOwn = mapping === undefined && whole.columns[0]?.heading === OWN_HEADING
   const unwanted = optionColumns(whole, given.leaveOut, given)
@@ -58,7 +58,7 @@ export function proposeColumns(whole: Table, given: RankingOptions, isOtherFile:
   return {
     mapping: { headings: table.headings, columns: namedColumns(rolesIn(parts), table.headings), ...names },
     doubts: [
-      ...(areRowsStated ? [] : rowDoubts(table, parts, answers, options)),
+      ...(areRowsStated ? [] : rowWarnings(table, parts, answers, options)),
       ...absent.map((name) => `it has no column ${quote(name)}`),
       ...doubts,
       ...(isOtherFile
@@ -72,12 +72,12 @@ export function proposeColumns(whole: Table, given: RankingOptions, isOtherFile:
   }
 }
 
-interface Chosen extends Parts, Pick<BallotMapping, 'answers' | 'nameSeparator' | 'namesAre'> {
+interface Chosen extends CountColumns, Pick<BallotMapping, 'answers' | 'nameSeparator' | 'namesAre'> {
   readonly doubts?: readonly string[]
 }
 
 /** Returns the columns of a mapping, as `--places`, `--copies` and `--leave-out` change them. */
-function statedParts(table: Table, mapping: BallotMapping, options: RankingOptions): Chosen {
+function statedParts(table: BallotTable, mapping: BallotMapping, options: RankingOptions): Chosen {
   const { answers, nameSeparator, namesAre, columns } = mapping
   const place = options.places?.map((name) => columnNamed(table, name).at)
   const named = optionColumns(table, options.copies, options).map(({ at }) => at)
@@ -90,7 +90,7 @@ function statedParts(table: Table, mapping: BallotMapping, options: RankingOptio
     },
   })
   const unwanted = optionColumns(table, options.leaveOut, options)
-  const isWanted = (column: Column): boolean => !unwanted.includes(column)
+  const isWanted = (column: BallotColumn): boolean => !unwanted.includes(column)
   return {
     role,
     used: used.filter(isWanted),
@@ -102,10 +102,10 @@ function statedParts(table: Table, mapping: BallotMapping, options: RankingOptio
 }
 
 function optionColumns(
-  table: Table,
+  table: BallotTable,
   names: readonly string[] | undefined,
   options: RankingOptions,
-): readonly Column[] {
+): readonly BallotColumn[] {
   const find = options.hasOtherFiles === true ? findColumn : columnNamed
   return (names ?? []).flatMap((name) => find(table, name) ?? [])
 }
@@ -114,24 +114,24 @@ function optionColumns(
 const AMOUNT = /^(?:#|no\.?|number|total|sum|nombre|n[uú]mero|stimmzettel)$/i
 
 /** Chooses the columns with the votes, and the one that counts equal ballots. */
-function guessedParts(table: Table, options: RankingOptions): Chosen {
+function guessedParts(table: BallotTable, options: RankingOptions): Chosen {
   const [named, second] = optionColumns(table, options.copies, options)
-  if (second !== undefined) fault('--copies names two of its columns; name only one')
+  if (second !== undefined) rejectFile('--copies names two of its columns; name only one')
   const places = (options.places ?? []).map((name) => columnNamed(table, name))
   const twice = places.find((one, i) => places.indexOf(one) < i)
   if (twice !== undefined)
-    fault(`--places names ${columnText(twice)} twice; name each column once, by its heading or its number`)
+    rejectFile(`--places names ${columnText(twice)} twice; name each column once, by its heading or its number`)
   const headed = table.columns.filter((one) => !places.includes(one) && isHeadedAsCopies(one, options))
   const rest = table.columns.filter((one) => one !== named && !headed.includes(one))
   if (rest.length === 0)
-    fault('no column is left for the votes; leave out fewer, or give --answers or --places')
+    rejectFile('no column is left for the votes; leave out fewer, or give --answers or --places')
   const orVotes = headed.map(
     (one) => `If ${columnText(one)} has the votes, give ${columnsOption('--places', one)}`,
   )
-  const choice = refusing(() => chooseColumns({ ...table, columns: rest }, options))
-  if (!choice.ok) fault(orVotes.reduce(withSentence, choice.error.detail))
+  const choice = catchRejection(() => chooseColumns({ ...table, columns: rest }, options))
+  if (!choice.ok) rejectFile(orVotes.reduce(withSentence, choice.error.detail))
   const { used, answers } = choice.value
-  const isAnswer = (one: Column): boolean =>
+  const isAnswer = (one: BallotColumn): boolean =>
     answers !== undefined &&
     !options.answers &&
     neededKind(options) === 'places' &&
@@ -150,7 +150,7 @@ function guessedParts(table: Table, options: RankingOptions): Chosen {
       answers === undefined
         ? `If it has the votes, give ${columnsOption('--places', unclear)}. `
         : `If it is an answer, give ${optionText('--answers', all)}. `
-    fault(
+    rejectFile(
       `${columnText(unclear)} is unclear. To count without it, give ` +
         `${columnsOption('--leave-out', unclear)}. ${asAnswer}${asCopies(unclear)}`,
     )
@@ -175,23 +175,23 @@ function guessedParts(table: Table, options: RankingOptions): Chosen {
 }
 
 /** Warns that points are multiplied, because a row can have the totals of a precinct or a shareholder. */
-function multipliedText(copies: Column): string {
+function multipliedText(copies: BallotColumn): string {
   return (
     `the points in each row are multiplied by ${columnText(copies)}. If they are totals already, give ` +
     `${columnsOption('--leave-out', copies)}. Otherwise give ${columnsOption('--copies', copies)}`
   )
 }
 
-function uncountedVotes(others: readonly Column[], { number }: Table): readonly string[] {
-  const hasVotes = ({ heading, texts }: Column): boolean =>
+function uncountedVotes(others: readonly BallotColumn[], { number }: BallotTable): readonly string[] {
+  const hasVotes = ({ heading, texts }: BallotColumn): boolean =>
     !isLabel(heading) && texts.some(number) && texts.every((text) => number(text) !== undefined)
   return others.filter(hasVotes).map((one) => `${columnText(one)} has numbers or marks, but is not counted`)
 }
 
 /** Guesses what divides the names in a cell, and whether they are ranked. */
 function guessedNames(
-  table: Table,
-  parts: Parts,
+  table: BallotTable,
+  parts: CountColumns,
   options: RankingOptions,
 ): Pick<BallotMapping, 'nameSeparator' | 'namesAre'> {
   const { used } = parts
@@ -211,14 +211,14 @@ function guessedNames(
 }
 
 /** Returns the sign between the names in the cells of a column, if there is one. */
-function separatorIn(column: Column, { answers }: RankingOptions): string | undefined {
+function separatorIn(column: BallotColumn, { answers }: RankingOptions): string | undefined {
   const signs = ['>', ';', ','].filter((sign) => column.texts.some((text) => text.includes(sign, 1)))
   const separator = signs.find((sign) => !answers?.some((name) => name.includes(sign))) ?? signs[0]
   if (separator !== ',' || answers !== undefined) return separator
   // A comma can also be a part of a name, as in "Weiß, Jörg".
   const cells = column.texts.filter((text) => !isEmptyPlace(text))
   const parts = [...new Set(cells.flatMap((text) => text.split(/ *, */)))]
-  return fault(
+  return rejectFile(
     `${quote(column.texts.find((text) => text.includes(','))!)} can be one name or several. ` +
       `If each cell is one name, give ${optionText('--answers', cells)}. ` +
       `Otherwise give ${optionText('--answers', parts)}. ` +

@@ -10,15 +10,15 @@ import {
   isMark,
   isStamp,
   numberedHeading,
-  remembering,
+  memoizeCells,
   wordKey,
 } from '../cells.ts'
 import { isLabel, isOnlyId, subjectOf } from '../headings.ts'
 import { isStrictRanking } from '../kinds.ts'
-import type { Column, Table } from '../layout.ts'
+import type { BallotColumn, BallotTable } from '../layout.ts'
 import { neededKind, type RankingOptions } from '../rankings.ts'
 
-export type Role = 'answer' | 'other' | 'unclear'
+export type ColumnGuess = 'answer' | 'other' | 'unclear'
 
 /** Match codes such as "2B". In a ranking, one with a small letter can be an ordinal, such as "2e". */
 const CODE = /^\d+\p{LC}$/u
@@ -34,7 +34,7 @@ const TOKEN = /^(?!-?\d+\.\d+$)(?=\D*\d)[\w.+-]{7,}$/
 const USUAL_POINTS_MAX = 100
 
 /** Returns the role of each column. */
-export function rolesOf(table: Table, options: RankingOptions): readonly Role[] {
+export function rolesOf(table: BallotTable, options: RankingOptions): readonly ColumnGuess[] {
   const { columns, number } = table
   const isRanked = neededKind(options) === 'places'
   const code = isRanked ? CAPITAL_CODE : CODE
@@ -71,7 +71,7 @@ type Fit = 'needed' | 'spoils' | 'needless' | 'open'
 const NEARLY_ALL = 0.8
 
 /** Compares how many of the rows that fill a column are rankings with it, and without it. */
-export function fitOf(column: Column, votes: readonly Column[], table: Table): Fit {
+export function fitOf(column: BallotColumn, votes: readonly BallotColumn[], table: BallotTable): Fit {
   const others = votes.filter((one) => one !== column)
   const filled = table.rows.filter((_, row) => table.number(column.cells[row]!) !== 0)
   const within = rankedShare(filled, [...others, column], table)
@@ -81,14 +81,14 @@ export function fitOf(column: Column, votes: readonly Column[], table: Table): F
   return 'open'
 }
 
-function rankedShare(rows: Table['rows'], columns: readonly Column[], { number }: Table): number {
+function rankedShare(rows: BallotTable['rows'], columns: readonly BallotColumn[], { number }: BallotTable): number {
   const ballots = rows.map(({ cells }) => columns.map(({ at }) => number(cells[at] ?? '') ?? 0))
   const cast = ballots.filter((ballot) => ballot.some((place) => place > 0))
   return cast.filter(isStrictRanking).length / Math.max(1, rows.length)
 }
 
 /** Whether a column of numbers is no answer: it numbers the rows, or it has a label and no possible votes. */
-function describesRows(column: Column, table: Table, options: RankingOptions): boolean {
+function describesRows(column: BallotColumn, table: BallotTable, options: RankingOptions): boolean {
   const { at, heading, texts } = column
   const subject = subjectIn(column, table)
   const numbers = texts.map((text) => table.number(text)!).sort((one, other) => one - other)
@@ -103,18 +103,18 @@ function describesRows(column: Column, table: Table, options: RankingOptions): b
 }
 
 /** Whether most numbers of a column are too high for votes, and no column without a label has them, too. */
-function isBeyond(column: Column, { columns, number }: Table, options: RankingOptions): boolean {
+function isBeyond(column: BallotColumn, { columns, number }: BallotTable, options: RankingOptions): boolean {
   const points = subjectOf(column.heading) === 'id' ? USUAL_POINTS_MAX : Infinity
   const limits = { places: columns.length, marks: 1, grades: options.grades?.length ?? points, points }
   const others = columns.filter((one) => one !== column && !isLabel(one.heading))
   const usual = new Set(others.flatMap(({ texts }) => texts))
-  const most = limits[neededKind(options)]
-  const high = column.cells.filter((cell) => (number(cell) ?? 0) > most && !usual.has(cell))
+  const max = limits[neededKind(options)]
+  const high = column.cells.filter((cell) => (number(cell) ?? 0) > max && !usual.has(cell))
   return 2 * high.length > column.cells.length
 }
 
 /** Whether a column has the sum of several others in every row. */
-function isSum({ cells }: Column, votes: readonly Column[], { number }: Table): boolean {
+function isSum({ cells }: BallotColumn, votes: readonly BallotColumn[], { number }: BallotTable): boolean {
   const numbersIn = (row: number): readonly number[] => votes.map((one) => number(one.cells[row]!)!)
   return (
     cells.length > 1 &&
@@ -124,9 +124,9 @@ function isSum({ cells }: Column, votes: readonly Column[], { number }: Table): 
 }
 
 /** Whether a column has texts, rather than votes that are mistyped or written in words. */
-function isText(column: Column, fit: Fit, { number }: Table, { grades }: RankingOptions): boolean {
+function isText(column: BallotColumn, fit: Fit, { number }: BallotTable, { grades }: RankingOptions): boolean {
   const { at, heading, cells, texts } = column
-  const isLikeVote = remembering(
+  const isLikeVote = memoizeCells(
     (text: string) => !CODE.test(text) && !isStamp(text) && (number(text) ?? Number(SHORT.test(text))) > 0,
   )
   const written = cells.filter((cell) => number(cell) !== 0)
@@ -145,7 +145,7 @@ function isText(column: Column, fit: Fit, { number }: Table, { grades }: Ranking
 }
 
 /** Returns the subject of a label. "No" beside "Yes" is no label, nor is "Group 1" beside "Group 2". */
-function subjectIn(column: Column, table: Table): ReturnType<typeof subjectOf> {
+function subjectIn(column: BallotColumn, table: BallotTable): ReturnType<typeof subjectOf> {
   const subject = subjectOf(column.heading)
   if (subject === undefined) return undefined
   const others = table.columns.filter((one) => one !== column)
@@ -153,7 +153,7 @@ function subjectIn(column: Column, table: Table): ReturnType<typeof subjectOf> {
   const series = column.texts.length > 0 ? numberedHeading(column.heading)?.rest : undefined
   const isSeries = series !== undefined && others.some((one) => numberedHeading(one.heading)?.rest === series)
   // Beside a column of names, "Ward 1" and "Ward 2" can have the totals of these names.
-  const isAside = (one: Column): boolean =>
+  const isAside = (one: BallotColumn): boolean =>
     (isLabel(one.heading) || one.texts.every(isStamp)) && !hasNames(one, table)
   return isSeries && others.every(isAside) ? undefined : subject
 }
@@ -162,21 +162,21 @@ function subjectIn(column: Column, table: Table): ReturnType<typeof subjectOf> {
 export const NUMBERED_ROWS_MIN = 5
 
 /** Whether a column counts the rows. */
-export function numbersRows({ cells }: Column): boolean {
+export function numbersRows({ cells }: BallotColumn): boolean {
   return cells.length >= NUMBERED_ROWS_MIN && cells.every((cell, i) => Number(cell) === Number(cells[0]) + i)
 }
 
 /** Whether each number of a column is greater than the one above, as ids are after rows were deleted. */
-export function isRising({ cells }: Column): boolean {
+export function isRising({ cells }: BallotColumn): boolean {
   return (
     cells.length >= NUMBERED_ROWS_MIN && cells.slice(1).every((cell, i) => Number(cell) > Number(cells[i]))
   )
 }
 
 /** Whether at least half of the filled cells of a column have words that are no votes, times or addresses. */
-export function hasNames({ cells, texts }: Column, { number }: Table): boolean {
+export function hasNames({ cells, texts }: BallotColumn, { number }: BallotTable): boolean {
   if (texts.every((text) => number(text) !== undefined || isStamp(text))) return false
-  const written = cells.filter(remembering((cell) => !isEmptyPlace(cell)))
-  const isName = remembering((cell: string) => number(cell) === undefined && /\p{L}/u.test(cell))
+  const written = cells.filter(memoizeCells((cell) => !isEmptyPlace(cell)))
+  const isName = memoizeCells((cell: string) => number(cell) === undefined && /\p{L}/u.test(cell))
   return written.filter(isName).length * 2 >= written.length
 }

@@ -1,25 +1,25 @@
 /** Proposes the heading row and the rows that are left out, unless an option or a mapping states them. */
 
 import { COLUMNS_MAX } from '../../../limits.ts'
-import type { Row } from '../../tables/table.ts'
+import type { TableRow } from '../../tables/table.ts'
 import { optionText } from '../advice.ts'
-import { areSameNames, isAmong, isEmptyPlace, isStamp, placeIn, remembering, wordKey } from '../cells.ts'
+import { areSameNames, isAmong, isEmptyPlace, isStamp, placeIn, memoizeCells, wordKey } from '../cells.ts'
 import { isBallotHeading, isLabel } from '../headings.ts'
-import { filled, isLetter, numbersOf, type RowMapping, rowText, type Table } from '../layout.ts'
+import { filled, isLetter, numbersOf, type RowMapping, rowText, type BallotTable } from '../layout.ts'
 import type { BallotMapping } from '../mapping.ts'
-import { fault, quote, type RankingOptions, someOf } from '../rankings.ts'
+import { rejectFile, quote, type RankingOptions, someOf } from '../rankings.ts'
 import { OWN_HEADING } from '../write.ts'
 
 /** Maximum number of rows of a title. */
 const TITLE_ROWS_MAX = 20
 
 /** Returns which rows are ballots. The numbers of rows in a mapping never apply to another file. */
-export function proposeRows(all: readonly Row[], options: RankingOptions, isOtherFile: boolean): RowMapping {
+export function proposeRows(all: readonly TableRow[], options: RankingOptions, isOtherFile: boolean): RowMapping {
   const { mapping, skipRows = [] } = options
   const stated = isOtherFile ? undefined : mapping
   const skipped = new Set([...(stated?.skippedRows ?? []), ...skipRows])
   const rows = all.filter((row) => !skipped.has(row.number))
-  if (rows.length === 0) fault('every row is left out')
+  if (rows.length === 0) rejectFile('every row is left out')
   const number = numbersOf(all, options)
   const headingRow =
     options.headingRow ??
@@ -27,11 +27,11 @@ export function proposeRows(all: readonly Row[], options: RankingOptions, isOthe
     (mapping ? rowWithHeadings(rows, mapping) : (rows[headingIndex(rows, number, options)]?.number ?? 0))
   const heading = rows.find((row) => row.number === headingRow)?.cells ?? []
   if (headingRow > 0 && heading.length === 0)
-    fault(`line ${headingRow} is empty or left out, so it is no heading; give another with --heading-row`)
+    rejectFile(`line ${headingRow} is empty or left out, so it is no heading; give another with --heading-row`)
   const last = all.at(-1)!.number
   const beyond = [...skipped].find((row) => row > last)
-  if (beyond !== undefined) fault(`line ${beyond} cannot be left out, because the last row is line ${last}`)
-  const isRepeated = ({ cells }: Row): boolean =>
+  if (beyond !== undefined) rejectFile(`line ${beyond} cannot be left out, because the last row is line ${last}`)
+  const isRepeated = ({ cells }: TableRow): boolean =>
     stated?.skippedRows === undefined &&
     cells.length === heading.length &&
     cells.every((cell, at) => cell === heading[at]) &&
@@ -40,7 +40,7 @@ export function proposeRows(all: readonly Row[], options: RankingOptions, isOthe
     .filter((row) => row.number > headingRow && (skipped.has(row.number) || isRepeated(row)))
     .map((row) => row.number)
   if (isOtherFile && mapping?.skippedRows?.length && options.skipRows === undefined)
-    fault(
+    rejectFile(
       `the mapping leaves out line ${someOf(mapping.skippedRows)} of another file; name the rows of this ` +
         'file that are no ballots with --skip-rows, or give --skip-rows none',
     )
@@ -48,38 +48,38 @@ export function proposeRows(all: readonly Row[], options: RankingOptions, isOthe
 }
 
 /** Returns the number of the first row that has all headings of a mapping. */
-function rowWithHeadings(rows: readonly Row[], { columns, headingRow }: BallotMapping): number {
+function rowWithHeadings(rows: readonly TableRow[], { columns, headingRow }: BallotMapping): number {
   const names = Object.values(columns)
     .flat()
     .filter((name) => typeof name === 'string')
   if (names.length === 0)
-    fault('the mapping does not show which row of this file is the heading; give --heading-row N or none')
+    rejectFile('the mapping does not show which row of this file is the heading; give --heading-row N or none')
   const start = rows.slice(0, (headingRow ?? 1) + TITLE_ROWS_MAX)
   const missing = start.map(({ cells }) => names.filter((name) => !isAmong(name, cells)))
   const fewest = missing.reduce((best, one) => (one.length < best.length ? one : best))
   if (fewest.length > 0)
-    fault(`its heading lacks ${someOf(fewest.map(quote))}; correct the mapping, or give --heading-row`)
+    rejectFile(`its heading lacks ${someOf(fewest.map(quote))}; correct the mapping, or give --heading-row`)
   return start[missing.indexOf(fewest)]!.number
 }
 
 /** Returns the index of the heading row, or -1 if the list begins with a ballot. */
-function headingIndex(rows: readonly Row[], number: Table['number'], options: RankingOptions): number {
+function headingIndex(rows: readonly TableRow[], number: BallotTable['number'], options: RankingOptions): number {
   const start = rows.slice(0, TITLE_ROWS_MAX + 1)
   const wide = start.findIndex(({ cells }) => filled(cells).length > 1)
-  const [first, ...below] = rows as readonly [Row, ...Row[]]
+  const [first, ...below] = rows as readonly [TableRow, ...TableRow[]]
   if (wide !== -1 && isHeading(rows[wide]!, rows.slice(wide + 1), number, options)) return wide
   if (wide === 0) return -1
   const text = filled(first.cells)[0]!
   if (isAmong(text, placeHeadings(options, below)) || placeIn(text) !== undefined) return 0
   if (number(text) !== undefined || text.includes('>') || namesAgain(first, below)) return -1
-  const isVote = remembering((cell: string) => isEmptyPlace(cell) || isAmong(cell, options.answers))
+  const isVote = memoizeCells((cell: string) => isEmptyPlace(cell) || isAmong(cell, options.answers))
   if (rows.every(({ cells }) => filled(cells).every(isVote))) return -1
   if (below.every(({ cells }) => cells.every((cell) => number(cell) !== undefined))) return 0
   if (isAmong(text, options.answers)) return -1
   if (isBallotHeading(text)) return 0
   const names = new Set(rows.flatMap(({ cells }) => cells.flatMap((cell) => cell.split(/ *[>=;] */))))
   const answers = [...names].filter((name) => !isEmptyPlace(name)).slice(0, COLUMNS_MAX)
-  return fault(
+  return rejectFile(
     `${rowText(first)} can be a title or a ballot; delete a title. ` +
       `If it heads the only column, give ${optionText('--places', [text])}. ` +
       `If it is a ballot, give ${optionText('--answers', answers)}`,
@@ -87,16 +87,16 @@ function headingIndex(rows: readonly Row[], number: Table['number'], options: Ra
 }
 
 /** Returns the names of `--places` that can be headings. If ballots have such letters, these are answers. */
-function placeHeadings({ places = [] }: RankingOptions, below: readonly Row[]): readonly string[] {
+function placeHeadings({ places = [] }: RankingOptions, below: readonly TableRow[]): readonly string[] {
   const areAnswers = places.some((name) => isLetter(name) && below.some(({ cells }) => isAmong(name, cells)))
   return areAnswers ? places.filter((name) => !isLetter(name)) : places
 }
 
 /** Whether a row of several cells is a heading, rather than a ballot. */
 function isHeading(
-  row: Row,
-  below: readonly Row[],
-  number: Table['number'],
+  row: TableRow,
+  below: readonly TableRow[],
+  number: BallotTable['number'],
   options: RankingOptions,
 ): boolean {
   const cells = filled(row.cells)
@@ -104,12 +104,12 @@ function isHeading(
   if (placeHeadings(options, below).some((name) => !/^\d+$/.test(name) && isAmong(name, cells))) return true
   const { places = [] } = options
   if (places.every(isLetter) && wordKey(places.join()) === wordKey(cells.join()))
-    fault(
+    rejectFile(
       `${rowText(row)} can be a heading or a ballot; give --heading-row ${row.number} or --heading-row none`,
     )
   const isNumber = (cell: string): boolean => number(cell) !== undefined
   // Below the name of an answer stand its numbers. If other names stand there, the row is a ballot.
-  const isAnswer = remembering(
+  const isAnswer = memoizeCells(
     (cell: string) =>
       (!isNumber(cell) || /\p{L}{2}/u.test(cell)) &&
       cell.split(/[>=;]/).every((name) => isAmong(name, options.answers)),
@@ -127,11 +127,11 @@ function isHeading(
     corner === '' ? below.every(({ cells }) => cells[0] !== '') : isLabel(corner) && !/\d/.test(corner)
   if (hasCorner && areSameNames(names, options.places ?? options.answers)) return true
   if (isBallotOfNames(row, below, number)) return false
-  const formOf = remembering((cell: string) => {
+  const formOf = memoizeCells((cell: string) => {
     if (isStamp(cell) || /^\P{L}*\p{Nd}\P{L}*$/u.test(cell.slice(0, 20))) return 'digits'
     return isNumber(cell) ? 'mark' : 'word'
   })
-  const isWritten = remembering((cell: string) => !isEmptyPlace(cell))
+  const isWritten = memoizeCells((cell: string) => !isEmptyPlace(cell))
   // A heading has another form than most cells below it, such as a word above digits.
   const standsOut = row.cells.some((cell, at) => {
     const under = below.map((one) => one.cells[at] ?? '').filter(isWritten)
@@ -146,20 +146,20 @@ function isHeading(
 }
 
 /** Whether all words of a row recur in other columns, one of them below another. Headings do not move. */
-function isBallotOfNames({ cells }: Row, below: readonly Row[], number: Table['number']): boolean {
+function isBallotOfNames({ cells }: TableRow, below: readonly TableRow[], number: BallotTable['number']): boolean {
   const words = new Set(cells.filter((cell) => /\p{L}/u.test(cell) && number(cell) === undefined))
   const later = new Set(
     below.flatMap((row) => row.cells.filter((cell, at) => cell !== cells[at] && words.has(cell))),
   )
-  const isSwapped = (row: Row): boolean =>
+  const isSwapped = (row: TableRow): boolean =>
     row.cells.some((cell, at) => cell !== cells[at] && words.has(cell) && words.has(cells[at] ?? ''))
   return later.size === words.size && below.some(isSwapped)
 }
 
 /** Whether a name in a row occurs again in the rows below. */
-function namesAgain({ cells }: Row, below: readonly Row[]): boolean {
+function namesAgain({ cells }: TableRow, below: readonly TableRow[]): boolean {
   const namesIn = (cell: string): readonly string[] => filled(cell.split(/[>=;]/).map(wordKey))
   const names = new Set(cells.flatMap(namesIn))
-  const isAgain = remembering((cell: string) => namesIn(cell).some((name) => names.has(name)))
+  const isAgain = memoizeCells((cell: string) => namesIn(cell).some((name) => names.has(name)))
   return below.some((row) => row.cells.some(isAgain))
 }

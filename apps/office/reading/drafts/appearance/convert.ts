@@ -3,7 +3,7 @@ import { PhotonImage } from '@cf-wasm/photon/node'
 import { FRAMES } from './limits.ts'
 import { onWhite, type Pixels, shrunk, turnedSize, upright } from './scale.ts'
 
-export interface Conversion {
+export interface PictureConversion {
   readonly role: keyof typeof FRAMES
   readonly bytes: Uint8Array
   /** The Exif orientation, from 1 to 8. */
@@ -13,21 +13,21 @@ export interface Conversion {
 const QUALITIES = [80, 70, 60, 50]
 
 /** Returns a small, upright picture without metadata. Throws if the file is damaged. */
-export function convert({ role, bytes, orientation }: Conversion): Uint8Array {
+export function convert({ role, bytes, orientation }: PictureConversion): Uint8Array {
   const image = PhotonImage.new_from_byteslice(bytes)
   const whole = { width: image.get_width(), height: image.get_height(), data: image.get_raw_pixels() }
   return compressed(role, upright(shrunk(whole, turnedSize(FRAMES[role], orientation)), orientation))
 }
 
 /** Returns the best encoding that is short enough. If there is none, shrinks the picture further. */
-export function compressed(role: Conversion['role'], pixels: Pixels): Uint8Array {
+export function compressed(role: PictureConversion['role'], pixels: Pixels): Uint8Array {
   for (let scale = 1; ; scale *= 0.85) {
     const small = shrunk(pixels, { width: pixels.width * scale, height: pixels.height * scale })
     for (const bytes of encodings(role, small)) if (bytes.length <= FRAMES[role].bytes) return bytes
   }
 }
 
-function* encodings(role: Conversion['role'], pixels: Pixels): Generator<Uint8Array> {
+function* encodings(role: PictureConversion['role'], pixels: Pixels): Generator<Uint8Array> {
   const { data, width, height } = pixels
   if (role === 'logo') {
     yield new PhotonImage(data, width, height).get_bytes()

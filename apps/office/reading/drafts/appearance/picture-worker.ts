@@ -1,9 +1,9 @@
 /** The thread that converts one picture. It ends afterwards, because WebAssembly never returns memory. */
 import { parentPort, workerData } from 'node:worker_threads'
-import { type Conversion, convert } from './convert.ts'
+import { type PictureConversion, convert } from './convert.ts'
 
 try {
-  parentPort?.postMessage(convert(workerData as Conversion))
+  parentPort?.postMessage(convert(workerData as PictureConversion))
 } catch {
   parentPort?.postMessage(undefined)
 }

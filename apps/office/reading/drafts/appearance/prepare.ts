@@ -1,11 +1,11 @@
 /** Turns a clerk's file into one that an election may carry, or says why it cannot. */
 import { once } from 'node:events'
 import { type ImageMeta, imageMeta } from 'image-meta'
-import { ok, type Refusal, type Result, refuse } from '../../../../../core/base/index.ts'
+import { ok, type CodedError, type Result, refuse } from '../../../../../core/base/index.ts'
 import { decodePicture, isPdf, type Picture } from '../../../../../core/election/files/index.ts'
 import { MAX_DOCUMENT_BYTES } from '../../../../../core/election/rules/index.ts'
 import { startThread } from '../../../../../node/thread.ts'
-import type { Conversion } from './convert.ts'
+import type { PictureConversion } from './convert.ts'
 import { CONVERSION_MS, FRAMES, PICTURE_FILE_BYTES_MAX, PIXELS_MAX } from './limits.ts'
 import { framesFit } from './webp.ts'
 
@@ -16,7 +16,7 @@ export interface PreparedFile {
   readonly extension: 'jpg' | 'png' | 'pdf'
 }
 
-export type FileRefusal = Refusal<
+export type DraftFileRejection = CodedError<
   | 'not-a-picture'
   | 'picture-heic'
   | 'picture-svg'
@@ -34,7 +34,7 @@ const DAMAGED = refuse(
 /** How the accepted formats begin: JPEG, PNG, WebP. */
 const ACCEPTED = /^(?:\xff\xd8\xff|\x89PNG|RIFF.{4}WEBP)/s
 /** How other formats begin, so that a refusal can name them. */
-const OTHERS: readonly (readonly [RegExp, string, FileRefusal['code']?])[] = [
+const OTHERS: readonly (readonly [RegExp, string, DraftFileRejection['code']?])[] = [
   [/^.{4}ftypavi/s, 'an AVIF picture'],
   [/^.{4}ftyp(?:he|m[is]f1)/s, 'a HEIC picture', 'picture-heic'],
   [/^%PDF/, 'a PDF document'],
@@ -49,10 +49,10 @@ const OTHERS: readonly (readonly [RegExp, string, FileRefusal['code']?])[] = [
 export async function prepareFile(
   role: FileRole,
   bytes: Uint8Array,
-): Promise<Result<PreparedFile, FileRefusal>> {
-  const most = role === 'document' ? MAX_DOCUMENT_BYTES : PICTURE_FILE_BYTES_MAX
-  if (bytes.length > most)
-    return refuse('file-too-large', `a ${role} may have at most ${most / 2 ** 20} MB; save a smaller one`)
+): Promise<Result<PreparedFile, DraftFileRejection>> {
+  const max = role === 'document' ? MAX_DOCUMENT_BYTES : PICTURE_FILE_BYTES_MAX
+  if (bytes.length > max)
+    return refuse('file-too-large', `a ${role} may have at most ${max / 2 ** 20} MB; save a smaller one`)
   if (role === 'document')
     return isPdf(bytes)
       ? ok({ bytes, extension: 'pdf' })
@@ -79,7 +79,7 @@ export function fitsFrame(role: FileRole, bytes: Uint8Array): boolean {
   return width <= frame.width && height <= frame.height && bytes.length <= frame.bytes
 }
 
-function headerOf(bytes: Uint8Array): Result<ImageMeta, FileRefusal> {
+function headerOf(bytes: Uint8Array): Result<ImageMeta, DraftFileRejection> {
   const start = String.fromCharCode(...bytes.subarray(0, 2048))
   if (!ACCEPTED.test(start)) {
     const [, name = 'no picture', code = 'not-a-picture'] = OTHERS.find(([sign]) => sign.test(start)) ?? []
@@ -100,7 +100,7 @@ function headerOf(bytes: Uint8Array): Result<ImageMeta, FileRefusal> {
 }
 
 /** Converts a small, plain picture, which takes less time than starting a thread; undefined for any other. */
-async function withoutThread(conversion: Conversion): Promise<Uint8Array | undefined> {
+async function withoutThread(conversion: PictureConversion): Promise<Uint8Array | undefined> {
   if (!fitsFrame(conversion.role, conversion.bytes)) return undefined
   const { convert } = await import('./convert.ts')
   try {
@@ -110,7 +110,7 @@ async function withoutThread(conversion: Conversion): Promise<Uint8Array | undef
   }
 }
 
-async function onThread(conversion: Conversion): Promise<Uint8Array | undefined> {
+async function onThread(conversion: PictureConversion): Promise<Uint8Array | undefined> {
   const thread = startThread('picture-worker', import.meta.url, conversion)
   const signal = AbortSignal.timeout(CONVERSION_MS)
   try {

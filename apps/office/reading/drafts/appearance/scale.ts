@@ -3,18 +3,18 @@
  * edges, and needs several copies of a large photo.
  */
 
-export interface Size {
+export interface PictureSize {
   readonly width: number
   readonly height: number
 }
 
 /** Red, green, blue and opacity of each pixel, row by row. */
-export interface Pixels extends Size {
+export interface Pixels extends PictureSize {
   readonly data: Uint8Array
 }
 
 /** Shrinks a picture until it fits a frame. Each new pixel is the mean of the area that it covers. */
-export function shrunk(from: Pixels, frame: Size): Pixels {
+export function shrunk(from: Pixels, frame: PictureSize): Pixels {
   const scale = Math.min(1, frame.width / from.width, frame.height / from.height)
   const width = Math.max(1, Math.round(from.width * scale))
   const height = Math.max(1, Math.round(from.height * scale))
@@ -22,7 +22,7 @@ export function shrunk(from: Pixels, frame: Size): Pixels {
   return painted({ width, height }, (x, y) => meanOf(from, x * area.width, y * area.height, area))
 }
 
-function meanOf({ data, width, height }: Pixels, left: number, top: number, area: Size): readonly number[] {
+function meanOf({ data, width, height }: Pixels, left: number, top: number, area: PictureSize): readonly number[] {
   const right = Math.min(width, left + area.width)
   const bottom = Math.min(height, top + area.height)
   const sum = { red: 0, green: 0, blue: 0, opacity: 0 }
@@ -42,7 +42,7 @@ function meanOf({ data, width, height }: Pixels, left: number, top: number, area
 }
 
 /** Swaps width and height if an Exif orientation, from 1 to 8, says that the picture lies on its side. */
-export function turnedSize({ width, height }: Size, orientation: number): Size {
+export function turnedSize({ width, height }: PictureSize, orientation: number): PictureSize {
   return orientation >= 5 ? { width: height, height: width } : { width, height }
 }
 
@@ -69,7 +69,7 @@ function pixelAt({ data, width }: Pixels, x: number, y: number): Uint8Array {
 }
 
 export function painted(
-  { width, height }: Size,
+  { width, height }: PictureSize,
   colourAt: (x: number, y: number) => ArrayLike<number>,
 ): Pixels {
   const data = new Uint8Array(4 * width * height)

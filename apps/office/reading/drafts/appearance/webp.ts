@@ -3,7 +3,7 @@
  * before it compares them with the file's header, so that header alone does not limit its work.
  */
 import { PIXELS_MAX } from './limits.ts'
-import type { Size } from './scale.ts'
+import type { PictureSize } from './scale.ts'
 
 const FILE_HEADER_BYTES = 12
 const CHUNK_HEADER_BYTES = 8
@@ -13,7 +13,7 @@ const ANIMATION_HEADER_BYTES = 16
 const SIDE_MASK = 0x3fff
 
 /** Whether each frame fits the canvas, and all together have few enough pixels. Throws if one is cut off. */
-export function framesFit(file: Uint8Array, canvas: Size): boolean {
+export function framesFit(file: Uint8Array, canvas: PictureSize): boolean {
   const chunks = Buffer.from(file.buffer, file.byteOffset, file.length).subarray(FILE_HEADER_BYTES)
   let pixels = 0
   for (const { width, height } of framesIn(chunks)) {
@@ -23,7 +23,7 @@ export function framesFit(file: Uint8Array, canvas: Size): boolean {
   return true
 }
 
-function* framesIn(chunks: Buffer, isNested = false): Generator<Size> {
+function* framesIn(chunks: Buffer, isNested = false): Generator<PictureSize> {
   for (let at = 0; at + CHUNK_HEADER_BYTES <= chunks.length; ) {
     const name = chunks.toString('latin1', at, at + 4)
     const length = chunks.readUint32LE(at + 4)
@@ -36,11 +36,11 @@ function* framesIn(chunks: Buffer, isNested = false): Generator<Size> {
   }
 }
 
-function lossySize(frame: Buffer): Size {
+function lossySize(frame: Buffer): PictureSize {
   return { width: frame.readUint16LE(6) & SIDE_MASK, height: frame.readUint16LE(8) & SIDE_MASK }
 }
 
-function losslessSize(frame: Buffer): Size {
+function losslessSize(frame: Buffer): PictureSize {
   const bits = frame.readUint32LE(1)
   return { width: 1 + (bits & SIDE_MASK), height: 1 + ((bits >> 14) & SIDE_MASK) }
 }

@@ -1,7 +1,7 @@
 /** Separates the appearance from the rest of a draft file, and makes the booklet. */
 import { win32 } from 'node:path'
-import { present, type Refusal, type Result } from '../../../../../core/base/index.ts'
-import { checkedJson, fault, object, text } from '../../../../../core/base/json/index.ts'
+import { present, type CodedError, type Result } from '../../../../../core/base/index.ts'
+import { checkedJson, throwJsonError, object, text } from '../../../../../core/base/json/index.ts'
 import {
   decodePicture,
   encodeBooklet,
@@ -13,7 +13,7 @@ import {
   type Appearance,
   type FileReference,
   MAX_BOOKLET_BYTES,
-  type Organiser,
+  type ElectionOrganiser,
   type QuestionAppearance,
   type Translations,
 } from '../../../../../core/election/rules/index.ts'
@@ -50,12 +50,12 @@ interface Files {
 export function splitAppearance(
   written: WrittenAppearance,
   loaded: DraftFiles = new Map(),
-): Result<SplitAppearance, Refusal<'draft-invalid'>> {
+): Result<SplitAppearance, CodedError<'draft-invalid'>> {
   const attached: Uint8Array[] = []
   const files: Files = {
     find: (role, path, where) =>
       loaded.get(`${role} ${text(path, `${where}, ${role}`)}`) ??
-      fault(where, `the ${role} ${path} is missing`),
+      throwJsonError(where, `the ${role} ${path} is missing`),
     attach: (file) => {
       attached.push(file)
       return referenceTo(file)
@@ -88,10 +88,10 @@ function hasFields(value: object): boolean {
 function flagOf(json: unknown, where: string): true | undefined {
   return json === undefined || typeof json === 'boolean'
     ? json || undefined
-    : fault(where, 'write true or false')
+    : throwJsonError(where, 'write true or false')
 }
 
-function organiserOf(json: unknown, files: Files): Organiser {
+function organiserOf(json: unknown, files: Files): ElectionOrganiser {
   if (typeof json === 'string') return { name: json }
   const { name, colour, logo } = object(json, 'organiser', ['name'], [
     'colour',
@@ -111,7 +111,7 @@ function bookletOf(profiles: readonly (readonly Profile[])[], translations: Tran
   const booklet = encodeBooklet({ profiles, translations })
   return booklet.length <= MAX_BOOKLET_BYTES
     ? booklet
-    : fault('statements and pictures', 'have more than 2 MB altogether; leave some pictures out')
+    : throwJsonError('statements and pictures', 'have more than 2 MB altogether; leave some pictures out')
 }
 
 function splitQuestion(
@@ -147,13 +147,13 @@ function splitQuestion(
 }
 
 function profileOf(json: object, where: string, files: Files): Profile {
-  if (!('name' in json)) fault(where, 'must be a text, in quotes if it has a colon, or have a "name"')
+  if (!('name' in json)) throwJsonError(where, 'must be a text, in quotes if it has a colon, or have a "name"')
   const { statement = '', picture: path } = object(json, where, ['name'], [
     'statement',
     'picture',
   ] satisfies NamesOf<WrittenProfile>)
   const picture = path === undefined ? undefined : decodePicture(files.find('picture', path, where))
-  if (picture?.ok === false) fault(where, picture.error.detail)
+  if (picture?.ok === false) throwJsonError(where, picture.error.detail)
   return present({
     statement: statement === '' ? undefined : statementIn(statement, `${where}, statement`),
     picture: picture?.value,

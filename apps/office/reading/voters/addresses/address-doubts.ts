@@ -1,31 +1,31 @@
 /** Names the columns that letters leave out, and the voters whose letters may not arrive. */
-import { type Message, someOf } from '../../../message.ts'
+import { type TranslatableMessage, someOf } from '../../../message.ts'
 import { HOUSE_NUMBER_MARK, kindOf } from '../../tables/headings.ts'
 import { isDitto } from '../../tables/table.ts'
-import { type Cells, columnsFor, headingsOf, isDeliverable, textUnder } from './address.ts'
-import { type Address, type AddressPart, STREET_PARTS } from './address-roles.ts'
+import { type CellsByHeading, columnsFor, headingsOf, isDeliverable, textUnder } from './address.ts'
+import { type AddressColumns, type AddressPart, STREET_PARTS } from './address-roles.ts'
 
 /** The columns that psephos itself writes into the file of credentials. */
 export const OWN_COLUMNS: readonly string[] = ['name', 'credential', 'weight', 'voting link']
 
 const GAPS = ['missing', 'incomplete', 'noNumber'] as const
-export type Gap = (typeof GAPS)[number]
+export type AddressGap = (typeof GAPS)[number]
 
 /**
  * Returns the warnings about the addresses of letters. `placed` are the columns that the template prints. If
  * one of them belongs to the address, the letters have no address block. `isMappingSeen` says that a clerk has
  * seen the meaning of every column, so that only a template can leave one out by mistake.
  */
-export function addressDoubts(
-  voters: Iterable<{ readonly name: string; readonly columns?: Cells | undefined }>,
-  address: Address,
+export function addressWarnings(
+  voters: Iterable<{ readonly name: string; readonly columns?: CellsByHeading | undefined }>,
+  address: AddressColumns,
   placed: readonly string[] = [],
   isMappingSeen = false,
-): readonly Message[] {
+): readonly TranslatableMessage[] {
   const hasAddress = isDeliverable(address)
-  const hasBlock = hasAddress && !isPlaced(address, placed)
+  const hasBlock = hasAddress && !laysOutAddress(address, placed)
   const unprinted = new Set<string>()
-  const gaps: Record<Gap, string[]> = { missing: [], incomplete: [], noNumber: [] }
+  const gaps: Record<AddressGap, string[]> = { missing: [], incomplete: [], noNumber: [] }
   for (const { name, columns: cells = {} } of voters) {
     const printed = hasBlock ? [...headingsOf(columnsFor(address, cells)), ...placed] : placed
     for (const heading of Object.keys(cells)) {
@@ -40,7 +40,7 @@ export function addressDoubts(
       ? !hasBlock && headingsOf(address).map(unmarked).includes(heading)
       : !OWN_COLUMNS.includes(heading) && kindOf(heading) !== 'email'
   const leftOut = [...unprinted].filter(mayBeNeeded)
-  const doubts: Message[] = []
+  const doubts: TranslatableMessage[] = []
   if (!hasAddress && placed.length === 0) doubts.push((t) => t.address.none)
   if (leftOut.length > 0)
     doubts.push((t) => t.address.leftOut({ columns: leftOut.map((one) => `"${one}"`).join(', ') }))
@@ -55,12 +55,12 @@ function unmarked(heading: string): string {
 }
 
 /** Whether a template that prints the columns `placed` lays out the address itself. */
-export function isPlaced(address: Address, placed: readonly string[]): boolean {
+export function laysOutAddress(address: AddressColumns, placed: readonly string[]): boolean {
   return headingsOf(address).some((heading) => placed.includes(heading))
 }
 
 /** Returns the fault of a voter's postal address; undefined if it has none, or if the list has no addresses. */
-export function gapIn(address: Address, cells: Cells): Gap | undefined {
+export function gapIn(address: AddressColumns, cells: CellsByHeading): AddressGap | undefined {
   if (!isDeliverable(address)) return undefined
   const columns = columnsFor(address, cells)
   const text = (...parts: readonly AddressPart[]): string =>

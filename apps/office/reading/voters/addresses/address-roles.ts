@@ -1,6 +1,6 @@
 /** Defines the roles that columns can have in a postal address, and proposes them from the headings. */
 import { HOUSE_NUMBER_MARK, headingKey, kindOf } from '../../tables/headings.ts'
-import type { Row } from '../../tables/table.ts'
+import type { TableRow } from '../../tables/table.ts'
 
 /**
  * The parts of an address. Each column of `line` is printed as a line of its own. So is each column of `extra`,
@@ -31,7 +31,7 @@ export const ADDRESS_ROLES: readonly AddressRole[] = [
 ]
 
 /** The headings of each role's columns, in the order in which they are printed. */
-export type Address = Partial<Record<AddressRole, readonly string[]>>
+export type AddressColumns = Partial<Record<AddressRole, readonly string[]>>
 
 const WORDS: Readonly<Record<AddressPart, string>> = {
   line: `address adresse anschrift direccion
@@ -97,7 +97,7 @@ const NUMBER_IN_NAME = new RegExp(
  * Finds a column such as "No." that has house numbers, not voter numbers. It must directly follow the street,
  * and most streets must lack a number of their own.
  */
-export function houseNumberColumn(headings: readonly string[], rows: readonly Row[]): number | undefined {
+export function houseNumberColumn(headings: readonly string[], rows: readonly TableRow[]): number | undefined {
   if (headings.some((heading) => roleOf(heading) === 'number')) return undefined
   const preferred = preferredHeadings(headings)
   const column = headings.findIndex(
@@ -113,14 +113,14 @@ export function houseNumberColumn(headings: readonly string[], rows: readonly Ro
 }
 
 /** Proposes the roles of a list's columns. Of two columns for one part, it takes the plainer heading. */
-export function proposeAddress(headings: readonly string[]): Address {
+export function proposeAddress(headings: readonly string[]): AddressColumns {
   const found = headings
     .flatMap((heading) => columnOf(heading) ?? [])
     .sort((one, other) => one.line - other.line || rankOf(one.heading) - rankOf(other.heading))
     .filter((one, i, all) => all.findIndex(({ role, line }) => role === one.role && line === one.line) === i)
   const has = (role: string): boolean => found.some((one) => one.role === role)
   const hasMailing = STREET_PARTS.some((part) => has(`mailing-${part}`))
-  const address: Address = {}
+  const address: AddressColumns = {}
   for (const { heading, role: own } of found) {
     // A street is the first line if the numbered lines begin later, as in "Street, Address 2".
     const lines = found.find(({ role }) => role === own.replace('street', 'line'))

@@ -1,27 +1,27 @@
 /** Builds a voter's postal address from the roles of the list's columns. It never interprets a heading. */
 import { type AddressTexts, orderedLines } from './address-country.ts'
-import { ADDRESS_PARTS, type Address, type AddressPart, STREET_PARTS } from './address-roles.ts'
+import { ADDRESS_PARTS, type AddressColumns, type AddressPart, STREET_PARTS } from './address-roles.ts'
 
 /** A voter's cells by their headings, in the order of the list. */
-export type Cells = Readonly<Record<string, string>>
+export type CellsByHeading = Readonly<Record<string, string>>
 
 const PLACE_PARTS: readonly AddressPart[] = ['postcode', 'city', 'region', 'country']
 
 /** Whether the columns give enough of an address to deliver a letter. */
-export function isDeliverable(address: Address): boolean {
+export function isDeliverable(address: AddressColumns): boolean {
   const has = (part: AddressPart): boolean =>
     Boolean(address[part]?.length || address[`mailing-${part}`]?.length)
   return has('line') || (STREET_PARTS.some(has) && has('city'))
 }
 
 /** Returns the headings of all columns of an address. */
-export function headingsOf(address: Address): readonly string[] {
+export function headingsOf(address: AddressColumns): readonly string[] {
   // This runs for each voter, and `flat` is several times slower.
   return ([] as string[]).concat(...Object.values(address))
 }
 
 /** Joins the filled cells under these headings. */
-export function textUnder(cells: Cells, headings: readonly string[] = [], separator = ' '): string {
+export function textUnder(cells: CellsByHeading, headings: readonly string[] = [], separator = ' '): string {
   let text = ''
   for (const heading of headings) if (cells[heading]) text += (text && separator) + cells[heading]
   return text
@@ -31,7 +31,7 @@ export function textUnder(cells: Cells, headings: readonly string[] = [], separa
  * Returns the columns that one voter's letter prints, without mailing roles. A mailing address replaces the
  * home address. If the voter has no street at home, columns such as "City" belong to the mailing address.
  */
-export function columnsFor(address: Address, cells: Cells): Address {
+export function columnsFor(address: AddressColumns, cells: CellsByHeading): AddressColumns {
   if (!Object.keys(address).some((role) => role.startsWith('mailing'))) return address
   const hasHome = textUnder(cells, address.line) + textUnder(cells, address.street) !== ''
   const isFilled = STREET_PARTS.some((part) => textUnder(cells, address[`mailing-${part}`]) !== '')
@@ -39,7 +39,7 @@ export function columnsFor(address: Address, cells: Cells): Address {
   const mailing = textUnder(cells, headings)
   const hasMailing = isFilled && (!hasHome || isPostal(mailing))
   const keepsPlace = hasMailing && !/[,\n]/.test(mailing) && sharesPlace(address, headings, cells)
-  const chosen: Address = {}
+  const chosen: AddressColumns = {}
   for (const part of ADDRESS_PARTS) {
     const isKept = !hasMailing || !hasHome || (keepsPlace && PLACE_PARTS.includes(part))
     const own = hasMailing ? address[`mailing-${part}`] : undefined
@@ -55,7 +55,7 @@ function isPostal(text: string): boolean {
 }
 
 /** Whether the only city follows the mailing address, as in "Address, Mailing address, City". */
-function sharesPlace(address: Address, mailing: readonly string[], cells: Cells): boolean {
+function sharesPlace(address: AddressColumns, mailing: readonly string[], cells: CellsByHeading): boolean {
   if (address['mailing-city']?.length || address['mailing-postcode']?.length) return false
   const used = headingsOf(address)
   const ordered = Object.keys(cells).filter((heading) => used.includes(heading))
@@ -66,8 +66,8 @@ function sharesPlace(address: Address, mailing: readonly string[], cells: Cells)
 /** Returns the voter's name and address as lines, in the order of the address's country. */
 export function addressLines(
   name: string,
-  address: Address,
-  cells: Cells,
+  address: AddressColumns,
+  cells: CellsByHeading,
   language: string,
 ): readonly string[] {
   const columns = columnsFor(address, cells)

@@ -1,10 +1,10 @@
 /** Finds the columns whose proposed role, or lack of one, the user should check. */
 import { headingKey } from '../../tables/headings.ts'
-import { optionValue, type Roles } from '../../tables/mapping.ts'
+import { optionValue, type RoleColumns } from '../../tables/mapping.ts'
 import type { VoterRole } from '../mapping.ts'
-import { type ColumnProposal, freeColumns, isUnique, nameLike, type Table } from './columns.ts'
-import { columnsText, type MappingDoubt } from './doubt.ts'
-import type { Shape } from './shapes.ts'
+import { type ColumnProposal, freeColumns, isUnique, nameLike, type ProfiledTable } from './columns.ts'
+import { columnsText, type MappingWarning } from './doubt.ts'
+import type { CellShape } from './shapes.ts'
 import { compoundKindOf } from './words.ts'
 
 /** The message and the option of each doubt. */
@@ -21,14 +21,14 @@ const DOUBTS = {
   'addresses-unused': ['unusedAddresses', 'address'],
 } as const
 
-export function columnDoubts(
-  table: Table,
-  roles: Roles<VoterRole>,
+export function columnWarnings(
+  table: ProfiledTable,
+  roles: RoleColumns<VoterRole>,
   rivals: ColumnProposal['rivals'],
-): readonly MappingDoubt[] {
+): readonly MappingWarning[] {
   const { headings, hasHeading, profiles, stated } = table
   const { name = [], id = [], email = [], weight = [], papers: _papers, ...address } = roles
-  const doubts: MappingDoubt[] = []
+  const doubts: MappingWarning[] = []
   const add = (code: keyof typeof DOUBTS, columns: readonly number[] = []): void => {
     const [key, field] = DOUBTS[code]
     if (columns.length === 0 || stated[field === 'address' ? 'line' : field] !== undefined) return
@@ -56,7 +56,7 @@ export function columnDoubts(
       isBlocking: code.endsWith('unclear'),
     })
   }
-  const unused = (shape: Shape): readonly number[] =>
+  const unused = (shape: CellShape): readonly number[] =>
     freeColumns(table, roles).filter((i) => profiles[i]!.shape === shape)
   const isUnknown = (i: number): boolean => hasHeading && compoundKindOf(headings[i]!) === undefined
   const isPartial = name.length === 1 && !profiles[name[0]!]!.hasSpaces && nameLike(table, roles).length > 0
@@ -101,7 +101,7 @@ function nameReadings(candidates: readonly (readonly number[])[]): readonly (rea
 }
 
 /** A comma between words is taken for part of a name such as "Weiß, Jörg". Without a space, it rarely is. */
-function separatorDoubts({ headings, rows, stated }: Table): readonly MappingDoubt[] {
+function separatorDoubts({ headings, rows, stated }: ProfiledTable): readonly MappingWarning[] {
   if (stated.name || headings.length > 1 || !rows.every(({ cells }) => /,\S/.test(cells[0]!))) return []
   const advice = 'add --separator , if the commas separate columns, or else --name-column A'
   return [

@@ -1,48 +1,48 @@
 /** Proposes the columns with names, voter numbers, e-mail addresses and weights. */
 
 import { type ColumnKind, kindOf } from '../../tables/headings.ts'
-import type { Roles } from '../../tables/mapping.ts'
-import type { Row } from '../../tables/table.ts'
+import type { RoleColumns } from '../../tables/mapping.ts'
+import type { TableRow } from '../../tables/table.ts'
 import { isAddressHeading } from '../addresses/address-roles.ts'
 import type { VoterRole } from '../mapping.ts'
 import { nameKey } from '../names.ts'
 import { groupValues } from '../values.ts'
 import { areMarks } from './marks.ts'
 import { isTotal } from './notes.ts'
-import type { Profile } from './shapes.ts'
+import type { ColumnProfile } from './shapes.ts'
 import { compoundKindOf, mentions } from './words.ts'
 
-export interface Table {
+export interface ProfiledTable {
   readonly headings: readonly string[]
   readonly hasHeading: boolean
   /** The rows below the heading. */
-  readonly rows: readonly Row[]
-  readonly profiles: readonly Profile[]
+  readonly rows: readonly TableRow[]
+  readonly profiles: readonly ColumnProfile[]
   /** The roles that the user has stated. */
-  readonly stated: Roles<VoterRole>
+  readonly stated: RoleColumns<VoterRole>
 }
 
 export interface ColumnProposal {
   readonly roles: Readonly<Record<'name' | 'id' | 'email' | 'weight', readonly number[]>>
   /** For a role whose column cannot be told from others, all these columns. */
-  readonly rivals: Roles<'name' | 'weight'>
+  readonly rivals: RoleColumns<'name' | 'weight'>
 }
 
-export function proposeColumns(table: Table, isByWords: boolean): ColumnProposal {
+export function proposeColumns(table: ProfiledTable, isByWords: boolean): ColumnProposal {
   const first = table.hasHeading ? byHeadings(table, kindOf) : withoutHeadings(table)
   return isByWords ? first : completed(table, first)
 }
 
 /** Returns the columns that have none of these roles. */
 export function freeColumns(
-  { headings }: Pick<Table, 'headings'>,
-  roles: Roles<VoterRole>,
+  { headings }: Pick<ProfiledTable, 'headings'>,
+  roles: RoleColumns<VoterRole>,
 ): readonly number[] {
   const used = new Set(Object.values(roles).flat())
   return [...headings.keys()].filter((column) => !used.has(column))
 }
 
-function byHeadings(table: Table, kindOfHeading: typeof kindOf): ColumnProposal {
+function byHeadings(table: ProfiledTable, kindOfHeading: typeof kindOf): ColumnProposal {
   const { headings, stated } = table
   const at = (kind: ColumnKind): readonly number[] =>
     freeColumns(table, stated).filter((i) => kindOfHeading(headings[i]!) === kind)
@@ -79,7 +79,7 @@ function namesAmong(at: (kind: ColumnKind) => readonly number[]): readonly numbe
   return at('person').length > 0 ? at('person') : [...first, ...last]
 }
 
-function withoutHeadings(table: Table): ColumnProposal {
+function withoutHeadings(table: ProfiledTable): ColumnProposal {
   const { rows, profiles, stated } = table
   const free = freeColumns(table, stated)
   const emails = free.filter((i) => rows.every(({ cells }) => /^$|^[^\s@]+@[^\s@]+$/.test(cells[i] ?? '')))
@@ -99,7 +99,7 @@ function withoutHeadings(table: Table): ColumnProposal {
 }
 
 /** Fills the roles for which no heading is known, from compound headings and from the cells. */
-function completed(table: Table, { roles: first, rivals }: ColumnProposal): ColumnProposal {
+function completed(table: ProfiledTable, { roles: first, rivals }: ColumnProposal): ColumnProposal {
   const { headings, profiles, stated } = table
   const compound = byHeadings(table, compoundKindOf).roles
   const likely = stated.name ?? completedName(table, first.name, compound.name)
@@ -135,7 +135,7 @@ function completed(table: Table, { roles: first, rivals }: ColumnProposal): Colu
 }
 
 /** Finds a column of words to replace names that are numbers. Numbers stand in only for missing names. */
-function wordsBeside(table: Table, roles: Roles<VoterRole>): number | undefined {
+function wordsBeside(table: ProfiledTable, roles: RoleColumns<VoterRole>): number | undefined {
   const { headings, profiles, rows } = table
   const [column, second] = roles.name ?? []
   if (column === undefined || second !== undefined || profiles[column]!.shape !== 'number') return undefined
@@ -149,7 +149,7 @@ function wordsBeside(table: Table, roles: Roles<VoterRole>): number | undefined 
 }
 
 function completedName(
-  table: Table,
+  table: ProfiledTable,
   first: readonly number[],
   compound: readonly number[],
 ): readonly number[] {
@@ -157,7 +157,7 @@ function completedName(
   if (!hasHeading) return first
   const isNamed = (columns: readonly number[]): boolean =>
     columns.some((i) => !['id', 'email'].includes(compoundKindOf(headings[i]!) ?? 'id'))
-  const has = ({ cells }: Row, columns: readonly number[]): boolean => columns.some((i) => cells[i])
+  const has = ({ cells }: TableRow, columns: readonly number[]): boolean => columns.some((i) => cells[i])
   const isComplete = table.rows.every(
     (row) => has(row, compound) || !has(row, first) || isTotal(row.cells[first[0]!] ?? ''),
   )
@@ -176,7 +176,7 @@ function completedName(
 }
 
 /** Returns the columns without a role that could hold names. Those with several words in a cell come first. */
-export function nameLike(table: Table, roles: Roles<VoterRole>): readonly number[] {
+export function nameLike(table: ProfiledTable, roles: RoleColumns<VoterRole>): readonly number[] {
   const { profiles } = table
   return freeColumns(table, roles)
     .filter((i) => profiles[i]!.shape === 'words' && profiles[i]!.isFilled && profiles[i]!.isVaried)
@@ -184,7 +184,7 @@ export function nameLike(table: Table, roles: Roles<VoterRole>): readonly number
 }
 
 /** Whether these columns together tell all rows apart. Rows that leave them empty do not count. */
-export function isUnique({ rows }: Pick<Table, 'rows'>, columns: readonly number[]): boolean {
+export function isUnique({ rows }: Pick<ProfiledTable, 'rows'>, columns: readonly number[]): boolean {
   const keys = rows.map(({ cells }) => nameKey(columns.map((i) => cells[i] ?? '').join(''))).filter(Boolean)
   return new Set(keys).size === keys.length
 }

@@ -4,15 +4,15 @@
  * the first step alone (`isByWords`), so its outcome for an accepted list must never change.
  */
 
-import type { ListOption } from '../../../encodings/unclear.ts'
-import type { Message } from '../../../message.ts'
+import type { ReadingOption } from '../../../encodings/unclear.ts'
+import type { TranslatableMessage } from '../../../message.ts'
 import type { Problem } from '../../../problem.ts'
-import { columnLetter, type Row } from '../../tables/table.ts'
+import { columnLetter, type TableRow } from '../../tables/table.ts'
 
 /** A reason to check a proposal. Its advice is the option that settles it. */
-export interface MappingDoubt extends Problem {
+export interface MappingWarning extends Problem {
   readonly advice: string
-  readonly option: ListOption
+  readonly option: ReadingOption
   /** The rows that the doubt is about. */
   readonly lines?: readonly number[]
   /** Whether the list is refused until the doubt is settled. Other doubts let released scripts go on. */
@@ -25,14 +25,14 @@ export function columnsText(columns: readonly number[], headings: readonly strin
 }
 
 /** Returns the cells of a row as one text. */
-export function rowText({ cells }: Row): string {
+export function rowText({ cells }: TableRow): string {
   return cells.filter((cell) => cell !== '').join(' ')
 }
 
 /** Maximum number of characters that a message quotes of a row. */
 const QUOTE_LENGTH_MAX = 60
 
-export function rowMessage(key: 'maybeHeading' | 'maybeVoter' | 'maybeSum' | 'maybeNote', row: Row): Message {
+export function rowMessage(key: 'maybeHeading' | 'maybeVoter' | 'maybeSum' | 'maybeNote', row: TableRow): TranslatableMessage {
   const values = { line: row.number, text: rowText(row).slice(0, QUOTE_LENGTH_MAX) }
   return (t) => t.mapping[key](values)
 }

@@ -2,8 +2,8 @@
 
 import { shell } from '../../../../../core/base/index.ts'
 import { headingKey, isHeading, kindOf } from '../../tables/headings.ts'
-import { columnLetter, type Row } from '../../tables/table.ts'
-import { type MappingDoubt, rowMessage } from './doubt.ts'
+import { columnLetter, type TableRow } from '../../tables/table.ts'
+import { type MappingWarning, rowMessage } from './doubt.ts'
 import { filledIn, profileOf, sampleOf, shapeOf, usualFilling } from './shapes.ts'
 import { compoundKindOf } from './words.ts'
 
@@ -11,18 +11,18 @@ import { compoundKindOf } from './words.ts'
 const TITLE_ROWS_MAX = 10
 
 export interface HeadingProposal {
-  readonly heading: Row | undefined
-  readonly doubts: readonly MappingDoubt[]
+  readonly heading: TableRow | undefined
+  readonly doubts: readonly MappingWarning[]
 }
 
 /** Finds the heading. `named` has the headings by which the user has named columns. */
 export function proposeHeading(
-  rows: readonly Row[],
+  rows: readonly TableRow[],
   named: readonly string[],
   isByWords: boolean,
 ): HeadingProposal {
   const usual = usualFilling(rows)
-  const isFull = (row: Row): boolean => 2 * filledIn(row) > usual
+  const isFull = (row: TableRow): boolean => 2 * filledIn(row) > usual
   const first = rows.find(isFull) ?? rows[0]!
   // A column's letter can also be a voter's cell, such as ward B.
   const isLetter = (name: string): boolean =>
@@ -55,28 +55,28 @@ export function proposeHeading(
 }
 
 /** Among the first rows, picks the one that the user has named, or else the one with most known headings. */
-export function headingByWords(rows: readonly Row[], named: readonly string[]): Row | undefined {
-  let best: Row | undefined
-  let most = 0
+export function headingByWords(rows: readonly TableRow[], named: readonly string[]): TableRow | undefined {
+  let best: TableRow | undefined
+  let max = 0
   for (const row of rows.slice(0, TITLE_ROWS_MAX)) {
     const score =
       row.cells.filter((cell) => kindOf(cell) !== undefined).length + (isNamed(row, named) ? 100 : 0)
     // Prefer a later row only if it has more filled cells, because a voter's name can look like a heading.
     const isWider = best === undefined || filledIn(row) > filledIn(best)
-    if ((isNamed(row, named) || (isWider && isHeading(row.cells))) && score > most) {
+    if ((isNamed(row, named) || (isWider && isHeading(row.cells))) && score > max) {
       best = row
-      most = score
+      max = score
     }
   }
   return best
 }
 
-function isNamed({ cells }: Row, named: readonly string[]): boolean {
+function isNamed({ cells }: TableRow, named: readonly string[]): boolean {
   return named.some((name) => cells.some((cell) => headingKey(cell) === headingKey(name)))
 }
 
 /** Whether a row with a known word, such as the status "Owner", shares that word with a voter below it. */
-function isVoterLike(row: Row, first: Row, rows: readonly Row[]): boolean {
+function isVoterLike(row: TableRow, first: TableRow, rows: readonly TableRow[]): boolean {
   if (row.number < first.number)
     return filledIn(row) === 1 && first.cells.some((cell) => compoundKindOf(cell))
   const others = sampleOf(rows).filter(({ cells }) => cells.join() !== row.cells.join())
@@ -85,18 +85,18 @@ function isVoterLike(row: Row, first: Row, rows: readonly Row[]): boolean {
 }
 
 /** Finds a title that is probably a voter. The supposed heading is then a voter with an odd name. */
-function voterAmong(titles: readonly Row[], heading: Row, rows: readonly Row[]): Row | undefined {
+function voterAmong(titles: readonly TableRow[], heading: TableRow, rows: readonly TableRow[]): TableRow | undefined {
   const email = heading.cells.findIndex((cell) => kindOf(cell) === 'email')
   // One e-mail address above the heading is allowed, because a title can contain the office's address.
   const addressed = titles.filter(({ cells }) => /^\S[^\s@]*@\S+$/.test(cells[email] ?? ''))
-  const isNarrow = ({ cells }: Row): boolean => cells.length === 1
+  const isNarrow = ({ cells }: TableRow): boolean => cells.length === 1
   const below = rows.slice(titles.length + 1)
   const isOneColumn = 2 * below.filter(isNarrow).length >= below.length
   const isListOfNames = titles.length > 1 && isHeading(titles[0]!.cells) && isOneColumn
   return isListOfNames && !isNarrow(heading) ? titles[1] : addressed[1] && addressed[0]
 }
 
-function leftOutDoubt(row: Row, heading: Row): MappingDoubt {
+function leftOutDoubt(row: TableRow, heading: TableRow): MappingWarning {
   return {
     code: 'heading-guessed',
     message: rowMessage('maybeVoter', row),
@@ -105,7 +105,7 @@ function leftOutDoubt(row: Row, heading: Row): MappingDoubt {
   }
 }
 
-function countedDoubt(row: Row): MappingDoubt {
+function countedDoubt(row: TableRow): MappingWarning {
   return {
     code: 'heading-possible',
     message: rowMessage('maybeHeading', row),

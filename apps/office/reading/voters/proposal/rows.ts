@@ -1,11 +1,11 @@
 /** Proposes the rows below the heading that are no voters: sums, repeated headings and footers. */
 
 import { shell } from '../../../../../core/base/index.ts'
-import type { Row } from '../../tables/table.ts'
-import { type Columns, nameIn } from '../columns.ts'
+import type { TableRow } from '../../tables/table.ts'
+import { type VoterColumns, nameIn } from '../columns.ts'
 import { isWeight } from '../weights.ts'
-import type { Table } from './columns.ts'
-import { type MappingDoubt, rowMessage } from './doubt.ts'
+import type { ProfiledTable } from './columns.ts'
+import { type MappingWarning, rowMessage } from './doubt.ts'
 import { isDated, isTitle, isTotal } from './notes.ts'
 import { filledIn, usualFilling } from './shapes.ts'
 import { FOOTER_ROWS_MAX, sumsIn } from './sums.ts'
@@ -15,15 +15,15 @@ const ODD_ROWS_MAX = 30
 
 export interface RowProposal {
   readonly skipped: ReadonlySet<number>
-  readonly doubts: readonly MappingDoubt[]
+  readonly doubts: readonly MappingWarning[]
 }
 
 /** `body` also has the rows that the user has left out, because a sum can include them. */
 export function proposeRows(
-  table: Table,
-  body: readonly Row[],
-  heading: Row | undefined,
-  columns: Columns,
+  table: ProfiledTable,
+  body: readonly TableRow[],
+  heading: TableRow | undefined,
+  columns: VoterColumns,
   isByWords: boolean,
 ): RowProposal {
   const { rows } = table
@@ -31,7 +31,7 @@ export function proposeRows(
     heading !== undefined &&
     [columns.weight, columns.id, columns.email].some((i) => i !== undefined && !columns.name.includes(i))
   const words = heading?.cells.join('\n')
-  const isCalledTotal = (row: Row): boolean =>
+  const isCalledTotal = (row: TableRow): boolean =>
     isTotal(nameIn(row.cells, columns) || labelOf(row)) && !hasEmail(row)
   const notes = rows.filter(
     (row, i) =>
@@ -44,9 +44,9 @@ export function proposeRows(
   const usual = usualFilling(voters)
   const addingUp = notes.some((row) => hasId(row, columns)) ? sumsAmong(rows, table, columns) : []
   // Suma and Soma are also names. A sum leaves cells empty, or its numbers add up.
-  const isVoterLike = (row: Row): boolean =>
+  const isVoterLike = (row: TableRow): boolean =>
     !isByWords && usual > 2 && filledIn(row) >= usual && hasId(row, columns) && !addingUp.includes(row)
-  const doubts = new Map<Row, MappingDoubt>(
+  const doubts = new Map<TableRow, MappingWarning>(
     notes
       .filter(isCalledTotal)
       .map((row) => [row, { ...doubt('maybeVoter', row), isBlocking: isVoterLike(row) }]),
@@ -72,16 +72,16 @@ export function proposeRows(
   return { skipped, doubts: [...doubts.values()] }
 }
 
-function endsOf(rows: readonly Row[]): readonly Row[] {
+function endsOf(rows: readonly TableRow[]): readonly TableRow[] {
   return [...rows.slice(0, 1), ...rows.slice(-FOOTER_ROWS_MAX)]
 }
 
 /** Finds nearly empty rows, names with a word for a sum, and a name at an end that alone has a digit. */
-function oddRows(rows: readonly Row[], columns: Columns): readonly Row[] {
+function oddRows(rows: readonly TableRow[], columns: VoterColumns): readonly TableRow[] {
   const bare = usualFilling(rows) > 2 ? rows.filter((row) => filledIn(row) === 1) : []
-  const hasDigit = ({ cells }: Row): boolean => columns.name.some((i) => /\d/.test(cells[i] ?? ''))
+  const hasDigit = ({ cells }: TableRow): boolean => columns.name.some((i) => /\d/.test(cells[i] ?? ''))
   const isDigitOdd = rows.length > 2 && rows.filter(hasDigit).length === 1
-  const isOdd = (row: Row): boolean =>
+  const isOdd = (row: TableRow): boolean =>
     bare.includes(row) || isLabelled(row, columns) || (isDigitOdd && hasDigit(row) && !hasEmail(row))
   const labelled = columns.weight === undefined ? [] : rows.filter((row) => isLabelled(row, columns))
   return [
@@ -90,9 +90,9 @@ function oddRows(rows: readonly Row[], columns: Columns): readonly Row[] {
   ]
 }
 
-function sumsAmong(rows: readonly Row[], { profiles }: Table, columns: Columns): readonly Row[] {
+function sumsAmong(rows: readonly TableRow[], { profiles }: ProfiledTable, columns: VoterColumns): readonly TableRow[] {
   const usual = usualFilling(rows)
-  const hasLabel = (row: Row): boolean => isLabelled(row, columns)
+  const hasLabel = (row: TableRow): boolean => isLabelled(row, columns)
   // Outside the weights, only an unusual row at an end is worth adding up a column.
   const suspects = endsOf(rows).filter((row) => filledIn(row) < usual || usual < 3 || hasLabel(row))
   return profiles.flatMap(({ shape }, column) => {
@@ -105,22 +105,22 @@ function sumsAmong(rows: readonly Row[], { profiles }: Table, columns: Columns):
 }
 
 /** Whether a row is labelled like a sum: it has no number or address of a voter, and no ordinary name. */
-function isLabelled(row: Row, columns: Columns): boolean {
+function isLabelled(row: TableRow, columns: VoterColumns): boolean {
   if (hasEmail(row) || hasId(row, columns)) return false
   const name = nameIn(row.cells, columns)
   return name === '' || name.split(' ').some(isTotal)
 }
 
-function hasId({ cells }: Row, { id = -1 }: Columns): boolean {
+function hasId({ cells }: TableRow, { id = -1 }: VoterColumns): boolean {
   return /\d/.test(cells[id] ?? '')
 }
 
-function hasEmail({ cells }: Row): boolean {
+function hasEmail({ cells }: TableRow): boolean {
   return cells.some((cell) => cell.includes('@'))
 }
 
 /** Finds a first row that reads like a title, or one of the last rows that alone has a date. */
-function titleOrFooter(voters: readonly Row[], hasHeading: boolean, isWide: boolean): Row | undefined {
+function titleOrFooter(voters: readonly TableRow[], hasHeading: boolean, isWide: boolean): TableRow | undefined {
   const [first, second] = voters
   if (!hasHeading && first && isTitle(labelOf(first)) && !(second && isTitle(labelOf(second)))) return first
   const [dated, another] = isWide ? [] : voters.filter((row) => isDated(labelOf(row)))
@@ -129,13 +129,13 @@ function titleOrFooter(voters: readonly Row[], hasHeading: boolean, isWide: bool
 }
 
 /** Returns the first non-empty cell of a row, without a format, which can make a number look like a date. */
-function labelOf({ cells, stored = cells }: Row): string {
+function labelOf({ cells, stored = cells }: TableRow): string {
   return stored.find((cell) => cell !== '') ?? ''
 }
 
 const CODES = { maybeVoter: 'sum-left-out', maybeSum: 'sum-possible', maybeNote: 'note-possible' } as const
 
-function doubt(key: keyof typeof CODES, row: Row): MappingDoubt {
+function doubt(key: keyof typeof CODES, row: TableRow): MappingWarning {
   return {
     code: CODES[key],
     message: rowMessage(key, row),

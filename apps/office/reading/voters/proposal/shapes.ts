@@ -1,11 +1,11 @@
 /** Describes the cells of a column by their form alone, without knowing any word. */
-import type { Row } from '../../tables/table.ts'
+import type { TableRow } from '../../tables/table.ts'
 import { isWeight } from '../weights.ts'
 
 /** A `code` is one word with a digit, and a `street` has a word and a number. */
-export type Shape = 'empty' | 'email' | 'number' | 'code' | 'street' | 'words'
+export type CellShape = 'empty' | 'email' | 'number' | 'code' | 'street' | 'words'
 
-export function shapeOf(cell: string): Shape {
+export function shapeOf(cell: string): CellShape {
   if (cell === '') return 'empty'
   if (/\S@\S/.test(cell)) return 'email'
   if (!/\p{Nd}/u.test(cell)) return 'words'
@@ -13,9 +13,9 @@ export function shapeOf(cell: string): Shape {
   return /\s/.test(cell) && /\p{L}{3}/u.test(cell) ? 'street' : 'code'
 }
 
-export interface Profile {
+export interface ColumnProfile {
   /** The most frequent shape of the cells that are not empty. */
-  readonly shape: Shape
+  readonly shape: CellShape
   /** Whether most rows have a value. */
   readonly isFilled: boolean
   /** Whether most values differ from each other. */
@@ -28,15 +28,15 @@ export interface Profile {
 const SAMPLE_ROWS_MAX = 200
 
 /** Returns rows that are spread evenly over the list. */
-export function sampleOf(rows: readonly Row[]): readonly Row[] {
+export function sampleOf(rows: readonly TableRow[]): readonly TableRow[] {
   const step = Math.ceil(rows.length / SAMPLE_ROWS_MAX)
   return rows.filter((_, i) => i % step === 0)
 }
 
-export function profileOf(rows: readonly Row[], column: number): Profile {
+export function profileOf(rows: readonly TableRow[], column: number): ColumnProfile {
   const filled = rows.filter(({ cells }) => cells[column])
   const values = sampleOf(filled).map(({ cells, stored = cells }) => stored[column] ?? '')
-  const counts = new Map<Shape, number>([['empty', 0]])
+  const counts = new Map<CellShape, number>([['empty', 0]])
   for (const shape of values.map(shapeOf)) counts.set(shape, (counts.get(shape) ?? 0) + 1)
   return {
     shape: [...counts].sort((a, b) => b[1] - a[1])[0]![0],
@@ -46,12 +46,12 @@ export function profileOf(rows: readonly Row[], column: number): Profile {
   }
 }
 
-export function filledIn({ cells }: Row): number {
+export function filledIn({ cells }: TableRow): number {
   return cells.filter((cell) => cell !== '').length
 }
 
 /** Returns the median number of filled cells in a row. */
-export function usualFilling(rows: readonly Row[]): number {
+export function usualFilling(rows: readonly TableRow[]): number {
   const counts = sampleOf(rows)
     .map(filledIn)
     .sort((a, b) => a - b)

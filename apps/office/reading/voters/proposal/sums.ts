@@ -1,5 +1,5 @@
 /** Finds the rows whose number is the sum of other rows, by arithmetic alone. */
-import type { Row } from '../../tables/table.ts'
+import type { TableRow } from '../../tables/table.ts'
 import { isWeight, readWeights, withoutUnit } from '../weights.ts'
 
 /** Maximum number of rows at the end of a list that can be a footer or a sum of all. */
@@ -9,13 +9,13 @@ const ROUNDING = 200n
 
 /** Returns the possible sums in a column. A section of one row counts only if its sum `isLabelled`. */
 export function sumsIn(
-  rows: readonly Row[],
+  rows: readonly TableRow[],
   column: number,
-  isLabelled: (row: Row) => boolean,
-): readonly Row[] {
+  isLabelled: (row: TableRow) => boolean,
+): readonly TableRow[] {
   const values = valuesIn(rows, column)
   const total = values.reduce((sum, value) => sum + value, 0n)
-  const [ofAll, ofSections]: [Row[], Row[]] = [[], []]
+  const [ofAll, ofSections]: [TableRow[], TableRow[]] = [[], []]
   let [above, section, count, inSections] = [0n, 0n, 0, 0n]
   for (const [i, value] of values.entries()) {
     const row = rows[i]!
@@ -46,7 +46,7 @@ function isNear(value: bigint, sum: bigint, count: number): boolean {
 }
 
 /** Returns a column's numbers at one scale, and 0 for other cells. */
-function valuesIn(rows: readonly Row[], column: number): readonly bigint[] {
+function valuesIn(rows: readonly TableRow[], column: number): readonly bigint[] {
   const texts = rows.map(({ cells, stored = cells }) => withoutUnit(stored[column] ?? ''))
   if (texts.every((text) => /^\d{0,15}$/.test(text))) return texts.map(BigInt)
   const numbers = texts.map((text) => (isWeight(text) ? text : '0'))

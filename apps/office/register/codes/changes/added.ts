@@ -12,15 +12,15 @@ import { exists } from '../../../../../node/home/home.ts'
 import { OfficeError } from '../../../error.ts'
 import { readText, replaceFile } from '../../../files.ts'
 import { VOTERS_BYTES_MAX } from '../../../limits.ts'
-import { type Person, personKey } from '../../../reading/voters/directory.ts'
+import { type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
 import { numberKey } from '../../../reading/voters/names.ts'
-import { type Registered, readRegisterFile, type SpareLine } from '../register.ts'
+import { type RegisterEntry, readRegisterFile, type SpareLine } from '../register.ts'
 
 /** The people whom a registrar has asked to add. The file lies beside the register. */
 export const ADDED_FILE = 'register-added.json'
 
 /** The registers of the elections that share one set of codes. A single election is its only paper. */
-export interface Registers<P extends Paper = Paper> {
+export interface SharedRegisters<P extends PaperRegister = PaperRegister> {
   /** The path of the register of all voters. */
   readonly all: string
   /** The file beside which added voters are noted, if `all` is only a temporary copy. */
@@ -30,37 +30,37 @@ export interface Registers<P extends Paper = Paper> {
   readonly cancelled?: readonly P[]
 }
 
-export interface Paper {
+export interface PaperRegister {
   readonly read: { readonly record: ElectionRecord }
   readonly register: string
 }
 
-export function singleRegister(record: ElectionRecord, register: string): Registers {
+export function singleRegister(record: ElectionRecord, register: string): SharedRegisters {
   return { all: register, papers: [{ read: { record }, register }] }
 }
 
 /** Returns the public tag of a person. It covers the name and the voter number. */
-export function tagOf([spare]: readonly SpareLine[], { name, id = '' }: Person): Uint8Array {
+export function tagOf([spare]: readonly SpareLine[], { name, id = '' }: ListedPerson): Uint8Array {
   const hmac = createHmac('sha256', spare?.secret ?? '')
   return new Uint8Array(hmac.update(`psephos/added-voter\n${personKey({ name, id })}`).digest())
 }
 
 /** Returns a search for an added voter among `people`: by number, or by name if a number is missing. */
-export function lookalikesIn(people: readonly Person[]): (added: Person) => Person | undefined {
+export function lookalikesIn(people: readonly ListedPerson[]): (added: ListedPerson) => ListedPerson | undefined {
   const all = people.map(({ name, id = '', email = '' }) => [name, id, email].map(numberKey))
   return (added) => {
     const [name, id] = [numberKey(added.name), numberKey(added.id ?? '')]
-    const place = all.findIndex((marks) => {
+    const index = all.findIndex((marks) => {
       if (id !== '' && marks.includes(id)) return true
       return marks.includes(name) && (id === '' || marks[1] === '')
     })
-    return people[place]
+    return people[index]
   }
 }
 
 const NOTES = z.array(z.strictObject({ name: z.string(), id: z.string() }))
 
-async function notesIn(directory: string): Promise<readonly Person[]> {
+async function notesIn(directory: string): Promise<readonly ListedPerson[]> {
   const path = join(directory, ADDED_FILE)
   if (!(await exists(path))) return []
   const text = await readText(path, VOTERS_BYTES_MAX)
@@ -77,15 +77,15 @@ async function notesIn(directory: string): Promise<readonly Person[]> {
 
 /** Returns the people whom this registrar has typed, by their tags in hexadecimal. */
 export async function notedPeople(
-  { all, origin = all }: Registers,
+  { all, origin = all }: SharedRegisters,
   spares: readonly SpareLine[],
-): Promise<ReadonlyMap<string, Person>> {
+): Promise<ReadonlyMap<string, ListedPerson>> {
   const directory = dirname(origin)
   const ofSeries = seriesIdIn(basename(directory)) === undefined ? [] : await notesIn(dirname(directory))
   return new Map([...ofSeries, ...(await notesIn(directory))].map((one) => [toHex(tagOf(spares, one)), one]))
 }
 
-export async function notePerson({ all, origin = all }: Registers, { name, id = '' }: Person): Promise<void> {
+export async function notePerson({ all, origin = all }: SharedRegisters, { name, id = '' }: ListedPerson): Promise<void> {
   const others = (await notesIn(dirname(origin))).filter((one) => personKey(one) !== personKey({ name, id }))
   await replaceFile(join(dirname(origin), ADDED_FILE), JSON.stringify([...others, { name, id }]), 0o600)
 }
@@ -98,7 +98,7 @@ export async function mergeNotes(directory: string, copy: Uint8Array): Promise<v
 }
 
 /** An added voter, with the spare's credential in the register of all voters. */
-export interface Added extends Registered {
+export interface AddedVoter extends RegisterEntry {
   readonly weight: bigint
   readonly weightScale: bigint
   /** If this registrar has not typed the person, the name only says which spare the person has. */
@@ -113,13 +113,13 @@ export function hasAdditions(record: ElectionRecord): boolean {
  * Returns the added voters, including those who were removed later. With `only`, returns those of one paper,
  * with their credentials there.
  */
-export async function addedVoters(registers: Registers, only?: Paper): Promise<readonly Added[]> {
+export async function addedVoters(registers: SharedRegisters, only?: PaperRegister): Promise<readonly AddedVoter[]> {
   const asked = only ? [only] : [...(registers.cancelled ?? []), ...registers.papers]
   const papers = asked.filter(({ read }) => hasAdditions(read.record))
   if (papers.length === 0) return []
   const { spares } = await readRegisterFile('', registers.all)
   const noted = await notedPeople(registers, spares)
-  const additions: { number: number; time: number; person: Person | undefined }[] = []
+  const additions: { number: number; time: number; person: ListedPerson | undefined }[] = []
   for (const { read, register } of papers)
     for (const { number, credentialOf } of (await readRegisterFile('', register)).spares) {
       const made = issueOf(read.record, credentialOf())
@@ -127,8 +127,8 @@ export async function addedVoters(registers: Registers, only?: Paper): Promise<r
         additions.push({ number, time: made.time, person: noted.get(toHex(made.request.change.person)) })
     }
   // A further paper can add a person with another spare. The first one keeps identifying the person.
-  const people = new Map<number, Person | undefined>()
-  const known = new Set<Person | undefined>()
+  const people = new Map<number, ListedPerson | undefined>()
+  const known = new Set<ListedPerson | undefined>()
   for (const { number, person } of additions.sort((a, b) => a.time - b.time)) {
     if (person === undefined || !known.has(person)) people.set(number, person)
     known.add(person)

@@ -16,9 +16,9 @@ import {
 } from '../../../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../../error.ts'
 import { warn } from '../../../message.ts'
-import { type Person, personKey } from '../../../reading/voters/directory.ts'
+import { type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
 import { atScale, requiredScale, scaleOf } from '../../../reading/voters/scale.ts'
-import type { Voter } from '../../../reading/voters/voter-list.ts'
+import type { ListedVoter } from '../../../reading/voters/voter-list.ts'
 import type { VotersFile } from '../../../reading/voters/voters-in.ts'
 import type { Reporter } from '../../../reporter.ts'
 import { finderOf, labelOf } from '../compare.ts'
@@ -79,13 +79,13 @@ export async function ownRegister(
 }
 
 /** Finds who each voter of a list was before. Among namesakes, an equal line wins, and then a valid code. */
-function formerPeople(list: readonly Voter[], former: VoterRegister): ReadonlyMap<Voter, Person> {
+function formerPeople(list: readonly ListedVoter[], former: VoterRegister): ReadonlyMap<ListedVoter, ListedPerson> {
   const find = finderOf(list)
-  const people = new Map<Voter, Person>()
+  const people = new Map<ListedVoter, ListedPerson>()
   for (const person of former.people) {
     const voter = find(person)
     if (voter === undefined) continue
-    const rank = (one: Person): number =>
+    const rank = (one: ListedPerson): number =>
       personKey(one) === personKey(voter) ? 2 : Number(former.currentCode(one) !== undefined)
     if (!people.has(voter) || rank(person) > rank(people.get(voter)!)) people.set(voter, person)
   }
@@ -94,10 +94,10 @@ function formerPeople(list: readonly Voter[], former: VoterRegister): ReadonlyMa
 
 /** Returns a list without the removed voters, and with the added ones, who keep their own scale. */
 export function correctedList(
-  list: readonly Voter[],
+  list: readonly ListedVoter[],
   former: VoterRegister,
   reporter: Reporter,
-): readonly Voter[] {
+): readonly ListedVoter[] {
   const original = former.elections[0]!
   // The list may have voters of other ballot papers, or voters who were removed before an earlier copy.
   const isClosed =
@@ -124,7 +124,7 @@ export function correctedList(
 }
 
 /** Fails if a list now has an added voter in another spelling. That voter would get a second code. */
-function requireOnce(added: readonly Person[], newcomers: readonly Voter[]): void {
+function requireOnce(added: readonly ListedPerson[], newcomers: readonly ListedVoter[]): void {
   const lookalikeOf = lookalikesIn(newcomers)
   for (const person of added) {
     const listed = lookalikeOf(person)
@@ -188,13 +188,13 @@ export async function copyCodes(
   const unused = keepsSpares
     ? fittingSpares(voters, atScale(former.unusedSpares, scale).map(spareLine)).slice(0, most)
     : []
-  const current = new Map<Voter, Uint8Array | undefined>([
+  const current = new Map<ListedVoter, Uint8Array | undefined>([
     ...[...formerPeople(voters, former)].map(
       ([voter, person]) => [voter, former.currentCode(person)] as const,
     ),
     ...unused.map((spare) => [spare, spare.credentialOf()] as const),
   ])
-  const codeOf = (line: Voter): string | undefined => codes.get(toHex(current.get(line) ?? new Uint8Array()))
+  const codeOf = (line: ListedVoter): string | undefined => codes.get(toHex(current.get(line) ?? new Uint8Array()))
   const lines = [...voters, ...(keepsSpares ? unused : newSpares(voters, most))]
   const fresh = [
     ...(

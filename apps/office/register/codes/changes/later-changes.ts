@@ -20,7 +20,7 @@ import {
 } from '../../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../error.ts'
 import { paperOf } from '../../../reading/chain/papers.ts'
-import { type Person, personKey } from '../../../reading/voters/directory.ts'
+import { type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
 import { oneLine } from '../../../text.ts'
 import { registersIn } from '../forget.ts'
 import { readRegisterFile } from '../register.ts'
@@ -37,7 +37,7 @@ export interface OtherRegisters {
 interface Revocation {
   readonly made: MadeChange
   readonly kind: (Replacement | Removal)['kind']
-  readonly person: Person
+  readonly person: ListedPerson
   readonly spare: number | undefined
 }
 
@@ -116,7 +116,7 @@ function lacking({ draft }: ElectionRecord): OfficeError {
 export interface MissedRevocation {
   readonly record: ElectionRecord
   readonly change: Removal
-  readonly person: Person
+  readonly person: ListedPerson
   readonly reason: string
 }
 

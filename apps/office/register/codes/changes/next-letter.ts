@@ -2,13 +2,13 @@
 import type { Client } from '../../../../../client/index.ts'
 import type { ElectionRecord, VoterChange } from '../../../../../core/ledger/index.ts'
 import { waitingRequests } from '../../../reading/chain/standing.ts'
-import { type Person, personKey } from '../../../reading/voters/directory.ts'
+import { type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
 import type { SpareLine } from '../register.ts'
 import { type ElectionCodes, isLive, isUnusedOn, numberOn, type VoterRegister } from '../voter-register.ts'
 
 interface PersonChange {
   readonly kind: VoterChange['kind']
-  readonly person: Person
+  readonly person: ListedPerson
 }
 
 interface Progress {
@@ -21,7 +21,7 @@ interface Progress {
 }
 
 interface LetterRequest extends Omit<Progress, 'held'> {
-  readonly person: Person
+  readonly person: ListedPerson
   readonly weight: bigint
   /** Returns the seat of the registrar who will sign. */
   readonly seatIn: (record: ElectionRecord) => number

@@ -24,7 +24,7 @@ import { warn } from '../../../message.ts'
 import type { Reporter } from '../../../reporter.ts'
 import { count } from '../../../text.ts'
 import { heldExchanges } from '../../codes/fixed-registers.ts'
-import type { Findings } from '../findings.ts'
+import type { ProblemCollector } from '../findings.ts'
 import { type ExchangedRoll, exchangedRoll, type ListedExchangeOptions, rollHash } from './credentials.ts'
 
 /** A roll that a registrar wants to check or sign. */
@@ -97,7 +97,7 @@ export function isShortExchange({ draft, roll, voted }: ElectionRecord): boolean
 }
 
 /** Notes each exchange that was open so briefly that voters might be missing from the roll. */
-export async function noteShortExchanges(client: Client, uuid: string, findings: Findings): Promise<void> {
+export async function noteShortExchanges(client: Client, uuid: string, collector: ProblemCollector): Promise<void> {
   const election = await client.election(uuid)
   if (election.record.roll !== undefined) return
   for (const { draft, roll, voted } of heldExchanges(await client.exchanges(election)).filter(
@@ -106,7 +106,7 @@ export async function noteShortExchanges(client: Client, uuid: string, findings:
     const line =
       `exchange ${draft.uuid} was open only from ${localTime(draft.opensAt)} to ${localTime(draft.closesAt)}, ` +
       `for ${durationText(draft.closesAt - draft.opensAt)}, and lacks ${count(roll!.voters - voted, 'voter')}`
-    findings.add('short-exchange', () => line)
+    collector.add('short-exchange', () => line)
   }
 }
 
@@ -115,14 +115,14 @@ export async function checkReserve(
   client: Client,
   { draft, roll }: ElectionRecord,
   refuses: boolean,
-  findings: Findings,
+  collector: ProblemCollector,
 ): Promise<void> {
   const stated = exchangeIn(draft.questions)
   if (stated?.isReserve !== true || roll !== undefined) return
   const election = await client.election(stated.election)
   const first = (await client.exchanges(election)).find((one) => isReserveOf(stated, one))
   if (isVoid(first?.read.record)) return
-  findings.add('early-reserve', (t) => t.reserveNotNeeded({ exchange: draft.uuid }))
+  collector.add('early-reserve', (t) => t.reserveNotNeeded({ exchange: draft.uuid }))
   if (!refuses) return
   throw new OfficeError('not-confirmed', 'nothing was signed. Sign when the first exchange is abandoned')
 }

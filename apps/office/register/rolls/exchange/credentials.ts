@@ -16,14 +16,14 @@ import { isReserveOf } from '../../../../../core/election/internal.ts'
 import { hasResult, isVoid } from '../../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../error.ts'
 import { localTime } from '../../../local-time.ts'
-import { type Message, textOf, warn } from '../../../message.ts'
+import { type TranslatableMessage, textOf, warn } from '../../../message.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../../../reading/archives/verify.ts'
 import type { Reporter } from '../../../reporter.ts'
 import { count, toInteger } from '../../../text.ts'
-import { abandonedMessages, type Listed, uncountedMessages } from './lost.ts'
+import { abandonedMessages, type ListedPeople, uncountedMessages } from './lost.ts'
 import { type ExchangeView, exchangeView } from './view.ts'
 
-export interface ExchangeOptions extends Pick<VerifyOptions, 'threads'> {
+export interface ExchangedRollOptions extends Pick<VerifyOptions, 'threads'> {
   /**
    * Whether to go on without the voters of a failed exchange. An exchange has failed if it has no ballots, or
    * if both it and its reserve were abandoned.
@@ -32,8 +32,8 @@ export interface ExchangeOptions extends Pick<VerifyOptions, 'threads'> {
 }
 
 /** Adds the people on the registrar's list of voters to the options, if that list was given. */
-export interface ListedExchangeOptions extends ExchangeOptions {
-  readonly listed?: Listed | undefined
+export interface ListedExchangeOptions extends ExchangedRollOptions {
+  readonly listed?: ListedPeople | undefined
 }
 
 /** An exchange that took place, with its public counts: tickets >= ballots >= credentials. */
@@ -121,11 +121,11 @@ function entriesOf(claims: readonly Claim[]): readonly RollEntry[] {
 }
 
 /** Fails if an exchange has tickets but no ballots, because none of its voters would get onto the roll. */
-function requireBallots(held: readonly HeldExchange[], options: ExchangeOptions, reporter: Reporter): void {
+function requireBallots(held: readonly HeldExchange[], options: ExchangedRollOptions, reporter: Reporter): void {
   const messages = held
     .filter(({ tickets, ballots }) => tickets > 0 && ballots === 0)
     .map(
-      ({ uuid, weight, tickets }): Message =>
+      ({ uuid, weight, tickets }): TranslatableMessage =>
         (t) =>
           t.noBallot({ exchange: uuid, weight: String(weight), tickets }),
     )
@@ -138,7 +138,7 @@ function requireBallots(held: readonly HeldExchange[], options: ExchangeOptions,
   for (const message of messages) warn(reporter, message)
 }
 
-function inOneLine(messages: readonly Message[]): string {
+function inOneLine(messages: readonly TranslatableMessage[]): string {
   return messages.map((message) => textOf(message)).join('; ')
 }
 

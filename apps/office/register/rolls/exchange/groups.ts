@@ -18,7 +18,7 @@ import { join } from 'node:path'
 import type { CertifiedExchange, Client } from '../../../../../client/index.ts'
 import { equalBytes, toHex } from '../../../../../core/base/index.ts'
 import { compareCredentials, type RollEntry } from '../../../../../core/election/index.ts'
-import { type Exchange, exchangeIn, groupOf, isReserveOf } from '../../../../../core/election/internal.ts'
+import { type ExchangeTerms, exchangeIn, groupOf, isReserveOf } from '../../../../../core/election/internal.ts'
 import { type ElectionRecord, hasResult, isVoid } from '../../../../../core/ledger/index.ts'
 import { exists } from '../../../../../node/home/home.ts'
 import { OfficeError } from '../../../error.ts'
@@ -26,32 +26,32 @@ import { makePrivateDirectory, readText, replaceFile } from '../../../files.ts'
 import { ROLL_BYTES_MAX } from '../../../limits.ts'
 import { warn } from '../../../message.ts'
 import type { SigningKey } from '../../../offices.ts'
-import { byReadings, type Person, personKey } from '../../../reading/voters/directory.ts'
-import type { Voter } from '../../../reading/voters/voter-list.ts'
+import { byReadings, type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
+import type { ListedVoter } from '../../../reading/voters/voter-list.ts'
 import type { Reporter } from '../../../reporter.ts'
 import { comparePeople, finderOf, labelOf, quotedNames } from '../../codes/compare.ts'
 import { canNote } from '../../codes/fixed-registers.ts'
-import type { Registered } from '../../codes/register.ts'
+import type { RegisterEntry } from '../../codes/register.ts'
 import { rollHash } from './credentials.ts'
 
 /** The registrar who is signing a roll. `key` is the path of the private key. */
-export interface Signer {
+export interface RollSigner {
   readonly key: string
   readonly signingKey: SigningKey
 }
 
 /** The people on the registrar's list of voters who have a ticket for an exchange. */
-export interface Holders {
+export interface TicketHolders {
   readonly uuid: string
   /** The hash of the exchange's roll. */
   readonly hash: Uint8Array
-  readonly exchange: Exchange
-  readonly people: readonly Voter[]
+  readonly exchange: ExchangeTerms
+  readonly people: readonly ListedVoter[]
   /** The tickets of the roll in hexadecimal. */
   readonly tickets: readonly string[]
 }
 
-type Register = readonly Registered[]
+type Register = readonly RegisterEntry[]
 
 /**
  * Given an exchange, returns the other exchanges of the same election. Returns an empty list if the record is
@@ -83,7 +83,7 @@ export function rollOfRegister(register: Register): { entries: readonly RollEntr
 }
 
 /** Whether the exchange has an accepted roll, or this registrar has signed the roll with this `hash`. */
-function isVouched({ roll, rolls }: ElectionRecord, hash: Uint8Array, signer: Signer | undefined): boolean {
+function isVouched({ roll, rolls }: ElectionRecord, hash: Uint8Array, signer: RollSigner | undefined): boolean {
   const isOwn = (key: Uint8Array): boolean =>
     signer !== undefined && equalBytes(key, signer.signingKey.publicKey)
   return roll !== undefined || rolls.some((one) => equalBytes(one.hash, hash) && one.signers.some(isOwn))
@@ -102,20 +102,20 @@ export function splitRegisters(
   registers: readonly Register[],
   ownHash: Uint8Array,
   others: readonly CertifiedExchange[],
-  list: readonly Voter[],
-  signer?: Signer,
-): { readonly own: readonly Register[]; readonly given: readonly Holders[] } {
+  list: readonly ListedVoter[],
+  signer?: RollSigner,
+): { readonly own: readonly Register[]; readonly given: readonly TicketHolders[] } {
   if (others.length === 0 || registers.length === 1) return { own: registers, given: [] }
   const own: Register[] = []
-  const given: Holders[] = []
+  const given: TicketHolders[] = []
   const find = finderOf(list)
   for (const register of registers) {
     const { entries, hash } = rollOfRegister(register)
     const tickets = entries.map(({ credential }) => credential)
     const owners = others.filter(({ read }) => hashesOf(read.record).some((one) => equalBytes(one, hash)))
     if (owners.length === 0 || equalBytes(hash, ownHash)) own.push(register)
-    const hasWeight = ({ weight }: Exchange): boolean => register.every((one) => find(one)?.weight === weight)
-    const isCopy = (exchange: Exchange): boolean =>
+    const hasWeight = ({ weight }: ExchangeTerms): boolean => register.every((one) => find(one)?.weight === weight)
+    const isCopy = (exchange: ExchangeTerms): boolean =>
       equalBytes(hash, ownHash) ||
       tickets.some((ticket) => groupOf(ticket, exchange.groups) !== exchange.group) ||
       (!hasWeight(exchange) && owners.some(hasWeight))
@@ -134,11 +134,11 @@ export function splitRegisters(
   return { own, given }
 }
 
-const groupKey = ({ weight, group }: Exchange): string => `${weight} ${group}`
+const groupKey = ({ weight, group }: ExchangeTerms): string => `${weight} ${group}`
 
 const rollName = (uuid: string, hash: Uint8Array): string => `${uuid}-${toHex(hash)}`
 
-function notePath({ key }: Signer, uuid: string, hash: Uint8Array): string {
+function notePath({ key }: RollSigner, uuid: string, hash: Uint8Array): string {
   return join(`${key}.people`, rollName(uuid, hash))
 }
 
@@ -153,7 +153,7 @@ async function linesOf(path: string): Promise<readonly string[]> {
   return (await exists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n') : []
 }
 
-function markOf({ signingKey }: Signer, { election }: Exchange, voter: Person): string {
+function markOf({ signingKey }: RollSigner, { election }: ExchangeTerms, voter: ListedPerson): string {
   const text = `psephos/ticket-holder\n${election}\n${personKey(voter)}`
   return createHmac('sha256', signingKey.privateKey).update(text).digest().toString('base64url', 0, 15)
 }
@@ -163,8 +163,8 @@ function markOf({ signingKey }: Signer, { election }: Exchange, voter: Person): 
  * key. Does nothing if the key's folder is read-only.
  */
 export async function noteHolders(
-  signer: Signer,
-  { uuid, hash, exchange, people, tickets }: Holders,
+  signer: RollSigner,
+  { uuid, hash, exchange, people, tickets }: TicketHolders,
   compared: readonly string[],
 ): Promise<void> {
   if (!(await canNote(signer.key))) return
@@ -186,13 +186,13 @@ export async function noteHolders(
  * or address, so a namesake among the `own` holders is then taken for the same person, as at the desk.
  */
 async function notedHolders(
-  signer: Signer,
+  signer: RollSigner,
   others: readonly CertifiedExchange[],
-  list: readonly Voter[],
-  own: readonly Voter[],
-): Promise<readonly (Holders & { readonly isWhole: boolean })[]> {
+  list: readonly ListedVoter[],
+  own: readonly ListedVoter[],
+): Promise<readonly (TicketHolders & { readonly isWhole: boolean })[]> {
   const noted = []
-  let voters: ReadonlyMap<string, Voter> | undefined
+  let voters: ReadonlyMap<string, ListedVoter> | undefined
   for (const exchange of others)
     for (const hash of hashesOf(exchange.read.record)) {
       const { uuid } = exchange.read.record.draft
@@ -213,9 +213,9 @@ async function notedHolders(
 export interface OtherGroups {
   readonly others: readonly CertifiedExchange[]
   /** The ticket holders of other exchanges, from the registers that the registrar supplied. */
-  readonly given: readonly Holders[]
-  readonly list: readonly Voter[]
-  readonly signer: Signer | undefined
+  readonly given: readonly TicketHolders[]
+  readonly list: readonly ListedVoter[]
+  readonly signer: RollSigner | undefined
   /** If true, a person in two groups causes a warning instead of an error. */
   readonly despiteExchange: boolean
 }
@@ -226,7 +226,7 @@ export interface OtherGroups {
  * `despiteExchange` is set.
  */
 export async function requireOneGroupEach(
-  own: Holders,
+  own: TicketHolders,
   { others, given, list, signer, despiteExchange }: OtherGroups,
   reporter: Pick<Reporter, 'warn'>,
 ): Promise<readonly string[]> {
@@ -272,8 +272,8 @@ export async function warnOfUncomparedGroups(
 }
 
 /** Returns a message that names the people who have tickets in two groups; undefined if there are none. */
-function twiceText(all: readonly Holders[]): string | undefined {
-  const first = new Map<string, Holders>()
+function twiceText(all: readonly TicketHolders[]): string | undefined {
+  const first = new Map<string, TicketHolders>()
   const names = new Set<string>()
   const uuids = new Set<string>()
   for (const holders of all)
@@ -297,8 +297,8 @@ function twiceText(all: readonly Holders[]): string | undefined {
  * a ticket would affect the voter in the first group, even if the registrars meant the voter in the second
  * group.
  */
-function sharedText(all: readonly Holders[]): string | undefined {
-  const first = new Map<string, Holders>()
+function sharedText(all: readonly TicketHolders[]): string | undefined {
+  const first = new Map<string, TicketHolders>()
   for (const holders of all)
     for (const ticket of holders.tickets) {
       const earlier = first.get(ticket) ?? holders

@@ -8,15 +8,15 @@ import type { CertifiedExchange } from '../../../../../client/index.ts'
 import { isReserveOf } from '../../../../../core/election/internal.ts'
 import { isVoid } from '../../../../../core/ledger/index.ts'
 import { ALL_TEXTS as CAUSES } from '../../../../locales/compiled/causes-eager.ts'
-import type { Message } from '../../../message.ts'
+import type { TranslatableMessage } from '../../../message.ts'
 import { groupsWithoutExchange, weightsWithoutExchange } from './weights.ts'
 
 /** The people on a registrar's own list of voters. */
-export type Listed = readonly { readonly weight: bigint }[]
+export type ListedPeople = readonly { readonly weight: bigint }[]
 
 /** Describes each group whose exchange and reserve were both abandoned. */
-export function abandonedMessages(all: readonly CertifiedExchange[], listed?: Listed): readonly Message[] {
-  return all.flatMap((first): Message | [] => {
+export function abandonedMessages(all: readonly CertifiedExchange[], listed?: ListedPeople): readonly TranslatableMessage[] {
+  return all.flatMap((first): TranslatableMessage | [] => {
     if (first.isReserve) return []
     const reserve = all.find((other) => isReserveOf(other, first))?.read.record
     const records = [first.read.record, ...(reserve ? [reserve] : [])]
@@ -41,26 +41,26 @@ export function abandonedMessages(all: readonly CertifiedExchange[], listed?: Li
 }
 
 /** Describes the voters whose weight or group has no valid exchange. */
-export function uncountedMessages(all: readonly CertifiedExchange[], listed?: Listed): readonly Message[] {
-  const values = (weight: bigint, t: Parameters<Message>[0]) => ({
+export function uncountedMessages(all: readonly CertifiedExchange[], listed?: ListedPeople): readonly TranslatableMessage[] {
+  const values = (weight: bigint, t: Parameters<TranslatableMessage>[0]) => ({
     weight: String(weight),
     listed: peopleOf(weight, listed)(t),
   })
   return [
     ...weightsWithoutExchange(all, listed ?? []).map(
-      (weight): Message =>
+      (weight): TranslatableMessage =>
         (t) =>
           t.weightWithoutExchange(values(weight, t)),
     ),
     ...groupsWithoutExchange(all).map(
-      ({ weight, groups, missing }): Message =>
+      ({ weight, groups, missing }): TranslatableMessage =>
         (t) =>
           t.groupsWithoutExchange({ ...values(weight, t), groups, missing }),
     ),
   ]
 }
 
-function peopleOf(weight: bigint, listed: Listed | undefined): Message {
+function peopleOf(weight: bigint, listed: ListedPeople | undefined): TranslatableMessage {
   return (t) =>
     listed === undefined ? '' : t.listed({ people: listed.filter((one) => one.weight === weight).length })
 }

@@ -6,9 +6,9 @@ import { atScale, statedScale } from '../../../reading/voters/scale.ts'
 import type { VotersFile } from '../../../reading/voters/voters-in.ts'
 import type { Reporter } from '../../../reporter.ts'
 import { writeRoll } from '../../codes/credentials.ts'
-import { type ExchangedRoll, type ExchangeOptions, exchangedRoll, rollHash } from './credentials.ts'
+import { type ExchangedRoll, type ExchangedRollOptions, exchangedRoll, rollHash } from './credentials.ts'
 
-export interface ExchangeRollOptions extends ExchangeOptions {
+export interface ExchangeRollOptions extends ExchangedRollOptions {
   /** The directory for roll.json. */
   readonly out: string
   /**
@@ -18,7 +18,7 @@ export interface ExchangeRollOptions extends ExchangeOptions {
   readonly list?: VotersFile | undefined
 }
 
-export interface WrittenRoll extends ExchangedRoll {
+export interface WrittenExchangeRoll extends ExchangedRoll {
   readonly file: string
   readonly hash: Uint8Array
   /** The number of people on the list of voters. */
@@ -31,7 +31,7 @@ export async function writeExchangedRoll(
   uuid: string,
   options: ExchangeRollOptions,
   reporter: Reporter,
-): Promise<WrittenRoll> {
+): Promise<WrittenExchangeRoll> {
   const election = await client.election(uuid)
   const scale = statedScale(election.record) ?? 1n
   const list = options.list && { ...options.list, voters: atScale(options.list.voters, scale) }

@@ -2,7 +2,7 @@
 
 import type { CertifiedExchange } from '../../../../../client/index.ts'
 import { isoTime } from '../../../../../core/base/index.ts'
-import { type Exchange, exchangeIn, isReserveOf } from '../../../../../core/election/internal.ts'
+import { type ExchangeTerms, exchangeIn, isReserveOf } from '../../../../../core/election/internal.ts'
 import {
   type ElectionDraft,
   type ElectionStatus,
@@ -21,7 +21,7 @@ export interface ExchangeView {
   readonly isReserve: boolean
 }
 
-export function exchangeView({ weight, group, groups, isReserve }: Exchange): ExchangeView {
+export function exchangeView({ weight, group, groups, isReserve }: ExchangeTerms): ExchangeView {
   return { weight: toInteger(weight), group, groups, isReserve }
 }
 
@@ -42,7 +42,7 @@ export function exchangeText({ questions }: Pick<ElectionDraft, 'questions'>): s
 }
 
 /** Returns the state of an exchange, including how many tickets and ballots it has. */
-export function standingView({ read, ...exchange }: CertifiedExchange): ListedExchange & {
+export function exchangeStatusView({ read, ...exchange }: CertifiedExchange): ListedExchange & {
   readonly phase: string
   readonly status: ElectionStatus
   readonly tickets: number
@@ -62,7 +62,7 @@ export function exchangesTable(exchanges: readonly CertifiedExchange[]): string 
   return table([
     [...HEADINGS, 'phase', 'tickets', 'ballots'],
     ...exchanges.map((one) => {
-      const view = standingView(one)
+      const view = exchangeStatusView(one)
       const isNeeded = !exchanges.some((first) => isReserveOf(one, first) && hasResult(first.read.record))
       return [...cellsOf(view), isNeeded ? view.status : 'not needed', view.tickets, view.ballots]
     }),
@@ -97,6 +97,6 @@ export function listedExchanges(drafts: readonly ElectionDraft[]): readonly List
   })
 }
 
-function listed({ uuid, opensAt, closesAt }: ElectionDraft, exchange: Exchange): ListedExchange {
+function listed({ uuid, opensAt, closesAt }: ElectionDraft, exchange: ExchangeTerms): ListedExchange {
   return { uuid, ...exchangeView(exchange), opensAt: isoTime(opensAt), closesAt: isoTime(closesAt) }
 }

@@ -1,16 +1,16 @@
 /** Finds the weights and groups of voters for which an election has no exchange. */
 
 import { votesText } from '../../../../../client/format/index.ts'
-import type { Exchange } from '../../../../../core/election/internal.ts'
+import type { ExchangeTerms } from '../../../../../core/election/internal.ts'
 import { atScale, scaleOf } from '../../../reading/voters/scale.ts'
-import type { Voter } from '../../../reading/voters/voter-list.ts'
+import type { ListedVoter } from '../../../reading/voters/voter-list.ts'
 
 /**
  * Returns the voters' weights that have no exchange, smallest first. Returns an empty list if the election
  * has no exchanges at all.
  */
 export function weightsWithoutExchange(
-  exchanges: readonly Pick<Exchange, 'weight'>[],
+  exchanges: readonly Pick<ExchangeTerms, 'weight'>[],
   voters: readonly { readonly weight: bigint }[],
 ): readonly bigint[] {
   if (exchanges.length === 0) return []
@@ -22,8 +22,8 @@ export function weightsWithoutExchange(
 
 /** Names the numbers of votes that have no exchange, for a list in any scale. `scale` is the election's. */
 export function votesWithoutExchange(
-  exchanges: readonly Pick<Exchange, 'weight'>[],
-  voters: readonly Voter[],
+  exchanges: readonly Pick<ExchangeTerms, 'weight'>[],
+  voters: readonly ListedVoter[],
   scale = 1n,
 ): readonly string[] {
   const offered = exchanges.map(({ weight }) => ({ weight, weightScale: scale }))
@@ -35,7 +35,7 @@ export function votesWithoutExchange(
 
 /** Returns each weight for which some groups have no exchange. `missing` is the number of such groups. */
 export function groupsWithoutExchange(
-  exchanges: readonly Exchange[],
+  exchanges: readonly ExchangeTerms[],
 ): readonly { readonly weight: bigint; readonly groups: number; readonly missing: number }[] {
   return [...new Map(exchanges.map((one) => [one.weight, one.groups]))].flatMap(([weight, groups]) => {
     const missing = groups - exchanges.filter((one) => one.weight === weight && !one.isReserve).length

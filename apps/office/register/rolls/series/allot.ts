@@ -3,12 +3,12 @@
  *
  * A voter has one value in each column, so a list cannot put a voter in two wards.
  */
-import type { Audience, PaperSeries } from '../../../../../core/election/rules/index.ts'
+import type { PaperAudience, PaperSeries } from '../../../../../core/election/rules/index.ts'
 import { OfficeError } from '../../../error.ts'
-import { type Message, someOf, textOf } from '../../../message.ts'
+import { type TranslatableMessage, someOf, textOf } from '../../../message.ts'
 import { nameKey } from '../../../reading/voters/names.ts'
 import { groupValues, valueKey, valuesMessage } from '../../../reading/voters/values.ts'
-import type { Voter, VoterList } from '../../../reading/voters/voter-list.ts'
+import type { ListedVoter, VoterList } from '../../../reading/voters/voter-list.ts'
 import { oneLine } from '../../../text.ts'
 import { labelOf } from '../../codes/compare.ts'
 
@@ -18,13 +18,13 @@ export interface Allotment {
   /** For each paper, the places of its voters on the list, in ascending order. */
   readonly places: readonly (readonly number[])[]
   /** The reasons why the list cannot be used. */
-  readonly faults: readonly Message[]
+  readonly faults: readonly TranslatableMessage[]
   /** Warnings about values that no paper names. Such a value may be mistyped. */
-  readonly doubts: readonly Message[]
+  readonly doubts: readonly TranslatableMessage[]
 }
 
 /** Returns the voters who get a paper; undefined if all voters get it. */
-export function audienceOf({ audiences }: PaperSeries, paper: number): Audience | undefined {
+export function audienceOf({ audiences }: PaperSeries, paper: number): PaperAudience | undefined {
   return audiences?.[paper] ?? undefined
 }
 
@@ -39,7 +39,7 @@ export function audienceColumns(series: PaperSeries | undefined): readonly strin
 }
 
 /** Writes an audience as `Ward = 3 | 4`. */
-export function audienceText(audience: Audience | undefined): string {
+export function audienceText(audience: PaperAudience | undefined): string {
   return audience === undefined
     ? 'all voters'
     : oneLine(`${audience.column} = ${audience.values.join(' | ')}`)
@@ -48,7 +48,7 @@ export function audienceText(audience: Audience | undefined): string {
 /** Returns those of `papers` that are limited by one column, but share no value in it. */
 export function exclusivePapers(series: PaperSeries, papers: readonly number[]): readonly string[] {
   const audiences = papers.flatMap((paper) => audienceOf(series, paper) ?? [])
-  const isMet = ({ column, values }: Audience): boolean => {
+  const isMet = ({ column, values }: PaperAudience): boolean => {
     const rivals = audiences.filter((one) => nameKey(one.column) === nameKey(column))
     return values.some((value) => rivals.every((one) => one.values.map(valueKey).includes(valueKey(value))))
   }
@@ -70,44 +70,44 @@ export function allot(series: PaperSeries, { voters, otherColumns, paperColumns 
   ]
   const keyOf = (key: string): string =>
     open.length === 1 && spare.length === 1 && key === open[0] ? spare[0]! : key
-  const columnOf = ({ column }: Audience): number => otherColumns.map(nameKey).indexOf(keyOf(nameKey(column)))
+  const columnOf = ({ column }: PaperAudience): number => otherColumns.map(nameKey).indexOf(keyOf(nameKey(column)))
   const lacking = limited.find((one) => columnOf(one) < 0)
   if (lacking !== undefined)
     return { places: [], faults: [(t) => t.papers.noColumn({ column: lacking.column })], doubts: [] }
   const groups = new Map([...new Set(limited.map(columnOf))].map((at) => [at, groupsIn(voters, at)]))
-  const placesOf = (audience: Audience, value: string): readonly number[] =>
+  const placesOf = (audience: PaperAudience, value: string): readonly number[] =>
     groups.get(columnOf(audience))!.get(valueKey(value))?.places ?? []
-  const places = audiences.map((audience) => {
+  const indexes = audiences.map((audience) => {
     const own = audience?.values.flatMap((value) => placesOf(audience, value)) ?? voters.keys()
     return [...new Set(own)].sort((a, b) => a - b)
   })
-  const served = new Set(places.flat())
+  const served = new Set(indexes.flat())
   const without = voters.filter((_, i) => !served.has(i)).map(labelOf)
-  const empty = series.papers.filter((_, i) => places[i]!.length === 0)
-  const faults: Message[] = []
+  const empty = series.papers.filter((_, i) => indexes[i]!.length === 0)
+  const faults: TranslatableMessage[] = []
   if (without.length > 0) faults.push((t) => t.papers.noPaper({ names: someOf(t, without, quoted) }))
   if (empty.length > 0) faults.push((t) => t.papers.noVoters({ papers: someOf(t, empty, quoted) }))
   const doubts = [...groups].flatMap(([at, found]) => {
     const named = limited.filter((one) => columnOf(one) === at).flatMap(({ values }) => values)
     return doubtsOf(otherColumns[at]!, named, found)
   })
-  return { places, faults, doubts }
+  return { places: indexes, faults, doubts }
 }
 
 type Groups = ReturnType<typeof groupValues>
 
-function groupsIn(voters: readonly Voter[], column: number): Groups {
+function groupsIn(voters: readonly ListedVoter[], column: number): Groups {
   return groupValues(voters.map(({ others }) => others?.[column] ?? ''))
 }
 
 /** Names the values that only the list has, rarest first, and the values that only the papers have. */
-function doubtsOf(column: string, named: readonly string[], found: Groups): readonly Message[] {
+function doubtsOf(column: string, named: readonly string[], found: Groups): readonly TranslatableMessage[] {
   const keys = new Set(named.map(valueKey))
   const unused = [...found.values()]
     .filter(({ value }) => !keys.has(valueKey(value)))
     .sort((a, b) => a.places.length - b.places.length)
   const unmet = [...new Set(named)].filter((value) => !found.has(valueKey(value)))
-  const doubts: Message[] = []
+  const doubts: TranslatableMessage[] = []
   if (unused.length > 0) doubts.push((t) => t.papers.unused({ column, values: valuesMessage(unused)(t) }))
   if (unmet.length > 0) doubts.push((t) => t.papers.unmet({ column, values: someOf(t, unmet, quoted) }))
   return doubts
@@ -119,7 +119,7 @@ function quoted(text: string): string {
 
 /** Returns the places of each paper's voters. Throws if the list does not fit. */
 export function requireAllotment(series: PaperSeries, list: List): Allotment['places'] {
-  const { places, faults } = allot(series, list)
+  const { places: indexes, faults } = allot(series, list)
   if (faults.length > 0) throw new OfficeError('voters-invalid', faults.map((one) => textOf(one)).join(' '))
-  return places
+  return indexes
 }

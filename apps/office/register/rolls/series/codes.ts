@@ -23,7 +23,7 @@ import { pointsFor } from '../../codes/issue.ts'
 import { warnOfWeights } from '../../codes/roll.ts'
 import { isRollOf } from '../../codes/roll-forms.ts'
 import { limitedPaperName, requireAllotment } from './allot.ts'
-import { packRegisters, REGISTERS_FILE, type RollFiles } from './registers.ts'
+import { packRegisters, REGISTERS_FILE, type RollPaths } from './registers.ts'
 
 export interface PapersCodes extends IssuedFiles {
   readonly voters: number
@@ -42,17 +42,17 @@ export async function generatePapers(
 ): Promise<PapersCodes> {
   const { out } = options
   const writing = { ...options, returnCodes, linkOf: linksFor(options) }
-  const places = requireAllotment(series, table)
+  const indexes = requireAllotment(series, table)
   const spares = sparesFor(table.voters, options.spares ?? allowed, reporter)
   const lines = [...table.voters, ...spares]
   const made = await issueWithProgress(id, lines, reporter)
   const { roll, ...issued } = await writeCodeSet(out, { ...table, voters: lines }, made, writing)
-  const files = new Map<string, RollFiles>([[id, { roll, register: issued.register }]])
+  const files = new Map<string, RollPaths>([[id, { roll, register: issued.register }]])
   const uuids = memberUuids(id, series)
   for (const [i, election] of uuids.entries()) {
     const directory = join(out, election)
-    const voters = places[i]!.map((place) => table.voters[place]!)
-    const codes = places[i]!.map((place) => made.credentials[place]!)
+    const voters = indexes[i]!.map((index) => table.voters[index]!)
+    const codes = indexes[i]!.map((index) => made.credentials[index]!)
     const own = pointsFor(election, [...codes, ...made.credentials.slice(table.voters.length)])
     const paper = { ...table, voters: [...voters, ...spares] }
     const { roll, register } = await writeCodeSet(directory, paper, own, {
@@ -69,7 +69,7 @@ export async function generatePapers(
   const papers = uuids.map((election, i) => ({
     election,
     name: series.papers[i]!,
-    voters: places[i]!.length,
+    voters: indexes[i]!.length,
   }))
   const totalWeight = table.voters.reduce((sum, { weight }) => sum + weight, 0n)
   return { ...issued, voters: table.voters.length, totalWeight, roll: registers, papers }

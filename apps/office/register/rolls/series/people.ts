@@ -5,7 +5,7 @@ import { isVoid } from '../../../../../core/ledger/index.ts'
 import { usageError } from '../../../error.ts'
 import { fetchPapers } from '../../../reading/chain/papers.ts'
 import { oneLine } from '../../../text.ts'
-import type { Registers } from '../../codes/changes/added.ts'
+import type { SharedRegisters } from '../../codes/changes/added.ts'
 import { readRegisterFile } from '../../codes/register.ts'
 import { REGISTERS_FILE, withRegisters } from './registers.ts'
 
@@ -16,7 +16,7 @@ export interface RegisteredPaper {
 }
 
 /** The credentials in the register of all voters only identify people, and are on no roll. */
-export type PapersRegisters = Registers<RegisteredPaper>
+export type PapersRegisters = SharedRegisters<RegisteredPaper>
 
 /** Runs `use` with the registers in these files: a `registers.zip`, then those of corrected papers. */
 export async function withPapersRegisters<T>(

@@ -18,13 +18,13 @@ import { zipOf } from '../../../zip.ts'
 export const REGISTERS_FILE = 'registers.zip'
 
 /** The paths of a roll and of its register. */
-export interface RollFiles {
+export interface RollPaths {
   readonly roll: string
   readonly register: string
 }
 
 /** The files of a series and of its papers, by uuid. */
-export type SeriesFiles = ReadonlyMap<string, RollFiles>
+export type SeriesFiles = ReadonlyMap<string, RollPaths>
 
 export async function packRegisters(path: string, files: SeriesFiles): Promise<void> {
   function* parts(): Parameters<typeof zipOf>[0] {
@@ -63,7 +63,7 @@ export async function withRegisters<T>(
   }
   const release = encryptLike(path, directory)
   try {
-    const files = new Map<string, RollFiles>()
+    const files = new Map<string, RollPaths>()
     for (const uuid of [id, ...memberUuids(id, series)])
       files.set(uuid, {
         roll: await extract(uuid, 'roll.json'),

@@ -3,23 +3,23 @@
  * Browsers do not tell a page whether a file was saved or printed, so a pressed button proves nothing.
  */
 import { button, element, form } from '../../../parts/element.ts'
-import type { Screen } from '../../../parts/frame.ts'
-import type { Mistake } from '../../../parts/problem.ts'
+import type { PageScreen } from '../../../parts/frame.ts'
+import type { FieldError } from '../../../parts/problem.ts'
 import { codeField } from '../../screens/code.ts'
 import { rulesAndSecurity } from '../../screens/custody.ts'
 import { actions, folded, formActions, formScreen, paragraph } from '../../screens/parts.ts'
 import { plainCode } from '../../typing.ts'
 import { emptyMemory } from '../../visit.ts'
 import { keyInFile } from '../key-file.ts'
-import type { Key } from '../keys.ts'
-import { keyOf, type State } from '../state.ts'
+import type { VoterKey } from '../keys.ts'
+import { keyOf, type EnrolmentState } from '../state.ts'
 import { copyControls, enrolledAs, usedLetter } from './key.ts'
 
 const FILE = 'key-file'
 const CODE = 'code'
 
 /** Offers three ways to copy the key. Writing it down also works in apps that can neither save nor print. */
-export function saveScreen(state: State, key: Key): Screen {
+export function saveScreen(state: EnrolmentState, key: VoterKey): PageScreen {
   const { visit } = state
   const texts = state.texts()
   const next = (): void => {
@@ -50,7 +50,7 @@ export function saveScreen(state: State, key: Key): Screen {
 }
 
 /** Asks for the saved file or for the code on the paper. The screen does not show the key. */
-export function checkCopyScreen(state: State, key: Key, mistake?: () => Mistake): Screen {
+export function checkCopyScreen(state: EnrolmentState, key: VoterKey, mistake?: () => FieldError): PageScreen {
   const { visit } = state
   const texts = state.texts()
   const wrong = mistake?.()
@@ -75,7 +75,7 @@ export function checkCopyScreen(state: State, key: Key, mistake?: () => Mistake)
 }
 
 /** Finishes the step if the copy has the stored key. Otherwise says what is wrong with the copy. */
-function compare(state: State, field: string, copied: string | undefined): void {
+function compare(state: EnrolmentState, field: string, copied: string | undefined): void {
   const { visit, keys, texts } = state
   // Read the key again, because another tab may have replaced it.
   const key = keyOf(state)

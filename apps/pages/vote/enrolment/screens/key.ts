@@ -5,24 +5,24 @@
 
 import { joinSentences } from '../../../../../client/format/index.ts'
 import { isUpcoming } from '../../../../../core/ledger/record/status.ts'
-import { button, type Child, element, foreign } from '../../../parts/element.ts'
-import type { Screen } from '../../../parts/frame.ts'
+import { button, type ElementChild, element, userText } from '../../../parts/element.ts'
+import type { PageScreen } from '../../../parts/frame.ts'
 import { notice } from '../../../parts/notices.ts'
 import { rulesAndSecurity } from '../../screens/custody.ts'
 import { actions, background, folded, lead, paragraph } from '../../screens/parts.ts'
 import { emptyMemory, networkTime } from '../../visit.ts'
 import { linkOf, saveKey } from '../key-file.ts'
-import type { Key } from '../keys.ts'
+import type { VoterKey } from '../keys.ts'
 import { enrolAgain } from '../log-in.ts'
 import { qrCode } from '../qr.ts'
-import type { State } from '../state.ts'
-import { remains } from './remains.ts'
+import type { EnrolmentState } from '../state.ts'
+import { privacyNotes } from './remains.ts'
 
 /**
  * Shows the key. The heading says "enrolled" only right after the enrolment, because another person may use
  * the device later.
  */
-export function keyScreen(state: State, key: Key): Screen {
+export function keyScreen(state: EnrolmentState, key: VoterKey): PageScreen {
   const { visit, election } = state
   const texts = state.texts()
   const { opensAt } = election
@@ -52,7 +52,7 @@ export function keyScreen(state: State, key: Key): Screen {
         isFinished && buttons,
       ),
       folded(visit.texts().shared, paragraph(texts.removeHelp), paragraph(removeButton(state))),
-      remains(state, { hides: key.hidesWhoVotes, logIn: key.letter === undefined }),
+      privacyNotes(state, { hides: key.hidesWhoVotes, logIn: key.letter === undefined }),
       rulesAndSecurity(visit),
       paragraph(button(visit.texts().toStart, () => visit.go({ name: 'start' }), { class: 'plain' })),
     ],
@@ -60,7 +60,7 @@ export function keyScreen(state: State, key: Key): Screen {
 }
 
 /** Says in whose name the key was enrolled. Shows nothing unless the voter has just logged in. */
-export function enrolledAs(state: State, { nonce }: Key, nameLabel: string): Child {
+export function enrolledAs(state: EnrolmentState, { nonce }: VoterKey, nameLabel: string): ElementChild {
   const { named, hasJustEnrolled } = state
   if (hasJustEnrolled !== true || named?.nonce !== nonce || named.person === undefined) return false
   const { person } = named
@@ -81,7 +81,7 @@ export function enrolledAs(state: State, { nonce }: Key, nameLabel: string): Chi
 }
 
 /** Returns the notices to show to a voter who has exchanged a letter for the key. */
-export function usedLetter({ visit, texts }: State, { letter }: Key): readonly Child[] {
+export function usedLetter({ visit, texts }: EnrolmentState, { letter }: VoterKey): readonly ElementChild[] {
   if (letter === undefined) return []
   const { closesAt, wasExchanged, earlier } = letter
   return [
@@ -91,7 +91,7 @@ export function usedLetter({ visit, texts }: State, { letter }: Key): readonly C
 }
 
 /** Returns the buttons that save and print the key, and the printout. */
-export function copyControls(state: State, key: Key): readonly Child[] {
+export function copyControls(state: EnrolmentState, key: VoterKey): readonly ElementChild[] {
   const texts = state.texts()
   return [
     actions(
@@ -103,7 +103,7 @@ export function copyControls(state: State, key: Key): readonly Child[] {
 }
 
 /** Leads to the last step of enrolling, unless the voter has finished it. */
-export function copyReminder({ visit, texts }: State, { isCopied }: Key): Child {
+export function copyReminder({ visit, texts }: EnrolmentState, { isCopied }: VoterKey): ElementChild {
   if (isCopied === true) return false
   const go = (): void => visit.go({ name: 'enrolment', view: 'save' })
   const make = button(texts().makeCopy, go, { id: 'make-copy' })
@@ -111,12 +111,12 @@ export function copyReminder({ visit, texts }: State, { isCopied }: Key): Child 
 }
 
 /** Returns the section that appears only in print. */
-function printed({ visit, election, texts }: State, key: Key): HTMLElement {
+function printed({ visit, election, texts }: EnrolmentState, key: VoterKey): HTMLElement {
   const { paperHelp, address } = texts()
   return element(
     'div',
     { class: 'printed' },
-    element('p', { class: 'lead' }, foreign(election.name)),
+    element('p', { class: 'lead' }, userText(election.name)),
     paragraph(visit.texts().opensAt({ time: visit.time(election.opensAt) })),
     paragraph(paperHelp),
     qrCode(linkOf(key), texts().key),
@@ -125,12 +125,12 @@ function printed({ visit, election, texts }: State, key: Key): HTMLElement {
   )
 }
 
-function code(key: Key): HTMLElement {
+function code(key: VoterKey): HTMLElement {
   return element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, key.code)
 }
 
 /** Returns the button that opens the key's screen. */
-export function showKey(state: State): HTMLElement {
+export function showKey(state: EnrolmentState): HTMLElement {
   const show = (): void => {
     state.hasJustEnrolled = false
     state.visit.go({ name: 'enrolment', view: 'key' })
@@ -139,7 +139,7 @@ export function showKey(state: State): HTMLElement {
 }
 
 /** Returns the button that removes the key. */
-export function removeButton({ visit, election, keys, texts }: State): HTMLElement {
+export function removeButton({ visit, election, keys, texts }: EnrolmentState): HTMLElement {
   const remove = async (): Promise<void> => {
     keys.remove(election.uuid)
     // The tab has a copy of the key if the voter has pressed Start.

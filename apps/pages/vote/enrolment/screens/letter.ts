@@ -5,21 +5,21 @@
 
 import { joinSentences } from '../../../../../client/format/index.ts'
 import type { PsephosError } from '../../../../../client/pages.ts'
-import { button, type Child, element, form } from '../../../parts/element.ts'
-import type { Screen } from '../../../parts/frame.ts'
+import { button, type ElementChild, element, form } from '../../../parts/element.ts'
+import type { PageScreen } from '../../../parts/frame.ts'
 import { codeOf, errorDetails, errorText } from '../../../parts/problem.ts'
 import { codeField, codeLabel } from '../../screens/code.ts'
 import { custodyWarning, rulesAndSecurity } from '../../screens/custody.ts'
 import { actions, background, formActions, formScreen, lead, paragraph } from '../../screens/parts.ts'
 import { typoIn, typoText } from '../../typing.ts'
 import { emptyMemory } from '../../visit.ts'
-import { exchangeLetter, lookAtLetters, prepareLetter, reserveOpening } from '../letters.ts'
-import { clientOf, redrawStart, type State } from '../state.ts'
+import { exchangeLetter, refreshLetters, prepareLetter, reserveOpening } from '../letters.ts'
+import { clientOf, redrawStart, type EnrolmentState } from '../state.ts'
 
 const FIELD = 'code'
 
 /** Returns the content of the start screen for voters with letters. */
-export function lettersOf(state: State): readonly Child[] {
+export function lettersOf(state: EnrolmentState): readonly ElementChild[] {
   const { visit, letters } = state
   const texts = state.texts()
   switch (letters?.kind) {
@@ -30,7 +30,7 @@ export function lettersOf(state: State): readonly Child[] {
     case 'unknown':
       return [
         lead(errorText(letters.error, visit.common())),
-        actions(button(visit.common().tryAgain, () => lookAtLetters(state), { id: 'ask' })),
+        actions(button(visit.common().tryAgain, () => refreshLetters(state), { id: 'ask' })),
         errorDetails(letters.error, visit.common()),
       ]
     case 'void':
@@ -60,7 +60,7 @@ export function lettersOf(state: State): readonly Child[] {
  * Asks for the code in the voter's letter. The field is already filled in if the voter has scanned the
  * letter.
  */
-export function letterScreen(state: State, mistake?: () => string): Screen {
+export function letterScreen(state: EnrolmentState, mistake?: () => string): PageScreen {
   const { visit } = state
   const { code, codeHint, codeFromLink } = visit.texts()
   const wrong = mistake?.()
@@ -80,7 +80,7 @@ export function letterScreen(state: State, mistake?: () => string): Screen {
   ])
 }
 
-async function exchange(state: State): Promise<void> {
+async function exchange(state: EnrolmentState): Promise<void> {
   const { visit } = state
   const { frame, memory, step } = visit
   const refuse = (mistake: () => string): void => frame.show(() => letterScreen(state, mistake))
@@ -106,7 +106,7 @@ async function exchange(state: State): Promise<void> {
     }
     await finish()
   } catch (error) {
-    const mistake = await mistakeOf(state, error).catch((next: unknown) => mistakeOf(state, next))
+    const mistake = await letterErrorOf(state, error).catch((next: unknown) => letterErrorOf(state, next))
     if (visit.step === step) refuse(mistake)
   }
 }
@@ -119,7 +119,7 @@ async function exchange(state: State): Promise<void> {
  * again at a later date is therefore worded as a condition: it applies only if the code matches the one in
  * the voter's own letter.
  */
-export async function mistakeOf({ visit, election }: State, error: unknown): Promise<() => string> {
+export async function letterErrorOf({ visit, election }: EnrolmentState, error: unknown): Promise<() => string> {
   if (codeOf(error) === 'unknown-credential') return () => visit.texts().notOnRoll
   if (codeOf(error) !== 'not-open') return () => errorText(error, visit.common())
   const later = reserveOpening(await (await clientOf(visit)).exchanges(election.uuid))
@@ -130,7 +130,7 @@ export async function mistakeOf({ visit, election }: State, error: unknown): Pro
   }
 }
 
-function underWay({ texts }: State): Screen {
+function underWay({ texts }: EnrolmentState): PageScreen {
   return {
     title: texts().exchanging,
     body: [element('p', { class: 'waiting lead' }, texts().exchangingHelp)],
@@ -138,7 +138,7 @@ function underWay({ texts }: State): Screen {
 }
 
 /** Returns the screen for a failed attempt. The exchange might have received the key despite the error. */
-function failed({ visit, texts }: State, error: unknown, again: () => Promise<void>): Screen {
+function failed({ visit, texts }: EnrolmentState, error: unknown, again: () => Promise<void>): PageScreen {
   return {
     title: texts().notExchanged,
     body: [

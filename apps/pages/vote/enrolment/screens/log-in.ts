@@ -1,13 +1,13 @@
 /** Draws the screens that follow a log-in. They say that the entry is being sent, or that it was refused. */
-import { button, element, foreign } from '../../../parts/element.ts'
-import type { Screen } from '../../../parts/frame.ts'
+import { button, element, userText } from '../../../parts/element.ts'
+import type { PageScreen } from '../../../parts/frame.ts'
 import { errorDetails } from '../../../parts/problem.ts'
 import { actions, lead, paragraph } from '../../screens/parts.ts'
 import { handIn } from '../log-in.ts'
-import { type Arrival, keyOf, type State } from '../state.ts'
+import { type LogInReturn, keyOf, type EnrolmentState } from '../state.ts'
 
 /** Shows that the entry is being sent, or why it was refused. */
-export function logInScreen(state: State, arrival: Arrival): Screen {
+export function logInScreen(state: EnrolmentState, arrival: LogInReturn): PageScreen {
   const { visit } = state
   const texts = state.texts()
   if (arrival.kind === 'under-way')
@@ -26,7 +26,7 @@ export function logInScreen(state: State, arrival: Arrival): Screen {
     title: code === 'unconfirmed' ? texts.unfinished : texts.refused,
     body: [
       lead(texts.refusals[isKnown ? code : 'malformed']),
-      contact !== undefined && paragraph(texts.contact, ': ', foreign(contact)),
+      contact !== undefined && paragraph(texts.contact, ': ', userText(contact)),
       actions(
         token !== undefined && button(visit.common().tryAgain, () => handIn(state, { token })),
         button(visit.texts().toStart, () => visit.begin(state.election.uuid), {

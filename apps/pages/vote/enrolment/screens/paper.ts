@@ -3,23 +3,23 @@
  * order to strike off the voter's key.
  */
 import { button, element, form } from '../../../parts/element.ts'
-import type { Screen } from '../../../parts/frame.ts'
+import type { PageScreen } from '../../../parts/frame.ts'
 import { errorText } from '../../../parts/problem.ts'
 import { formActions, formScreen, lead, paragraph } from '../../screens/parts.ts'
-import type { Key } from '../keys.ts'
+import type { VoterKey } from '../keys.ts'
 import { qrCode } from '../qr.ts'
-import { clientOf, type State } from '../state.ts'
+import { clientOf, type EnrolmentState } from '../state.ts'
 
 const FIELD = 'station'
 
 /** Returns the button that opens the screen for voting on paper. */
-export function paperInstead({ visit, texts }: State): HTMLElement {
+export function paperInstead({ visit, texts }: EnrolmentState): HTMLElement {
   const go = (): void => visit.go({ name: 'enrolment', view: 'paper' })
   return paragraph(button(texts().paper, go, { class: 'plain' }))
 }
 
 /** Asks which polling station the voter is at, and shows a code that is valid only for that station. */
-export function paperScreen(state: State, key: Key, mistake?: () => string): Screen {
+export function paperScreen(state: EnrolmentState, key: VoterKey, mistake?: () => string): PageScreen {
   const { visit } = state
   const texts = state.texts()
   const wrong = mistake?.()
@@ -60,7 +60,7 @@ export function paperScreen(state: State, key: Key, mistake?: () => string): Scr
   ])
 }
 
-function codeScreen(state: State, station: string, code: string): Screen {
+function codeScreen(state: EnrolmentState, station: string, code: string): PageScreen {
   const { visit } = state
   const texts = state.texts()
   return {

@@ -11,24 +11,24 @@ import {
   statusOf,
   takesBallots,
 } from '../../../../../core/ledger/record/status.ts'
-import { button, type Child, element, foreign } from '../../../parts/element.ts'
+import { button, type ElementChild, element, userText } from '../../../parts/element.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
 import { notice } from '../../../parts/notices.ts'
 import { codeOf, errorDetails, errorText } from '../../../parts/problem.ts'
 import { custodyWarning } from '../../screens/custody.ts'
 import { actions, background, folded, lead, paragraph } from '../../screens/parts.ts'
-import { askForOtherCode } from '../../visit.ts'
-import type { Key } from '../keys.ts'
-import { askDesks, isOpen, leave, opensLater } from '../log-in.ts'
-import { type Desks, isEnrolled, keyOf, type State, usableKey } from '../state.ts'
+import { promptOtherCode } from '../../visit.ts'
+import type { VoterKey } from '../keys.ts'
+import { queryServers, isOpen, leaveForLogIn, opensLater } from '../log-in.ts'
+import { type ServersState, isEnrolled, keyOf, type EnrolmentState, usableKey } from '../state.ts'
 import { copyReminder, removeButton, showKey, usedLetter } from './key.ts'
 import { lettersOf } from './letter.ts'
 import { paperInstead } from './paper.ts'
-import { remains } from './remains.ts'
+import { privacyNotes } from './remains.ts'
 import { readyText } from './voting.ts'
 
 /** Returns the content of the start screen, or undefined if the page should show its usual content. */
-export function startOf(state: State): readonly Child[] | undefined {
+export function startOf(state: EnrolmentState): readonly ElementChild[] | undefined {
   const { election, status, exchange, desks } = state
   const key = keyOf(state)
   if (state.earlierKey !== undefined && isBeforeClosing(election) && !isDraft(election))
@@ -46,7 +46,7 @@ export function startOf(state: State): readonly Child[] | undefined {
       // log-in from the voter.
       return withLinkNote(state, [
         ...lettersOf(state),
-        ...(mayLogIn(state) ? (deskContent(state) ?? []) : []),
+        ...(mayLogIn(state) ? (serverContent(state) ?? []) : []),
       ])
     case 'frozen':
       return isEnrolled(key) ? onRoll(state, key) : withoutKey(state)
@@ -59,7 +59,7 @@ export function startOf(state: State): readonly Child[] | undefined {
 }
 
 /** Adds a note for a voter who tries the link in a key's copy, and would otherwise only be asked to enrol. */
-function withLinkNote(state: State, content: readonly Child[] | undefined): readonly Child[] | undefined {
+function withLinkNote(state: EnrolmentState, content: readonly ElementChild[] | undefined): readonly ElementChild[] | undefined {
   if (content === undefined || !state.visit.memory.isFromLink || state.exchange !== undefined) return content
   return [notice('know', paragraph(state.texts().earlyLink)), ...content]
 }
@@ -68,7 +68,7 @@ function withLinkNote(state: State, content: readonly Child[] | undefined): read
  * Whether a log-in is possible now or later. Returns false if the network has ended enrolment, even if an
  * enrolment server claims to be open.
  */
-function mayLogIn({ desks, prepared, failure }: State): boolean {
+function mayLogIn({ desks, prepared, failure }: EnrolmentState): boolean {
   if (desks.kind !== 'there') return false
   if (!isOpen(desks.notice)) return opensLater(desks.notice)
   return prepared !== undefined || (failure !== undefined && codeOf(failure) !== 'not-enrolling')
@@ -78,7 +78,7 @@ function mayLogIn({ desks, prepared, failure }: State): boolean {
  * Offers a key that this browser sent earlier. The voter must decide, because the page cannot know whose key
  * it is.
  */
-function earlierOffer({ visit, election, keys, texts }: State, earlier: Key): readonly Child[] {
+function earlierOffer({ visit, election, keys, texts }: EnrolmentState, earlier: VoterKey): readonly ElementChild[] {
   const { earlierKey, earlierKeyHelp, useEarlierKey } = texts()
   const use = async (): Promise<void> => {
     keys.keep(earlier)
@@ -91,22 +91,22 @@ function earlierOffer({ visit, election, keys, texts }: State, earlier: Key): re
 }
 
 /** Offers to remove the key once voting is over. */
-export function endOf(state: State): Child {
+export function endOf(state: EnrolmentState): ElementChild {
   const isOver = !isBeforeCount(state.election)
   if (!isOver || keyOf(state) === undefined) return undefined
   return notice('know', paragraph(state.texts().useless), removeButton(state))
 }
 
-const isAdmitted = ({ isOnRoll, isStruckOff }: NonNullable<State['status']>): boolean =>
+const isAdmitted = ({ isOnRoll, isStruckOff }: NonNullable<EnrolmentState['status']>): boolean =>
   isOnRoll && !isStruckOff
 
 /**
  * Returns the button for typing a voting code instead of using the stored key. The stored key might not be
  * valid for voting, and in that case it must not block a voter who has a letter.
  */
-function otherCode({ visit }: State): HTMLElement {
+function otherCode({ visit }: EnrolmentState): HTMLElement {
   return actions(
-    button(visit.texts().otherCode, () => askForOtherCode(visit), { id: 'other-code', class: 'secondary' }),
+    button(visit.texts().otherCode, () => promptOtherCode(visit), { id: 'other-code', class: 'secondary' }),
   )
 }
 
@@ -114,13 +114,13 @@ function otherCode({ visit }: State): HTMLElement {
  * Shows the ways to enrol. Exchanging a letter needs no enrolment server, so it is offered even if the
  * servers are closed or do not answer.
  */
-function enrolling(state: State): readonly Child[] | undefined {
-  const said = deskContent(state)
+function enrolling(state: EnrolmentState): readonly ElementChild[] | undefined {
+  const said = serverContent(state)
   if (said === undefined) return state.letters && lettersOf(state)
   return [...said, letterInstead(state, () => lettersOf(state))]
 }
 
-function deskContent(state: State): readonly Child[] | undefined {
+function serverContent(state: EnrolmentState): readonly ElementChild[] | undefined {
   const { desks, visit } = state
   const texts = state.texts()
   const common = visit.texts()
@@ -137,7 +137,7 @@ function deskContent(state: State): readonly Child[] | undefined {
       return [
         lead(texts.away),
         paragraph(texts.awayHelp),
-        actions(button(visit.common().tryAgain, () => askDesks(state), { id: 'ask' })),
+        actions(button(visit.common().tryAgain, () => queryServers(state), { id: 'ask' })),
       ]
     case 'there': {
       const { opensAt, closesAt } = desks.notice
@@ -152,20 +152,20 @@ function deskContent(state: State): readonly Child[] | undefined {
 
 /** Returns the explanation and the button for logging in. */
 function logIn(
-  state: State,
-  { notice: { provider, contact } }: Extract<Desks, { readonly kind: 'there' }>,
+  state: EnrolmentState,
+  { notice: { provider, contact } }: Extract<ServersState, { readonly kind: 'there' }>,
   until: string,
-): readonly Child[] {
+): readonly ElementChild[] {
   const { visit, prepared, failure } = state
   const texts = state.texts()
   if (prepared === undefined) {
-    const again = actions(button(visit.common().tryAgain, () => askDesks(state), { id: 'ask' }))
+    const again = actions(button(visit.common().tryAgain, () => queryServers(state), { id: 'ask' }))
     return failure === undefined
       ? [element('p', { class: 'waiting' }, texts.asking)]
       : [lead(errorText(failure, visit.common())), again, errorDetails(failure, visit.common())]
   }
   const go = async (): Promise<void> => {
-    if (await leave(state)) return
+    if (await leaveForLogIn(state)) return
     document.getElementById('not-stored')?.removeAttribute('hidden')
     visit.frame.say(texts.notStored)
   }
@@ -177,28 +177,28 @@ function logIn(
     paragraph(joinSentences([texts.why, texts.usualBrowser])),
     background(texts.whichBrowser, texts.logOut),
     custodyWarning([visit]),
-    paragraph(texts.provider, ': ', foreign(provider)),
+    paragraph(texts.provider, ': ', userText(provider)),
     element('p', { id: 'not-stored', class: 'mistake', hidden: true }, texts.notStored),
     actions(button(texts.logIn, go, { id: 'log-in' })),
-    contact !== undefined && paragraph(texts.contact, ': ', foreign(contact)),
+    contact !== undefined && paragraph(texts.contact, ': ', userText(contact)),
     folded(texts.lostDevice, paragraph(texts.lostDeviceHelp)),
-    remains(state, { hides }),
+    privacyNotes(state, { hides }),
   ]
 }
 
 /** Returns a collapsed section for the few voters who have a letter instead of a log-in. */
-function letterInstead({ letters, texts }: State, content: () => readonly Child[]): Child {
+function letterInstead({ letters, texts }: EnrolmentState, content: () => readonly ElementChild[]): ElementChild {
   if (letters === undefined || !['early', 'open', 'unknown'].includes(letters.kind)) return undefined
   return folded(texts().haveLetter, ...content())
 }
 
 /** Returns the help text that is shown after enrolment has ended, if this device has no key. */
-function over(state: State): readonly Child[] {
+function over(state: EnrolmentState): readonly ElementChild[] {
   const { overHelp, overLost } = state.texts()
   return [paragraph(overHelp), paragraph(overLost)]
 }
 
-function withoutKey(state: State): readonly Child[] | undefined {
+function withoutKey(state: EnrolmentState): readonly ElementChild[] | undefined {
   const { visit, election, desks, hasExchange, exchange } = state
   if (desks.kind !== 'there' && !hasExchange) return undefined
   // Assume that voters log in even if the enrolment servers do not answer, because the servers might have
@@ -215,7 +215,7 @@ function withoutKey(state: State): readonly Child[] | undefined {
  * Says that somebody has enrolled on this device. Shown while the election is a draft. The text says
  * "somebody", because the reader may be a different person.
  */
-function enrolled(state: State, key: Key): readonly Child[] {
+function enrolled(state: EnrolmentState, key: VoterKey): readonly ElementChild[] {
   const { visit, election, isVoid, exchange } = state
   const texts = state.texts()
   const warning = (heading: string, help: string): HTMLElement =>
@@ -230,7 +230,7 @@ function enrolled(state: State, key: Key): readonly Child[] {
   if (letter !== undefined && letter.receipt === undefined)
     return [warning(texts.notExchanged, texts.exchangeAgain), ...lettersOf(state)]
   // A device stores one key per election, so exchanging a letter would overwrite the current key.
-  const removeKeyOffer = (): readonly Child[] => [
+  const removeKeyOffer = (): readonly ElementChild[] => [
     paragraph(element('strong', {}, texts.onlyCopy)),
     paragraph(removeButton(state)),
   ]
@@ -239,7 +239,7 @@ function enrolled(state: State, key: Key): readonly Child[] {
     copyReminder(state, key),
     paragraph(texts.ifYou({ time: visit.time(election.opensAt) })),
     paragraph(texts.lookLater),
-    remains(state, { hides: key.hidesWhoVotes, logIn: letter === undefined }),
+    privacyNotes(state, { hides: key.hidesWhoVotes, logIn: letter === undefined }),
     ...usedLetter(state, key),
     showKey(state),
     element(
@@ -256,7 +256,7 @@ function enrolled(state: State, key: Key): readonly Child[] {
 }
 
 /** Says whether the key is on the roll, and what to do if it is not. */
-function onRoll(state: State, key: Key): readonly Child[] {
+function onRoll(state: EnrolmentState, key: VoterKey): readonly ElementChild[] {
   const { visit, election, status, failure } = state
   const texts = state.texts()
   const opening = paragraph(visit.texts().opensAt({ time: visit.time(election.opensAt) }))
@@ -284,7 +284,7 @@ function onRoll(state: State, key: Key): readonly Child[] {
   return [
     notice('know', element('h2', {}, texts.notOnRoll), paragraph(texts.complain)),
     actions(button(visit.texts().saveReceipt, save)),
-    contact !== undefined && paragraph(texts.contact, ': ', foreign(contact)),
+    contact !== undefined && paragraph(texts.contact, ': ', userText(contact)),
     paragraph(letter === undefined ? texts.notOnRollOther : texts.letterOther),
   ]
 }

@@ -7,9 +7,9 @@ import { element } from '../../../parts/element.ts'
 import { folded, paragraph } from '../../screens/parts.ts'
 import { emptyMemory } from '../../visit.ts'
 import { keyInFile } from '../key-file.ts'
-import type { Key } from '../keys.ts'
-import type { Voting } from '../part.ts'
-import { isEnrolled, keyOf, type State } from '../state.ts'
+import type { VoterKey } from '../keys.ts'
+import type { EnrolledStart } from '../part.ts'
+import { isEnrolled, keyOf, type EnrolmentState } from '../state.ts'
 import { showKey } from './key.ts'
 import { paperInstead } from './paper.ts'
 
@@ -18,7 +18,7 @@ import { paperInstead } from './paper.ts'
  * few receipts, returns a warning instead: an enrolment server may have enrolled the key with another
  * person's log-in.
  */
-export function readyText({ texts }: State, { isFound, letter }: Key, usual: string = texts().ready): string {
+export function readyText({ texts }: EnrolmentState, { isFound, letter }: VoterKey, usual: string = texts().ready): string {
   return isFound === true && letter === undefined ? texts().foundKey : usual
 }
 
@@ -26,7 +26,7 @@ export function readyText({ texts }: State, { isFound, letter }: Key, usual: str
  * Returns the content for an open election's start screen: the stored key, or a field to load a key from a
  * file.
  */
-export function votingOf(state: State): Voting {
+export function votingOf(state: EnrolmentState): EnrolledStart {
   const { visit, election } = state
   const texts = state.texts()
   const key = keyOf(state)

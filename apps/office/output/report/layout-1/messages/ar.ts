@@ -1,7 +1,7 @@
 /** The Arabic messages of layout 1. Never change them, not even to correct a mistake. */
-import type { Messages } from './en.ts'
+import type { Layout1Messages } from './en.ts'
 
-export const AR: Messages = {
+export const AR: Layout1Messages = {
   page: {
     kind: 'اعتماد النتيجة',
     signers: 'اعتمد النتيجة:',

@@ -1,10 +1,10 @@
 /** The German messages of layout 1. Never change them, not even to correct a mistake. */
 import { pluralIn } from '../format.ts'
-import type { Messages } from './en.ts'
+import type { Layout1Messages } from './en.ts'
 
 const plural = pluralIn('de')
 
-export const DE: Messages = {
+export const DE: Layout1Messages = {
   page: {
     kind: 'Feststellung des Ergebnisses',
     signers: 'Festgestellt von:',

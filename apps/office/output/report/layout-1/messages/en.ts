@@ -3,7 +3,7 @@ import { pluralIn } from '../format.ts'
 
 type Shown<Name extends string> = Readonly<Record<Name, string | number>>
 
-export type Messages = typeof EN
+export type Layout1Messages = typeof EN
 
 const plural = pluralIn('en')
 

@@ -1,10 +1,10 @@
 /** The Spanish messages of layout 1. Never change them, not even to correct a mistake. */
 import { pluralIn } from '../format.ts'
-import type { Messages } from './en.ts'
+import type { Layout1Messages } from './en.ts'
 
 const plural = pluralIn('es')
 
-export const ES: Messages = {
+export const ES: Layout1Messages = {
   page: {
     kind: 'Proclamación del resultado',
     signers: 'Resultado proclamado por:',

@@ -1,10 +1,10 @@
 /** The French messages of layout 1. Never change them, not even to correct a mistake. */
 import { pluralIn } from '../format.ts'
-import type { Messages } from './en.ts'
+import type { Layout1Messages } from './en.ts'
 
 const plural = pluralIn('fr')
 
-export const FR: Messages = {
+export const FR: Layout1Messages = {
   page: {
     kind: 'Proclamation du résultat',
     signers: 'Résultat proclamé par\u00a0:',

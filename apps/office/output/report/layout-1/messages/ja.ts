@@ -1,7 +1,7 @@
 /** The Japanese messages of layout 1. Never change them, not even to correct a mistake. */
-import type { Messages } from './en.ts'
+import type { Layout1Messages } from './en.ts'
 
-export const JA: Messages = {
+export const JA: Layout1Messages = {
   page: {
     kind: '結果の確定書',
     signers: '確定した名簿担当：',

@@ -1,10 +1,10 @@
 /** The Russian messages of layout 1. Never change them, not even to correct a mistake. */
 import { pluralIn } from '../format.ts'
-import type { Messages } from './en.ts'
+import type { Layout1Messages } from './en.ts'
 
 const plural = pluralIn('ru')
 
-export const RU: Messages = {
+export const RU: Layout1Messages = {
   page: {
     kind: 'Утверждение результата',
     signers: 'Результат утвердили:',

@@ -3,7 +3,7 @@
  * exports the same names.
  */
 import type * as api from './api.ts'
-import { withCheckedOptions } from './arguments.ts'
+import { withCheckedOptions } from './connection/arguments.ts'
 import * as pages from './pages.ts'
 
 export * from './public.ts'

@@ -78,7 +78,7 @@ export const RESPONSE_BYTES_MAX: number = 64 * 1024 * 1024
 export const ARCHIVE_BYTES_MAX: number = 2 * 1024 * 1024 * 1024
 /**
  * How long a look-up may take if a new ballot is to replace the ballot that it finds. In this time no voter
- * gives up on one device and casts a ballot on another (`voting/naming.ts`).
+ * gives up on one device and casts a ballot on another (`voting/replacement.ts`).
  */
 export const PROMPT_LOOK_UP_MS = 15_000
 /** Maximum number of data files that belong to one event on a board. The Setup event has four. */

@@ -4,8 +4,8 @@
  */
 import { openLevelDatabase } from '../storage/index.ts'
 import type * as api from './api.ts'
-import { withCheckedOptions } from './arguments.ts'
-import { createClientTransport } from './connect.ts'
+import { withCheckedOptions } from './connection/arguments.ts'
+import { createClientTransport } from './connection/connect.ts'
 import { openLightClient, openVoter, type ClientPlatform } from './voter.ts'
 
 export * from './public.ts'

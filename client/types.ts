@@ -18,8 +18,8 @@ import type {
 } from '../core/ledger/index.ts'
 import type { PeerName, SubmitOutcome } from '../network/index.ts'
 import type * as api from './api.ts'
-import type { LonePeriod } from './custody/lone.ts'
-import type { Checkpoint } from './light/block.ts'
+import type { LonePeriod } from './custody/lone-validator.ts'
+import type { Checkpoint } from './light/light-block.ts'
 
 /** The root of a client's trust: the genesis file, its hash, and a checkpoint that was verified from it. */
 export interface TrustRoot {

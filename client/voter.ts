@@ -21,14 +21,14 @@ import {
 import { webAddress } from '../network/index.ts'
 import type { Database } from '../storage/index.ts'
 import type { Choice, Election, Head, LightClient, OpenOptions, PreparedBallot, Voter } from './api.ts'
-import { type ConnectDependencies, connect } from './connect.ts'
+import { type ConnectDependencies, connect } from './connection/connect.ts'
 import { logInAddress } from './enrolment/address.ts'
 import { orThrow, PsephosError } from './error.ts'
-import type { TrustedHead } from './light/block.ts'
+import type { TrustedHead } from './light/light-block.ts'
 import { parseCheckpoint } from './light/checkpoint-file.ts'
-import { ballotIdOf, readBallotStatus, readStatus } from './questions/ballots.ts'
-import { type CertifiedElectionList, listCurrentElections, listElections } from './questions/elections.ts'
-import { readExchanges } from './questions/exchanges.ts'
+import { ballotIdOf, readBallotStatus, readStatus } from './queries/ballots.ts'
+import { type CertifiedElectionList, listCurrentElections, listElections } from './queries/elections.ts'
+import { readExchanges } from './queries/exchanges.ts'
 import {
   correctionOf,
   listedElections,
@@ -36,10 +36,10 @@ import {
   recordBehind,
   toApiElection,
   votesOf,
-} from './questions/shown-election.ts'
-import { electionWithoutVotes, readElection, withVotes } from './reads.ts'
+} from './queries/api-election.ts'
+import { electionWithoutVotes, readElection, withVotes } from './queries/certified-reads.ts'
 import type { CertifiedElection, VerifiedReceipt, TrustRoot } from './types.ts'
-import { knownValidators, validatorAddresses } from './validator-addresses.ts'
+import { knownValidators, validatorAddresses } from './rpc/validator-addresses.ts'
 import { resumeBallot } from './voting/cast.ts'
 import { lookUpElection, lookUpPaper } from './voting/look-up.ts'
 import { credentialOf, prepareBallot } from './voting/prepare.ts'
@@ -158,7 +158,7 @@ export async function openVoter(options: OpenOptions, platform: ClientPlatform):
       const election = known?.record.draft.uuid === uuid ? known : await readElection(reader(), uuid)
       return (await readExchanges(reader(), election)).map(({ read }) => toApiElection(read))
     },
-    custody: async (uuid) => (await loaded(import('./questions/custody.ts'))).fetchCustody(reader(), uuid),
+    custody: async (uuid) => (await loaded(import('./queries/custody.ts'))).fetchCustody(reader(), uuid),
     enrol: ({ election, name }) => {
       if (!isUuid(election))
         throw new PsephosError('unknown-election', `"${election}" is not the id of an election`)
@@ -230,20 +230,20 @@ function logIns(): Promise<typeof import('./enrolment/log-ins.ts')> {
   return loaded(import('./enrolment/log-ins.ts'))
 }
 
-function results(): Promise<typeof import('./questions/results.ts')> {
-  return loaded(import('./questions/results.ts'))
+function results(): Promise<typeof import('./queries/results.ts')> {
+  return loaded(import('./queries/results.ts'))
 }
 
-function follower(): Promise<typeof import('./questions/follow.ts')> {
-  return loaded(import('./questions/follow.ts'))
+function follower(): Promise<typeof import('./queries/follow.ts')> {
+  return loaded(import('./queries/follow.ts'))
 }
 
 function digits(): Promise<typeof import('./voting/return-codes.ts')> {
   return loaded(import('./voting/return-codes.ts'))
 }
 
-function files(): Promise<typeof import('./questions/files.ts')> {
-  return loaded(import('./questions/files.ts'))
+function files(): Promise<typeof import('./queries/files.ts')> {
+  return loaded(import('./queries/files.ts'))
 }
 
 /** Awaits a module that web pages load on demand. Throws `no-peer` if it fails to load. */

@@ -30,7 +30,7 @@ export {
   SIGNED_BYTES,
 } from './message.ts'
 export { maxFaulty, proposerOf, quorum } from './quorum.ts'
-export { NONCE_BYTES, reachedBytes, verifyReached } from './reached.ts'
+export { NONCE_BYTES, reachedBytes, verifyReached } from './height-attestation.ts'
 export { phaseOf, report } from './report.ts'
 export { RULES, type Rule } from './rule-numbers.ts'
 export { createState, type State, timeoutMs } from './state.ts'
@@ -43,4 +43,4 @@ export {
 } from './statement.ts'
 export { step } from './step.ts'
 export type * from './types.ts'
-export { preparesFor, wasPrepared } from './votes.ts'
+export { preparesFor, wasPrepared } from './vote-counting.ts'

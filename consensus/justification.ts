@@ -6,7 +6,7 @@
 import { maxFaulty, proposerOf, quorum } from './quorum.ts'
 import { preparedKey, type State } from './state.ts'
 import type { BlockId, Message, Signed } from './types.ts'
-import { ascending, countDistinct, votesOf } from './votes.ts'
+import { ascending, countDistinct, votesOf } from './vote-counting.ts'
 
 type Claim = { readonly round: number; readonly blockId: BlockId }
 

@@ -2,7 +2,7 @@
 import { proposerOf } from './quorum.ts'
 import type { State } from './state.ts'
 import type { HeightReport } from './types.ts'
-import { votesOf } from './votes.ts'
+import { votesOf } from './vote-counting.ts'
 
 export function report(state: State): HeightReport {
   const rounds = [...state.rounds].sort(([a], [b]) => a - b)

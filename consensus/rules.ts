@@ -5,9 +5,9 @@
  */
 import { hasSupport, justificationOf, roundToFollow } from './justification.ts'
 import { proposerOf, quorum } from './quorum.ts'
-import { sendRoundChange, enterRound, fire, sign, startTimer, type StepContext } from './turn.ts'
+import { sendRoundChange, enterRound, fire, sign, startTimer, type StepContext } from './step-context.ts'
 import type { BlockId } from './types.ts'
-import { decidedBlock, votesOf } from './votes.ts'
+import { decidedBlock, votesOf } from './vote-counting.ts'
 
 export function applyRules(context: StepContext): void {
   if (context.state.finalised !== undefined) return

@@ -3,12 +3,12 @@
  * It is a pure function, and never throws on an authenticated message [R21].
  */
 import { assert, unreachable } from '../core/base/index.ts'
-import { onProposal, onRoundChange, onTimeout, onVote } from './received.ts'
+import { onProposal, onRoundChange, onTimeout, onVote } from './message-handlers.ts'
 import type { Rule } from './rule-numbers.ts'
 import { applyRules, mayPropose, proposeBlock } from './rules.ts'
 import type { State } from './state.ts'
 import { isBlockId } from './statement.ts'
-import { begin, fire, refuseMessage, rememberBlock, type StepContext } from './turn.ts'
+import { begin, fire, refuseMessage, rememberBlock, type StepContext } from './step-context.ts'
 import type { AuthenticMessage, BlockId, Effect, Input } from './types.ts'
 
 /**

@@ -4,7 +4,7 @@
  * (`connect-src`).
  */
 // Must be the first import, because libp2p uses functions that older browsers lack.
-import './hosts/older-engines.ts'
+import './hosts/polyfills.ts'
 import { webSockets } from '@libp2p/websockets'
 import { createHost } from './hosts/libp2p-host.ts'
 import type { Transport } from './types.ts'

@@ -367,7 +367,7 @@ export const MAX_SLICE_MS = 100
  */
 export const MAX_CHARGE_MS = 50
 /**
- * Maximum number of idle work queues for which `thread.ts` remembers how much time they have used. The limit
+ * Maximum number of idle work queues for which `fair-scheduler.ts` remembers how much time they have used. The limit
  * allows one queue per connection and kind of work.
  */
 export const MAX_SCHEDULER_QUEUES: number = 6 * MAX_CONNECTIONS

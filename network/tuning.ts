@@ -3,8 +3,8 @@
  * limits.
  */
 import type { DeadlineTimer } from './deadline.ts'
-import type { PeerScoreOptions } from './peers/scores.ts'
-import { PROTOCOL_LIMITS, type ProtocolLimits } from './protocols.ts'
+import type { PeerScoreOptions } from './peers/peer-scoring.ts'
+import { PROTOCOL_LIMITS, type ProtocolLimits } from './protocol-limits.ts'
 import type { Protocol } from './types.ts'
 
 export interface TransportTuning {

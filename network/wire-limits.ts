@@ -1,7 +1,7 @@
 /** The limits of the layers below our protocols: sockets, noise, yamux and multistream-select. */
 
 /**
- * Number of pieces at the start of a `Uint8ArrayList` that are never merged (patches/pieces.ts). Most
+ * Number of pieces at the start of a `Uint8ArrayList` that are never merged (patches/merged-chunks.ts). Most
  * messages have fewer pieces than this, and so are not copied.
  */
 export const UNMERGED_CHUNKS = 8

@@ -8,40 +8,40 @@ import { arithmetic, createSigner, type Random } from '../core/crypto/index.ts'
 import type { Genesis, Release } from '../core/ledger/index.ts'
 import type { SentLightBlock, Transport } from '../network/index.ts'
 import { type Database, type WriteAheadLog, type LastSigned, MAX_WAL_BYTES } from '../storage/index.ts'
-import { ConsensusReactor } from './agreement/agreement.ts'
-import { ValidatorSets } from './agreement/validator-sets.ts'
+import { ConsensusReactor } from './consensus/reactor.ts'
+import { ValidatorSets } from './consensus/validator-sets.ts'
 import { type BoardArchive, createBallotArchive } from './chain/ballot-archive.ts'
 import { Chain, type CommittedBlock, type CommonDependencies, type CheckpointPin } from './chain/chain.ts'
 import type { ListDamage } from './chain/list-loader.ts'
 import { openStoredChain } from './chain/migration.ts'
 import { UpgradeWatch } from './chain/protocol-upgrade.ts'
-import { BallotRecheck } from './chain/recheck.ts'
-import { CountReviewer } from './chain/reviewer.ts'
+import { BallotRecheck } from './chain/ballot-recheck.ts'
+import { CountReviewer } from './chain/count-reviewer.ts'
 import type { StartCacheFile } from './chain/start-cache-file.ts'
-import type { Clock } from './clock.ts'
-import { type Diagnostics, diagnose } from './diagnostics.ts'
+import type { Clock } from './system/time/clock.ts'
+import { type Diagnostics, diagnose } from './health/diagnostics.ts'
 import { NodeError } from './error.ts'
 import { watchReadiness } from './health/checks.ts'
 import { watchHeights } from './health/heights.ts'
 import type { MachineMonitor } from './health/machine.ts'
-import type { PeerReleases } from './health/releases.ts'
+import type { PeerReleases } from './health/peer-releases.ts'
 import { type Vitals, vitalsOf } from './health/vitals.ts'
 import { type DecryptionRecords, memoryDecryptions } from './home/trustee-decryptions.ts'
 import type { HomeKeys } from './keys/keys.ts'
-import type { Logger } from './log.ts'
-import { type Meter, NO_METER, type QueueFill } from './meter.ts'
-import { announceBlock, receiveGossip } from './peers/gossip.ts'
-import { lightBlockAt } from './peers/light-answer.ts'
-import { OwnTransactions } from './peers/own-transactions.ts'
-import { publisherOn } from './peers/publish.ts'
-import { registerRpcHandlers } from './peers/responder.ts'
-import { Mempool } from './pool/pool.ts'
+import type { Logger } from './system/log/logger.ts'
+import { type Meter, NO_METER, type QueueFill } from './metrics/meter.ts'
+import { announceBlock, receiveGossip } from './gossip/handlers.ts'
+import { lightBlockAt } from './rpc/light-blocks.ts'
+import { OwnTransactions } from './gossip/own-transactions.ts'
+import { publisherOn } from './gossip/publish.ts'
+import { registerRpcHandlers } from './rpc/handlers.ts'
+import { Mempool } from './mempool/mempool.ts'
 import { LiveCopies } from './repair/live-copies.ts'
 import type { HomeGuards } from './repair/restored-home.ts'
-import { DoubleSignGate } from './repair/start-gate.ts'
-import { RestScheduler } from './rest/rest.ts'
-import { memoryScratch, type ScratchSpace } from './scratch.ts'
-import { BlockSync } from './sync/sync.ts'
+import { DoubleSignGate } from './repair/double-sign-gate.ts'
+import { RestScheduler } from './idle/rest-scheduler.ts'
+import { memoryScratch, type ScratchSpace } from './system/files/scratch.ts'
+import { BlockSync } from './block-sync/block-sync.ts'
 import { createChainBoard } from './trustee/board.ts'
 import { EnvelopeHandler } from './trustee/envelopes.ts'
 import { type Mixer, mixOnThread } from './trustee/mixer.ts'
@@ -63,7 +63,7 @@ export interface NodeOptions {
   readonly releaseName?: string | undefined
   /** The checkpoint that the chain must pass. By default, the node follows any certified chain. */
   readonly pin?: CheckpointPin
-  /** If a validator has published this address as its own, an observer is its sentry (`peers/relay.ts`). */
+  /** If a validator has published this address as its own, an observer is its sentry (`rpc/relay.ts`). */
   readonly pages?: { readonly address?: string | undefined }
 }
 
@@ -78,7 +78,7 @@ export interface NodePorts {
   readonly journal: WriteAheadLog
   readonly lastSigned: LastSigned
   /**
-   * The owner of `journal` and `lastSigned`, with which a validator recovers (`repair/start-gate.ts`).
+   * The owner of `journal` and `lastSigned`, with which a validator recovers (`repair/double-sign-gate.ts`).
    * Without it, the node trusts its disk, and stops if that proves wrong.
    */
   readonly guards?: HomeGuards

@@ -19,7 +19,7 @@ export const BUCKET = {
   networkId: 1,
   /** nothing -> height of the last finalised block (8 bytes) */
   lastHeight: 2,
-  /** height (8 bytes) -> block, packed (`packing.ts`) */
+  /** height (8 bytes) -> block, packed (`block-compression.ts`) */
   block: 3,
   /** height (8 bytes) -> certificate */
   certificate: 4,

@@ -24,7 +24,7 @@ import {
 } from './buckets.ts'
 import { damaged, StorageError } from './errors.ts'
 import { migrate, OLDEST_SCHEMA, schemaOf, type MigrationHooks } from './migrations.ts'
-import { pack, unpack } from './packing.ts'
+import { pack, unpack } from './block-compression.ts'
 import type { ChainStore, Database, FinalisedHeight, BatchOperation, TransactionLocation, DatabaseRange, StateRange } from './types.ts'
 
 const ID_BYTES = 32

@@ -1,7 +1,7 @@
 /**
  * Implements the `Database` interface for practice networks, with no native code and nothing that Windows
  * lacks. The content is held in memory. Each batch is also appended to one file, in the journal's format
- * (`journal-format.ts`), and opening the database replays that file. The caller must keep a second process
+ * (`wal-format.ts`), and opening the database replays that file. The caller must keep a second process
  * from opening it.
  *
  *     record = 1 to put or 0 to remove | length of the key, 4 bytes | key | value
@@ -9,10 +9,10 @@
 import { mkdir, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { Mutex } from '../core/base/index.ts'
-import { checkBatch } from './checks.ts'
+import { checkBatch } from './argument-checks.ts'
 import { StorageError } from './errors.ts'
 import { systemFiles, withFailure } from './files.ts'
-import { decodeWal, encodeFrame, encodeHeader } from './journal-format.ts'
+import { decodeWal, encodeFrame, encodeHeader } from './wal-format.ts'
 import { MAX_FILE_DATABASE_BYTES } from './limits.ts'
 import { memoryDatabase } from './memory-database.ts'
 import type { Database, OpenFile, BatchOperation } from './types.ts'

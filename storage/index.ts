@@ -7,10 +7,10 @@ export { openChainStore, storedHeight } from './chain-store.ts'
 export { StorageError, type StorageErrorCode } from './errors.ts'
 export { openFileDatabase } from './file-database.ts'
 export { copyAside, moveAside, syncDirectory, systemFiles } from './files.ts'
-export { type GuardPaths, openGuards } from './guards.ts'
+export { type GuardPaths, openGuards } from './double-sign-guards.ts'
 export { digestBlocks, digestState } from './history-digest.ts'
-export { memoryWal, openWal, readWal, saveWal } from './journal.ts'
-export type { WalContent } from './journal-format.ts'
+export { memoryWal, openWal, readWal, saveWal } from './wal.ts'
+export type { WalContent } from './wal-format.ts'
 export {
   compareSlots,
   type LastSignedContent,

@@ -13,7 +13,7 @@
  * to start again without the stored data.
  */
 import { compareBytes, reasonOf } from '../core/base/index.ts'
-import { checkBatch, checkKey, checkRange } from './checks.ts'
+import { checkBatch, checkKey, checkRange } from './argument-checks.ts'
 import { StorageError } from './errors.ts'
 import { LOCK_TIMEOUT_MS } from './limits.ts'
 import type { Database, BatchOperation, DatabaseRange } from './types.ts'

@@ -9,7 +9,7 @@
  * contains no secret.
  *
  * The file exists even before the validator's first signature, but without a slot. A missing file must
- * therefore have been lost (`guards.ts`).
+ * therefore have been lost (`double-sign-guards.ts`).
  */
 import { crc32 } from 'node:zlib'
 import {
@@ -72,7 +72,7 @@ export function saveLastSigned(
 
 /**
  * Opens the last-signed record at `path`. A missing file is treated as if nothing had been signed yet
- * (`guards.ts` detects lost files). Rejects with `damaged` if the file is not a valid record.
+ * (`double-sign-guards.ts` detects lost files). Rejects with `damaged` if the file is not a valid record.
  */
 export function openLastSigned(path: string, files: DurableFiles = systemFiles): Promise<LastSigned> {
   return withFailure(path, async () => {

@@ -4,7 +4,7 @@
  * thousand entries.
  */
 import { compareBytes, toHex } from '../core/base/index.ts'
-import { checkBatch, checkKey, checkRange } from './checks.ts'
+import { checkBatch, checkKey, checkRange } from './argument-checks.ts'
 import { StorageError } from './errors.ts'
 import type { Database, BatchOperation, DatabaseRange } from './types.ts'
 

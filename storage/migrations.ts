@@ -12,7 +12,7 @@ import { assert } from '../core/base/index.ts'
 import { BUCKET, fromUint32, fromUint64, keyIn, SCHEMA_VERSION, uint32, uint64 } from './buckets.ts'
 import { damaged } from './errors.ts'
 import { BLOCKS_PER_MIGRATION_CHUNK } from './limits.ts'
-import { unpack } from './packing.ts'
+import { unpack } from './block-compression.ts'
 import type { Database, BatchOperation } from './types.ts'
 
 /**

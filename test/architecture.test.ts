@@ -69,7 +69,7 @@ const ENTRIES: readonly string[] = [
   'client/programs.ts',
   'client/browsers.ts',
   'core/crypto/kernel/start-in-pages.ts',
-  'core/crypto/kernel/at-once.ts',
+  'core/crypto/kernel/load-eagerly.ts',
   'apps/pages/vote/main.ts',
   'apps/pages/results/main.ts',
   'apps/pages/trial/main.ts',
@@ -127,7 +127,7 @@ describe('the architecture', () => {
         'apps/desk/pages/frame/signing.ts',
         'apps/desk/pages/meeting/meeting-page.ts',
         'apps/office/library/officer.ts',
-        'apps/office/plan.ts',
+        'apps/office/signing/plan.ts',
       ],
     )
   })
@@ -169,7 +169,7 @@ describe('the architecture', () => {
     const files = PRODUCT.filter(({ code }) => other.test(code)).map(({ path }) => path)
     assert.deepEqual(files.sort(), [
       // These files give a record its safeguards, and read times from them.
-      'core/ledger/drafts/draft-places.ts',
+      'core/ledger/drafts/draft-quota.ts',
       'core/ledger/drafts/safeguards.ts',
       'core/ledger/protocol-version.ts',
     ])
@@ -276,7 +276,7 @@ describe('the check of imports', () => {
       aSourceFile('core/ledger/c.ts', "import { x } from '../base/ssz/index.ts'"),
     ])
     assert.deepEqual(found, [
-      'core/ledger/a.ts:1: imports core/election/ballot.ts past core/election/index.ts',
+      'core/ledger/a.ts:1: imports core/election/ballots/tracker.ts past core/election/index.ts',
       'apps/cli/a.ts:1: imports client/voter.ts past client/index.ts',
       'client/b.ts:1: imports network/browser.ts past network/index.ts',
     ])

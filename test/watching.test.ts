@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { allMetrics, namesIn } from './support/node/metrics.ts'
-import { allAlerts, DASHBOARD_FILES, expressionsIn, metricsOf } from './support/node/watching.ts'
+import { allAlerts, DASHBOARD_FILES, expressionsIn, metricsOf } from './support/node/monitoring.ts'
 import { ROOT } from './support/source/source-files.ts'
 
 describe('dashboards and alerts', () => {

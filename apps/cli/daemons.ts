@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline'
 import { jsonOf, type CodedError } from '../../core/base/index.ts'
 import { type ClosedPort, closedPortText } from '../../node/web/closed-port.ts'
 import { OfficeError } from '../office/error.ts'
-import { unwritable } from '../office/files.ts'
+import { unwritable } from '../office/files/read-write.ts'
 import { DAEMON_START_TIMEOUT_MS, DAEMON_STOP_TIMEOUT_MS } from './limits.ts'
 import { daemonEnvironment } from './memory.ts'
 

@@ -11,7 +11,7 @@
  * - Many short lines can push other text out of sight.
  */
 import { assert } from '../../core/base/index.ts'
-import { toJson } from '../office/text.ts'
+import { toJson } from '../office/format/text.ts'
 import { columnsOf, layOut, type OutputPassage, plainText, type OutputSink } from './layout/layout.ts'
 import type { Prompter } from './prompter.ts'
 

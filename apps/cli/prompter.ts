@@ -1,6 +1,6 @@
 /** The questions that a command can ask at the terminal. */
 import type { AskPassphrase } from '../../node/keys/keys.ts'
-import type { Reporter } from '../office/reporter.ts'
+import type { Reporter } from '../office/diagnostics/reporter.ts'
 
 export interface Prompter extends Reporter {
   /** Describes an action that cannot be undone, and returns whether the user agrees to it. */

@@ -16,12 +16,12 @@ import {
 } from '../../core/crypto/index.ts'
 import { provisionsOf, seatOf } from '../../core/ledger/index.ts'
 import { readKeyFile } from '../../node/keys/keys.ts'
-import { systemRandom } from '../../node/random.ts'
+import { systemRandom } from '../../node/system/random.ts'
 import { OfficeError, usageError } from '../office/error.ts'
-import { writeNewFile } from '../office/files.ts'
-import { textOf } from '../office/message.ts'
-import { nameOf } from '../office/names.ts'
-import type { SigningSession } from '../office/offices.ts'
+import { writeNewFile } from '../office/files/read-write.ts'
+import { textOf } from '../office/diagnostics/message.ts'
+import { nameOf } from '../office/network/party-names.ts'
+import type { SigningSession } from '../office/signing/session.ts'
 import type { EnrolmentSigner } from './serving/enrolment-server.ts'
 
 const HEX = (bytes: number): z.ZodString => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))

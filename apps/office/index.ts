@@ -3,5 +3,5 @@
  * on the user interface, whether terminal or web pages.
  */
 
-export { listSummary } from './reading/voters/account.ts'
+export { listSummary } from './reading/voters/list-summary.ts'
 export { readVoterList, type ListedVoter, type VoterList, type VoterOptions } from './reading/voters/voter-list.ts'

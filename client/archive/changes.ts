@@ -28,8 +28,8 @@ import {
   verifyAuthor,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
-import { readGovernance } from '../questions/offices.ts'
-import { type ChainReader, readTransaction } from '../reads.ts'
+import { readGovernance } from '../queries/offices.ts'
+import { type ChainReader, readTransaction } from '../queries/certified-reads.ts'
 import {
   type RegistrarAgreement,
   agreementsIn,

@@ -6,7 +6,7 @@ import { fromUtf8, utf8 } from '../../core/base/index.ts'
 import type { AuditReport } from '../../core/election/audit/index.ts'
 import { type Companion, decodeCompanion, splitDescription } from '../../core/election/rules/index.ts'
 import type { ElectionDraft, ElectionRecord } from '../../core/ledger/index.ts'
-import { readDescription } from '../questions/translations.ts'
+import { readDescription } from '../queries/translations.ts'
 import type { ElectionFigures } from '../result/index.ts'
 import { claimedResult, ruleFigures, splitVotes } from './figures.ts'
 

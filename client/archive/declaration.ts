@@ -24,9 +24,9 @@ import {
 } from '../../core/ledger/index.ts'
 import { encodeUuid, MAX_PROOF_BYTES } from '../../network/index.ts'
 import { orThrow, PsephosError } from '../error.ts'
-import type { SignedHead } from '../light/block.ts'
+import type { SignedHead } from '../light/light-block.ts'
 import { DECLARATION_PARTS_MAX } from '../limits.ts'
-import { certifiedGenesis } from '../questions/offices.ts'
+import { certifiedGenesis } from '../queries/offices.ts'
 import {
   queryProved,
   electionCheck,
@@ -35,8 +35,8 @@ import {
   readTransaction,
   votesPiecesOf,
   withPieces,
-} from '../reads.ts'
-import { provingBlock } from '../records/proving.ts'
+} from '../queries/certified-reads.ts'
+import { provingBlock } from '../records/proving-block.ts'
 import type { ProvingBlock } from '../records/types.ts'
 import type { CertifiedGenesis, TrustRoot } from '../types.ts'
 import {

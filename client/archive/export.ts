@@ -21,7 +21,7 @@ import {
   READ_PEERS,
   SLOWEST_BYTES_PER_MS,
 } from '../limits.ts'
-import type { PeerResponses, StreamingQuery } from '../peers.ts'
+import type { PeerResponses, StreamingQuery } from '../rpc/peer-set.ts'
 import {
   checkProof,
   credibleResponses,
@@ -30,9 +30,9 @@ import {
   type ChainReader,
   readElection,
   withVotes,
-} from '../reads.ts'
+} from '../queries/certified-reads.ts'
 import { createBoardCheck } from './board-check.ts'
-import { pacedParts } from './pace.ts'
+import { pacedParts } from './download-limits.ts'
 
 /**
  * The certified election record that belongs to an exported archive, with the height and time at which the

@@ -12,14 +12,14 @@ import { ok, reasonOf, refuse, toHex } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
 import { decodeTransaction, MAX_TRANSACTION_BYTES, transactionId } from '../../core/ledger/index.ts'
 import { encodeIds, encodeUuid, type PeerName, type Transport } from '../../network/index.ts'
-import type { Client } from '../client.ts'
+import type { Client } from '../connection/client.ts'
 import { asResult } from '../error.ts'
 import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS, REPLACED_BATCH_MS, REPLACED_TRIES } from '../limits.ts'
-import { collectResponse } from '../request.ts'
+import { collectResponse } from '../rpc/query.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { type ShuffleVerifier, BoardCounter, type CountVerifier, type TallyCheck } from './count.ts'
-import { pacedParts } from './pace.ts'
-import { ReviewedShuffles } from './reviewed.ts'
+import { pacedParts } from './download-limits.ts'
+import { ReviewedShuffles } from './reviewed-shuffles.ts'
 
 export type { TallyCheck }
 

@@ -7,7 +7,7 @@
  * - The certified record, which has the total number of ballots and the Merkle root over all of them.
  * - The ballots that were left out of the archive, as fetched from a peer.
  * - The registrars' signed lists of struck-off voters. The signatures are verified here.
- * - The tickets that trustees have opened. These are verified in `records/opened.ts`.
+ * - The tickets that trustees have opened. These are verified in `records/opened-tickets.ts`.
  */
 import { equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../core/base/index.ts'
 import { type ByteSource, ballotId, type RollEntry, sourceOf, tracker } from '../../core/election/index.ts'
@@ -23,13 +23,13 @@ import {
 import { decodeIndexedBallot, encodeLeftOutRequest } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { LEFT_OUT_BYTES_MAX, LEFT_OUT_CHUNKS_MAX } from '../limits.ts'
-import type { PeerQuery } from '../peers.ts'
-import { credibleResponses, type ChainReader, retryWhileLoading } from '../reads.ts'
-import { needsUrn } from '../records/audited.ts'
+import type { PeerQuery } from '../rpc/peer-set.ts'
+import { credibleResponses, type ChainReader, retryWhileLoading } from '../queries/certified-reads.ts'
+import { needsUrn } from '../records/compare-audit.ts'
 import { readActs } from '../records/read.ts'
 import { namedByEnough } from '../records/strikes.ts'
 import type { RecordedAct, ElectionRecords } from '../records/types.ts'
-import type { BufferedQuery } from '../request.ts'
+import type { BufferedQuery } from '../rpc/query.ts'
 import { type ArchivedBallot, archivedBallots, archivedRoll } from './ballots.ts'
 import { type SpareIssues, signedAct, verifyChanges, verifySpares, urnError } from './changes.ts'
 import type { CertifiedExport } from './export.ts'
@@ -166,7 +166,7 @@ async function verifiedStrikes(
     if (act.kind === 'rollStrike' || act.kind === 'strikeRetraction') await signedAct(reader, record, act)
   const struck = namedByEnough(record, history)
   if (record.tickets !== undefined) {
-    const { readOpened } = await import('../records/opened.ts')
+    const { readOpened } = await import('../records/opened-tickets.ts')
     for (const credential of await readOpened(reader, history)) struck.add(credential)
   }
   const stated = record.paper?.struck ?? 0

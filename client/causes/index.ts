@@ -1,3 +1,3 @@
 /** Says in any language why an election has no result. */
-export * from './stored.ts'
+export * from './stored-cause.ts'
 export * from './text.ts'

@@ -1,7 +1,7 @@
 /** Words the ledger's causes. The build compiles the English texts from `apps/locales/en/causes.json`. */
 import { blanksOf, type Cause, causeSentence } from '../../core/ledger/index.ts'
 import type { Texts } from '../compiled/causes.ts'
-import type { StoredCause } from './stored.ts'
+import type { StoredCause } from './stored-cause.ts'
 
 export interface CauseLocale {
   readonly causes: Texts

@@ -15,7 +15,7 @@ import {
   type Withdrawal,
 } from '../../core/ledger/index.ts'
 import { waitLines } from './count.ts'
-import { type ChangeLocale, changeTime } from './words.ts'
+import { type ChangeLocale, changeTime } from './texts.ts'
 
 type Questions = Pick<ElectionDraft, 'questions'>
 type Changed = Pick<ElectionRecord, 'draft' | 'course' | 'changes' | 'ending'>

@@ -7,7 +7,7 @@ import {
   releaseMsOf,
   type WithCompanion,
 } from '../../core/ledger/index.ts'
-import { type ChangeLocale, changeTime } from './words.ts'
+import { type ChangeLocale, changeTime } from './texts.ts'
 
 /** Returns a sentence for each provision of a draft. */
 export function provisionLines(election: WithCompanion, locale: ChangeLocale): readonly string[] {

@@ -1,6 +1,6 @@
 /** Names an election's status for the table of a vote. */
 import { type ElectionRecord, isVoid, statusOf } from '../../core/ledger/index.ts'
-import type { ChangeLocale } from './words.ts'
+import type { ChangeLocale } from './texts.ts'
 
 /** Names the status in a few words. */
 export function stateText(record: ElectionRecord, { changes }: Pick<ChangeLocale, 'changes'>): string {

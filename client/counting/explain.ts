@@ -12,7 +12,7 @@ import {
   type StatedMethod,
   statedMethod,
 } from '../../core/election/internal.ts'
-import { blankIn, type CountedNumbers, countNumbers, isByLot, type DecryptedNumbers } from './counted.ts'
+import { blankIn, type CountedNumbers, countNumbers, isByLot, type DecryptedNumbers } from './count-numbers.ts'
 import { arePositions, gradeLabels } from './grade-labels.ts'
 import { type CountPart, type TextPart, textPart } from './parts.ts'
 import { gradeColumns, gradesParts, pairsParts, pointsParts } from './rankings.ts'

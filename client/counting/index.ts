@@ -2,7 +2,7 @@
  * Counts rankings and grades with the counting method that each question specifies, and explains the result
  * in any language. Web pages load this module only if an election needs it.
  */
-export { blankIn, type CountedNumbers, countNumbers, isByLot, type DecryptedNumbers } from './counted.ts'
+export { blankIn, type CountedNumbers, countNumbers, isByLot, type DecryptedNumbers } from './count-numbers.ts'
 export {
   explainCount,
   explainDetails,

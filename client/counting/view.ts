@@ -4,7 +4,7 @@
  */
 
 import { decimalText, type Fraction, type MethodOutcome } from '../../core/election/counting/index.ts'
-import type { CountedNumbers } from './counted.ts'
+import type { CountedNumbers } from './count-numbers.ts'
 import type { CountJson } from './view-types.ts'
 
 /** Number of decimal places for fractional votes. */

@@ -16,7 +16,7 @@ import {
 } from '../../core/ledger/index.ts'
 import type { Custody, KeyHolder } from '../api.ts'
 import type { CertifiedGenesis } from '../types.ts'
-import { loneValidatorOf } from './lone.ts'
+import { loneValidatorOf } from './lone-validator.ts'
 
 /** An election, or a draft that is not published yet. */
 export interface CustodySubject {

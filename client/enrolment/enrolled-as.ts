@@ -18,7 +18,7 @@
  */
 import { utf8 } from '../../core/base/index.ts'
 import { sha256Hex } from '../../core/crypto/index.ts'
-import { parsePerson } from './answers.ts'
+import { parsePerson } from './responses.ts'
 import { isSigned, type ReceiptFacts, registrarsIn, ticketsHash } from './receipts.ts'
 import type { DeskReceipt, EnrolledAs } from './types.ts'
 

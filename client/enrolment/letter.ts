@@ -18,11 +18,11 @@ import {
 } from '../../core/ledger/index.ts'
 import type { PreparedExchange } from '../api.ts'
 import { PsephosError } from '../error.ts'
-import { readExchanges } from '../questions/exchanges.ts'
-import { electionWithoutVotes, requireElection, readBallot } from '../reads.ts'
+import { readExchanges } from '../queries/exchanges.ts'
+import { electionWithoutVotes, requireElection, readBallot } from '../queries/certified-reads.ts'
 import type { CertifiedElection } from '../types.ts'
 import { castBallot, type VotingReader } from '../voting/cast.ts'
-import { prepareReplacement, timeLookUp } from '../voting/naming.ts'
+import { prepareReplacement, timeLookUp } from '../voting/replacement.ts'
 import { credentialOf } from '../voting/prepare.ts'
 
 /**

@@ -4,10 +4,10 @@ import type { AnyElection } from '../../core/election/index.ts'
 import { type ExchangeTerms, exchangeUuid } from '../../core/election/internal.ts'
 import { exchangeFault, isDraft, isDraftedAfter, isVoid, preparedElection } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
-import { type CertifiedExchange, readExchanges, readIfThere } from '../questions/exchanges.ts'
-import { electionWithoutVotes, type ChainReader } from '../reads.ts'
+import { type CertifiedExchange, readExchanges, readIfThere } from '../queries/exchanges.ts'
+import { electionWithoutVotes, type ChainReader } from '../queries/certified-reads.ts'
 import type { CertifiedElection } from '../types.ts'
-import { notOpenText } from '../voting/refusals.ts'
+import { notOpenText } from '../voting/rejections.ts'
 
 /** An exchange whose encryption key is ready, but which has no roll yet. */
 export interface ReadyExchange extends ExchangeTerms {

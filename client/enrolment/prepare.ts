@@ -25,7 +25,7 @@ import {
 } from '../../core/election/index.ts'
 import { anyBallotJson, createExchangeBallot, groupOf } from '../../core/election/internal.ts'
 import { PsephosError } from '../error.ts'
-import type { ChainReader } from '../reads.ts'
+import type { ChainReader } from '../queries/certified-reads.ts'
 import type { HandedTicket } from './messages.ts'
 import { openExchanges, type ReadyExchange } from './open-exchanges.ts'
 import type { PreparedLogIn } from './types.ts'

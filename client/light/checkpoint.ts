@@ -27,8 +27,8 @@ import {
   type TrustedHead,
   type SignedHead,
   trustedFrom,
-} from './block.ts'
-import { verifyHeader } from './verify.ts'
+} from './light-block.ts'
+import { verifyHeader } from './verify-header.ts'
 
 export type CheckpointRejection = CodedError<'checkpoint-invalid'>
 

@@ -22,9 +22,9 @@ import { blockId } from '../../core/ledger/index.ts'
 import { MAX_CERTIFICATE_BYTES, MAX_HEADER_BYTES, MAX_VALIDATOR_KEYS } from '../../network/index.ts'
 import { FORK_CHARACTERS_MAX } from '../limits.ts'
 import type { TrustRoot } from '../types.ts'
-import { certifiedHead, type ValidatorKeys, type SignedHeader, signedHeaderOf } from './block.ts'
-import { type ForkEvidence, isFork, type LightStore } from './store.ts'
-import { verifyHeader } from './verify.ts'
+import { certifiedHead, type ValidatorKeys, type SignedHeader, signedHeaderOf } from './light-block.ts'
+import { type ForkEvidence, isFork, type LightStore } from './trusted-store.ts'
+import { verifyHeader } from './verify-header.ts'
 
 /** What a fork file proves. */
 export interface ForkContent {

@@ -11,10 +11,10 @@
 import { ballotId } from '../../core/election/index.ts'
 import { closingOf, decodeTransaction, isEncodedBallot, openingOf } from '../../core/ledger/index.ts'
 import { MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
-import { readOldBlocks, type VerifiedBlock } from '../blocks.ts'
+import { readOldBlocks, type VerifiedBlock } from '../queries/blocks.ts'
 import { DAY_BALLOTS_MIN, DAY_ROWS_MAX, QUIET_BLOCKS_MAX } from '../limits.ts'
-import { type ChainReader, readBallot } from '../reads.ts'
-import { firstBlockAt } from './proving.ts'
+import { type ChainReader, readBallot } from '../queries/certified-reads.ts'
+import { firstBlockAt } from './proving-block.ts'
 import type { BallotDays, ElectionRecords } from './types.ts'
 
 const DAY_MS = 86_400_000

@@ -27,8 +27,8 @@ import {
   withdrawalsOf,
 } from '../../core/ledger/index.ts'
 import { splitVotes, statedRules } from '../archive/figures.ts'
-import { haveSameQuestions } from '../questions/same-questions.ts'
-import { readDescription } from '../questions/translations.ts'
+import { haveSameQuestions } from '../queries/same-questions.ts'
+import { readDescription } from '../queries/translations.ts'
 import {
   type ElectionFigures,
   type ResultFinality,

@@ -5,10 +5,10 @@
  */
 import { decodeTransaction, isEncodedBallot, transactionId } from '../../core/ledger/index.ts'
 import { idSubject } from '../../network/index.ts'
-import { readOldBlocks } from '../blocks.ts'
+import { readOldBlocks } from '../queries/blocks.ts'
 import { errorOf } from '../error.ts'
 import { BLOCKS_WITH_LIKE_IDS_MAX, LIGHT_PEERS_MAX } from '../limits.ts'
-import type { ChainReader } from '../reads.ts'
+import type { ChainReader } from '../queries/certified-reads.ts'
 import { readHeights } from './read.ts'
 
 /** Returns the ids of all motions up to height `upTo` whose first 8 digits match those of `id`. */

@@ -2,7 +2,7 @@
  * Reads the records of an election: all of its acts on the chain, and the blocks that contain them. Each
  * block is certified, but a peer cannot prove that it has listed all of these blocks. So the client asks two
  * peers and merges their lists. It then checks against the election's certified state that no act is missing
- * (`missing.ts`).
+ * (`missing-acts.ts`).
  */
 import { equalBytes, refuse, toHex } from '../../core/base/index.ts'
 import {
@@ -23,18 +23,18 @@ import {
   MAX_BLOCKS_PER_REQUEST,
   type PeerName,
 } from '../../network/index.ts'
-import { readOldBlocks, type VerifiedBlock } from '../blocks.ts'
+import { readOldBlocks, type VerifiedBlock } from '../queries/blocks.ts'
 import { errorOf } from '../error.ts'
 import { RESPONSE_BYTES_MAX, LIGHT_PEERS_MAX, READ_PEERS } from '../limits.ts'
-import { type PeerQuery, noResponseError } from '../peers.ts'
-import { readGenesis, readValidators } from '../questions/offices.ts'
-import { electionSince, oneChunk, type ChainReader } from '../reads.ts'
+import { type PeerQuery, noResponseError } from '../rpc/peer-set.ts'
+import { readGenesis, readValidators } from '../queries/offices.ts'
+import { electionSince, oneChunk, type ChainReader } from '../queries/certified-reads.ts'
 import type { CertifiedElection } from '../types.ts'
 import { actOf, type ActAuthors } from './acts.ts'
 import { readDays } from './days.ts'
-import { missingActs } from './missing.ts'
-import { firstBlockAt, provingBlock } from './proving.ts'
-import { timelineOf, type TransitionHeights, transitionsOf } from './story.ts'
+import { missingActs } from './missing-acts.ts'
+import { firstBlockAt, provingBlock } from './proving-block.ts'
+import { timelineOf, type TransitionHeights, transitionsOf } from './timeline.ts'
 import type { RecordedAct, ActTransaction, ElectionRecords, ProvingBlock } from './types.ts'
 
 /** Maximum number of missing acts that an error message names. Further missing acts are only counted. */

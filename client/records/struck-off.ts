@@ -4,7 +4,7 @@
  */
 
 import { errorOf } from '../error.ts'
-import { electionWithoutVotes, type ChainReader } from '../reads.ts'
+import { electionWithoutVotes, type ChainReader } from '../queries/certified-reads.ts'
 import { readActs } from './read.ts'
 import { namedByEnough } from './strikes.ts'
 
@@ -23,7 +23,7 @@ export async function readStruckOff(reader: ChainReader, uuid: string): Promise<
   // The ledger may have skipped such a credential, but `opened` includes it. So if the total differs from the
   // certified number of struck-off voters, verify the batches of tickets to find out which credentials count.
   if (opened.length > 0 && all.size !== certified?.struck) {
-    const { readOpened } = await import('./opened.ts')
+    const { readOpened } = await import('./opened-tickets.ts')
     all = new Set([...named, ...(await readOpened(reader, history))])
   }
   if (all.size === certified?.struck) return all

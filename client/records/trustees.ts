@@ -29,9 +29,9 @@ import { TEXTS, type Texts } from '../compiled/acts.ts'
 import { keyHolder, type CertifiedOffices } from '../custody/holders.ts'
 import { holderText } from '../custody/index.ts'
 import type { ElectionWithCeremony } from '../types.ts'
-import { missingForTickets, type TicketStep, ticketSteps } from './awaited.ts'
+import { missingForTickets, type TicketStep, ticketSteps } from './awaited-trustees.ts'
 
-export { awaitedExchanges, missingForTickets, ticketSteps } from './awaited.ts'
+export { awaitedExchanges, missingForTickets, ticketSteps } from './awaited-trustees.ts'
 
 /** Maximum number of names that a sentence lists. Further names are only counted. */
 const NAMED = 8

@@ -6,7 +6,7 @@
 
 import type { Question } from '../../core/election/index.ts'
 import type { ListsQuestion, NumbersQuestion } from '../../core/election/internal.ts'
-import type { DecryptedNumbers } from '../counting/counted.ts'
+import type { DecryptedNumbers } from '../counting/count-numbers.ts'
 import { type ElectionFigures, lacksPaperDetails, lacksPaperTotals, statedEligible } from './figures.ts'
 import { type VoteAmounts, amountsOf, type ResultRow, voteRows } from './rows.ts'
 

@@ -16,7 +16,7 @@ import {
 } from '../../core/election/rules/index.ts'
 import { votesText } from '../format/index.ts'
 import { amountText } from './money.ts'
-import { type RuleTexts, type RuleLocale, weightText } from './words.ts'
+import { type RuleTexts, type RuleLocale, weightText } from './texts.ts'
 
 /** The answers of a question. A question with lists has a row for each list, which begins with its name. */
 export interface QuestionAnswers {

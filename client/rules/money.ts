@@ -1,6 +1,6 @@
 /** Writes the amounts of a budget. */
 import { type BudgetRule, hasCents, type QuestionRule } from '../../core/election/rules/index.ts'
-import type { RuleLocale } from './words.ts'
+import type { RuleLocale } from './texts.ts'
 
 type MoneyLocale = Pick<RuleLocale, 'format'>
 

@@ -3,7 +3,7 @@
 import { isoTime } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import type { MajorityHurdle, ListsVerdict, SeatsVerdict } from '../../core/election/verdict/index.ts'
-import { blankIn, type CountedNumbers, isByLot } from '../counting/counted.ts'
+import { blankIn, type CountedNumbers, isByLot } from '../counting/count-numbers.ts'
 import { countView } from '../counting/view.ts'
 import type { CountJson } from '../counting/view-types.ts'
 import { answerNames, namedBase } from '../rules/index.ts'
@@ -18,7 +18,7 @@ import type {
 import { answerRows, candidateNames, withdrawnNames } from './rows.ts'
 import type { DecidedNumbers, DecidedQuestion, DecidedVotes, DecidedElection } from './types.ts'
 import { resultView } from './view.ts'
-import { ENGLISH_VERDICTS } from './words.ts'
+import { ENGLISH_VERDICTS } from './texts.ts'
 
 type Fields = Partial<QuestionDecision>
 

@@ -9,7 +9,7 @@ import { openTieOf } from './lots.ts'
 import type { DecidedQuestion, DecidedElection, QuestionVerdict } from './types.ts'
 import { paperWarnings, resultView, turnoutShare } from './view.ts'
 import type { QuestionView } from './view-types.ts'
-import type { VerdictLocale } from './words.ts'
+import type { VerdictLocale } from './texts.ts'
 
 /** A ballot paper, a motion, or the sum of a poll. */
 export interface OverviewPaper {

@@ -11,7 +11,7 @@ import { decide } from './decide.ts'
 import type { DecidedNumbers, DecidedElection } from './types.ts'
 import { resultView } from './view.ts'
 import type { QuestionView } from './view-types.ts'
-import { ENGLISH_VERDICTS } from './words.ts'
+import { ENGLISH_VERDICTS } from './texts.ts'
 
 /** The column headings of an election's result. */
 export const RESULT_HEADING: readonly string[] = ['question', 'answer', 'electronic', 'paper', 'sum']

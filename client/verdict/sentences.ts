@@ -13,7 +13,7 @@ import { type QuestionAnswers, amountText, answerNames, majorityText, weightText
 import { candidateNames } from './rows.ts'
 import type { DecidedVotes } from './types.ts'
 import type { QuestionView } from './view-types.ts'
-import type { VerdictLocale } from './words.ts'
+import type { VerdictLocale } from './texts.ts'
 
 export type VerdictSentences = Pick<QuestionView, 'headline' | 'reasons'>
 

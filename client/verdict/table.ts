@@ -8,7 +8,7 @@ import { openTieOf } from './lots.ts'
 import { answerRows, candidateRows, withdrawnAnswers, withdrawnCandidates } from './rows.ts'
 import type { DecidedVotes, DecidedElection } from './types.ts'
 import type { VotesRow, VotesTable } from './view-types.ts'
-import type { VerdictLocale } from './words.ts'
+import type { VerdictLocale } from './texts.ts'
 
 type Mark = Pick<VotesRow, 'mark' | 'isWinner'>
 

@@ -8,7 +8,7 @@ import type {
   SeatsVerdict,
 } from '../../core/election/verdict/index.ts'
 import type { Withdrawal } from '../../core/ledger/index.ts'
-import type { CountedNumbers } from '../counting/counted.ts'
+import type { CountedNumbers } from '../counting/count-numbers.ts'
 import type {
   ResultModel,
   ResultFinality,

@@ -1,6 +1,6 @@
 /** Turns a decision into the sentences, tables and pictures that every screen draws. */
 
-import { isByLot } from '../counting/counted.ts'
+import { isByLot } from '../counting/count-numbers.ts'
 import { explainDetails, explainNumbers, givenNumbers, tieLines, winnersPart } from '../counting/explain.ts'
 import { type CountPart, textPart, winnerLines } from '../counting/parts.ts'
 import { votesText } from '../format/index.ts'
@@ -10,7 +10,7 @@ import { decidedTieLines, verdictSentences } from './sentences.ts'
 import { votesTable } from './table.ts'
 import type { DecidedNumbers, DecidedQuestion, DecidedVotes, DecidedElection } from './types.ts'
 import type { QuestionView, ResultView, SeatGroup } from './view-types.ts'
-import { countLocaleOf, type VerdictLocale } from './words.ts'
+import { countLocaleOf, type VerdictLocale } from './texts.ts'
 
 type Content = Omit<QuestionView, 'question' | 'rule'>
 

@@ -3,8 +3,8 @@
  * final only when a quorum's certificate and Merkle proofs show that it is on the board.
  *
  * If the ballot is not final before the timeout, the client tells the voter which peers accepted it (T27).
- * The ballot stays stored on the device (`kept.ts`). From protocol version 5 on, it cannot override a later
- * ballot, because each ballot names the one that it replaces (`naming.ts`). In older elections the last
+ * The ballot stays stored on the device (`pending-ballots.ts`). From protocol version 5 on, it cannot override a later
+ * ballot, because each ballot names the one that it replaces (`replacement.ts`). In older elections the last
  * ballot on the board counts, so the client does not sign another ballot for this voter until the stored one
  * is final.
  *
@@ -17,9 +17,9 @@ import type { Random } from '../../core/crypto/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
 import type { CastBallot, CastOptions } from '../api.ts'
 import { PsephosError } from '../error.ts'
-import { type ChainReader, readTransaction, retryWhileLoading } from '../reads.ts'
+import { type ChainReader, readTransaction, retryWhileLoading } from '../queries/certified-reads.ts'
 import { deliverBallot, receiptIfFinal, startCastDeadline, type DeliveryTerms } from './delivery.ts'
-import type { PendingBallots } from './kept.ts'
+import type { PendingBallots } from './pending-ballots.ts'
 import type { SignedBallot } from './signed-ballot.ts'
 
 /** A `ChainReader` plus the dependencies that voting needs. */

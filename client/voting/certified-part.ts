@@ -5,7 +5,7 @@
  * The JSON keys are, in this order:
  * - path: the light blocks at which the validator set changed
  * - header, certificate, validators: see light/way.ts
- * - proof: see core/ledger/proofs/answers-ssz.ts
+ * - proof: see core/ledger/proofs/queries-ssz.ts
  *
  * Public keys are hexadecimal, and the other values are base64.
  *
@@ -31,10 +31,10 @@ import {
   MAX_VALIDATOR_KEYS,
   type SentLightBlock,
 } from '../../network/index.ts'
-import type { SignedHead } from '../light/block.ts'
-import { verifySequential, type HeaderProof, trimToQuorum } from '../light/way.ts'
+import type { SignedHead } from '../light/light-block.ts'
+import { verifySequential, type HeaderProof, trimToQuorum } from '../light/verify-sequential.ts'
 import { LIGHT_RESPONSE_BYTES_MAX, STORED_ENDS_MAX } from '../limits.ts'
-import type { ProvedBallot } from '../reads.ts'
+import type { ProvedBallot } from '../queries/certified-reads.ts'
 import type { TrustRoot } from '../types.ts'
 
 /** The proofs in a receipt or challenge file, each encoded as bytes. */

@@ -1,7 +1,7 @@
 /**
  * Creates and verifies challenges. To challenge a ballot, the voter has the device reveal how it encrypted
  * the ballot, instead of casting it. The device saves this data as a JSON file, which another device verifies
- * (T39). `core/election/opening.ts` explains the idea and the data that is revealed.
+ * (T39). `core/election/ballots/opening.ts` explains the idea and the data that is revealed.
  *
  * The file contains no signature and no part of the private credential, so nobody can cast a ballot from it.
  * It does reveal the voter's answers and the public credential.
@@ -40,9 +40,9 @@ import {
   verifyOpening,
 } from '../../core/election/index.ts'
 import { CHALLENGE_CHARACTERS_MAX, CHALLENGE_LIST_MAX } from '../limits.ts'
-import { chosenIn } from '../questions/chosen.ts'
-import { uncountableIn } from '../questions/method.ts'
-import { toApiQuestion } from '../questions/shown.ts'
+import { chosenIn } from '../queries/chosen-answers.ts'
+import { uncountableIn } from '../queries/counting-method.ts'
+import { toApiQuestion } from '../queries/api-question.ts'
 import type { ChallengeContent, TrustRoot } from '../types.ts'
 import {
   CERTIFIED_PART,

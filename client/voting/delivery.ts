@@ -16,7 +16,7 @@ import {
 } from '../../network/index.ts'
 import type { CastBallot, CastProgress } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
-import { forkError } from '../light/store.ts'
+import { forkError } from '../light/trusted-store.ts'
 import {
   RESPONSE_BYTES_MAX,
   CAST_TIMEOUT_MS,
@@ -28,11 +28,11 @@ import {
   READ_PEERS,
   SUBMIT_PEERS_MAX,
 } from '../limits.ts'
-import { type PeerFailure, type PeerQuery, noResponseError } from '../peers.ts'
-import { queryBallot, queryPeer, ballotCheck, checkProof, type ProvedBallot, type ChainReader } from '../reads.ts'
+import { type PeerFailure, type PeerQuery, noResponseError } from '../rpc/peer-set.ts'
+import { queryBallot, queryPeer, ballotCheck, checkProof, type ProvedBallot, type ChainReader } from '../queries/certified-reads.ts'
 import { forgetLookUp } from './look-up.ts'
 import { createReceipt } from './receipt.ts'
-import { agreedRejection, PROVABLE_REJECTIONS, provedRejection, reworded } from './refusals.ts'
+import { agreedRejection, PROVABLE_REJECTIONS, provedRejection, reworded } from './rejections.ts'
 import { type AttemptEnd, CastSchedule } from './schedule.ts'
 import type { SignedBallot } from './signed-ballot.ts'
 import { summariseSubmission, isTaken, outcomesIn, type PeerRejection } from './submit.ts'

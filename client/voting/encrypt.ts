@@ -21,7 +21,7 @@ import {
 } from '../../core/election/index.ts'
 import { encryptAnyBallot, signAnyBallot } from '../../core/election/internal.ts'
 import { PsephosError } from '../error.ts'
-import { uncountableIn } from '../questions/method.ts'
+import { uncountableIn } from '../queries/counting-method.ts'
 import type { SignedBallot } from './signed-ballot.ts'
 
 /**

@@ -18,11 +18,11 @@ import {
 } from '../../core/ledger/index.ts'
 import { encodeBallotRequest, encodeUuid, encodeVoterRequest, type PeerName } from '../../network/index.ts'
 import type { OwnPaper } from '../api.ts'
-import type { SignedHead } from '../light/block.ts'
+import type { SignedHead } from '../light/light-block.ts'
 import { RESPONSE_BYTES_MAX, CLOSING_NEAR_MS, LOOK_UP_CACHE_MS, CACHED_LOOK_UPS_MAX, READ_PEERS } from '../limits.ts'
-import type { PeerSet, PeerQuery } from '../peers.ts'
-import { certifiedVoterIn, statusFrom } from '../questions/ballots.ts'
-import { correctionOf, toApiElection } from '../questions/shown-election.ts'
+import type { PeerSet, PeerQuery } from '../rpc/peer-set.ts'
+import { certifiedVoterIn, statusFrom } from '../queries/ballots.ts'
+import { correctionOf, toApiElection } from '../queries/api-election.ts'
 import {
   queryCertified,
   queryNewest,
@@ -40,8 +40,8 @@ import {
   type ChainReader,
   requireUuid,
   withVotes,
-} from '../reads.ts'
-import type { ChangeHint } from '../request.ts'
+} from '../queries/certified-reads.ts'
+import type { ChangeHint } from '../rpc/query.ts'
 import type { CertifiedElection, ElectionWithCeremony } from '../types.ts'
 
 /** An election, and the status of a credential in it. */

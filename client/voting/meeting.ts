@@ -1,6 +1,6 @@
 /**
  * Follows a meeting from a voter's telephone. Thousands of telephones do this at once. So each waits until a
- * peer names a changed motion (`questions/watch.ts`), and then reads only that motion. If it is the motion that
+ * peer names a changed motion (`queries/watch.ts`), and then reads only that motion. If it is the motion that
  * the telephone expected, the proofs come with the peer's answer.
  *
  * If the peers cannot say what has changed, the telephone polls. It asks one peer at a time for a small
@@ -19,10 +19,10 @@ import { encodeUuid, type PeerName, type VoterRequest } from '../../network/inde
 import type { Following, OwnPaper } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { MEETING_PAUSE_MS, MEETING_READS_MAX, MEETING_ROUNDS_PER_SURVEY, READ_PEERS } from '../limits.ts'
-import { recordBehind } from '../questions/shown-election.ts'
-import { canChange } from '../questions/status.ts'
-import { ElectionWatch } from '../questions/watch.ts'
-import { queryCertified, credibleResponses, type ProvedValue, provedQuery, type ChainReader } from '../reads.ts'
+import { recordBehind } from '../queries/api-election.ts'
+import { canChange } from '../queries/status.ts'
+import { ElectionWatch } from '../queries/watch.ts'
+import { queryCertified, credibleResponses, type ProvedValue, provedQuery, type ChainReader } from '../queries/certified-reads.ts'
 import { meetingSoFar, membersOf, motionOf, motionsAmong } from './papers.ts'
 import { credentialOf } from './prepare.ts'
 

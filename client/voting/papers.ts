@@ -12,9 +12,9 @@ import {
 } from '../../core/ledger/index.ts'
 import type { OwnPaper, OwnPapers, SeriesLetter } from '../api.ts'
 import { PsephosError } from '../error.ts'
-import { readVoter } from '../questions/ballots.ts'
-import { type ChainReader, readElection } from '../reads.ts'
-import type { ChangeHint } from '../request.ts'
+import { readVoter } from '../queries/ballots.ts'
+import { type ChainReader, readElection } from '../queries/certified-reads.ts'
+import type { ChangeHint } from '../rpc/query.ts'
 import { lookUpPaper } from './look-up.ts'
 import { credentialOf } from './prepare.ts'
 

@@ -26,16 +26,16 @@ import {
 import type { CastBallot, CastOptions, PreparedBallot } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
 import { SUBMIT_PEERS_MAX } from '../limits.ts'
-import { noVoteText } from '../questions/exchanges.ts'
-import { requireElection } from '../reads.ts'
+import { noVoteText } from '../queries/exchanges.ts'
+import { requireElection } from '../queries/certified-reads.ts'
 import { castBallot, type VotingReader } from './cast.ts'
 import { certifiedPart } from './certified-part.ts'
 import { createChallenge } from './challenge.ts'
 import { encryptAnswers } from './encrypt.ts'
 import { lookUp, recentLookUp } from './look-up.ts'
-import { prepareReplacement, timeLookUp } from './naming.ts'
+import { prepareReplacement, timeLookUp } from './replacement.ts'
 import { openingText } from './opening-text.ts'
-import { notOpenText, voterRejection } from './refusals.ts'
+import { notOpenText, voterRejection } from './rejections.ts'
 
 /**
  * Parses the private credential that a voter typed. Returns the secret key and the public credential that are
@@ -54,7 +54,7 @@ export function credentialOf(
 /**
  * Encrypts a ballot, which the voter can then cast or challenge. `answers` has a list for each question, as
  * `Choice.answers` describes. Asks no peer if this credential was looked up lately. `waitedMs` is the
- * time since the voter gave the order (`naming.ts`).
+ * time since the voter gave the order (`replacement.ts`).
  */
 export async function prepareBallot(
   reader: VotingReader,

@@ -23,9 +23,9 @@ import {
 } from '../../core/election/index.ts'
 import { isVoid, MAX_UUID_LENGTH } from '../../core/ledger/index.ts'
 import { trustedStart } from '../light/checkpoint.ts'
-import type { HeaderProof } from '../light/way.ts'
+import type { HeaderProof } from '../light/verify-sequential.ts'
 import { RECEIPT_CHARACTERS_MAX } from '../limits.ts'
-import type { ProvedBallot } from '../reads.ts'
+import type { ProvedBallot } from '../queries/certified-reads.ts'
 import type { VerifiedReceipt, TrustRoot } from '../types.ts'
 import { withoutBlanks } from './ballot-name.ts'
 import {

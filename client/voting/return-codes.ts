@@ -34,8 +34,8 @@ import {
   MEMBERS_TIMEOUT_MS,
   POLL_INTERVAL_MAX_MS,
 } from '../limits.ts'
-import { type PeerFailure, peerFailuresText, type PeerQuery } from '../peers.ts'
-import { electionWithoutVotes, type ChainReader } from '../reads.ts'
+import { type PeerFailure, peerFailuresText, type PeerQuery } from '../rpc/peer-set.ts'
+import { electionWithoutVotes, type ChainReader } from '../queries/certified-reads.ts'
 import type { CertifiedElection } from '../types.ts'
 import { parseOpeningText } from './opening-text.ts'
 

@@ -8,6 +8,6 @@ import type { AnyBallot, BallotReplacement } from '../../core/election/index.ts'
 export interface SignedBallot {
   readonly ballot: AnyBallot
   readonly accelerator?: Uint8Array
-  /** Present if the ballot names one that it replaces (`naming.ts`). */
+  /** Present if the ballot names one that it replaces (`replacement.ts`). */
   readonly replacement?: BallotReplacement
 }

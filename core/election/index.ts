@@ -3,7 +3,7 @@
  * on the chain.
  */
 
-export { accelerateBallot, acceleratorBytes } from './accelerator.ts'
+export { accelerateBallot, acceleratorBytes } from './batch-verification/accelerator.ts'
 export {
   type ArchiveEntry,
   type ArchivePart,
@@ -16,11 +16,11 @@ export {
   type LongEntry,
   readArchive,
   writeArchive,
-} from './archive.ts'
+} from './archive/archive.ts'
 export { auditArchive } from './audit/audit.ts'
 export { encodeProofsFile, type FactorProofs, proofsJson } from './audit/proofs-file.ts'
 export type * from './audit/report.ts'
-export { ballotId, ballotIdOf, isEncoded, tracker } from './ballot.ts'
+export { ballotId, ballotIdOf, isEncoded, tracker } from './ballots/tracker.ts'
 export {
   ceremonyKeys,
   createCertificate,
@@ -28,31 +28,31 @@ export {
   encodeTrusteeCertificate,
   trusteeSeedOf,
   verifyCertificate,
-} from './ceremony/certificate.ts'
+} from './dkg/certificate.ts'
 export {
   coefficientBytes,
   coefficientPoints,
   combinedCoefficients,
   polynomialAt,
-} from './ceremony/coefficients.ts'
-export { createComplaint, decodeComplaint, encodeComplaint, judgeComplaint } from './ceremony/complaint.ts'
+} from './dkg/coefficients.ts'
+export { createComplaint, decodeComplaint, encodeComplaint, judgeComplaint } from './dkg/complaint.ts'
 export {
   createMemberKey,
   decodeMemberKey,
   encodeMemberKey,
   type MemberKeyPlace,
   verifyMemberKey,
-} from './ceremony/member-key.ts'
-export { type CeremonyMember, thresholdParameters } from './ceremony/messages.ts'
+} from './dkg/member-key.ts'
+export { type CeremonyMember, thresholdParameters } from './dkg/messages.ts'
 export {
   createPublicPolynomial,
   decodePublicPolynomial,
   encodePublicPolynomial,
   verifyPublicPolynomial,
-} from './ceremony/polynomial.ts'
-export { createShare, decodeShare, encodeShare, openShare, type ShareRefusal } from './ceremony/share.ts'
-export type * from './ceremony/types.ts'
-export { compareArchives } from './compare.ts'
+} from './dkg/polynomial.ts'
+export { createShare, decodeShare, encodeShare, openShare, type ShareRefusal } from './dkg/share.ts'
+export type * from './dkg/types.ts'
+export { compareArchives } from './archive/compare.ts'
 export {
   type AcceleratedBallot,
   createAcceleratedBallot,
@@ -60,7 +60,7 @@ export {
   type EncryptedBallot,
   encryptBallot,
   signBallot,
-} from './create-ballot.ts'
+} from './ballots/create-ballot.ts'
 export {
   base58Digits,
   createCredential,
@@ -69,17 +69,17 @@ export {
   parseCredential,
   publicCredential,
   publicCredentials,
-} from './credentials.ts'
-export { createPartialDecryption, partialDecryptionJson, verifyPartialDecryption } from './decryption.ts'
-export { createElection, createUuid, isUuid, parseElection } from './election.ts'
-export { EncodedBallot } from './encoded-ballot.ts'
+} from './voters/credentials.ts'
+export { createPartialDecryption, partialDecryptionJson, verifyPartialDecryption } from './tally/partial-decryption.ts'
+export { createElection, createUuid, isUuid, parseElection } from './setup/election.ts'
+export { EncodedBallot } from './ballots/encoded-ballot.ts'
 export {
   createEnrolment,
   type Enrolment,
   type EnrolmentTexts,
   enrolmentTexts,
   verifyEnrolment,
-} from './enrolment.ts'
+} from './voters/enrolment.ts'
 export {
   followingEvent,
   hasPayload,
@@ -91,8 +91,8 @@ export {
   parseSetup,
   payloadHash,
   setupJson,
-} from './events.ts'
-export { proveFactors, verifyCheckedFactors, verifyFactors } from './factor-proof.ts'
+} from './archive/events.ts'
+export { proveFactors, verifyCheckedFactors, verifyFactors } from './proofs/factor-proof.ts'
 export { decodeAnyBallot, encodeAnyBallot, isJsonBallot } from './formats/ballot-bytes.ts'
 export {
   anyBallotCommitment,
@@ -121,7 +121,7 @@ export {
 export { base64HashShape, base64Shape, hashShape } from './formats/json-values.ts'
 export { anyQuestionsJson, parseAnyQuestions, questionIn } from './formats/questions-json.ts'
 export { FACTOR_PROOF_BYTES, MAX_ARCHIVE_BALLOTS } from './limits.ts'
-export { logInNonce, MAX_TICKETS, SALT_BYTES, type Ticket } from './log-in.ts'
+export { logInNonce, MAX_TICKETS, SALT_BYTES, type Ticket } from './voters/log-in.ts'
 export {
   encryptionBytes,
   type Opening,
@@ -129,7 +129,7 @@ export {
   recorded,
   shareRandomness,
   verifyOpening,
-} from './opening.ts'
+} from './ballots/opening.ts'
 export {
   createPaperCode,
   isPaperCode,
@@ -138,11 +138,11 @@ export {
   parsePaperCode,
   plainStation,
   verifyPaperCode,
-} from './paper-code.ts'
+} from './voters/paper-code.ts'
 export * from './question-types.ts'
-export { choiceCount, choiceNames, isForSeveral, parseQuestions, questionsJson } from './questions.ts'
-export { type BallotReplacement, signReplacement, verifyReplacement } from './replacement.ts'
-export { addCounts, canCombine, computeResult, fewestToBlock, resultJson } from './result.ts'
+export { choiceCount, choiceNames, isForSeveral, parseQuestions, questionsJson } from './setup/questions.ts'
+export { type BallotReplacement, signReplacement, verifyReplacement } from './ballots/replacement.ts'
+export { addCounts, canCombine, computeResult, fewestToBlock, resultJson } from './tally/result.ts'
 export {
   compareCredentials,
   flatRoll,
@@ -153,8 +153,8 @@ export {
   placeOnRoll,
   publicCredentialsJson,
   rollEntries,
-} from './roll.ts'
-export type { FlatRoll } from './roll-pieces.ts'
+} from './voters/roll.ts'
+export type { FlatRoll } from './voters/roll-stream.ts'
 export {
   createSeal,
   rollDigest,
@@ -162,7 +162,7 @@ export {
   type SealedRegister,
   sealFingerprint,
   verifySeal,
-} from './seal.ts'
+} from './voters/seal.ts'
 export {
   addBallots,
   addToTally,
@@ -173,8 +173,8 @@ export {
   sizedTallyJson,
   tallyJson,
   type WeightedBallot,
-} from './tally.ts'
-export { type ByteSource, sourceOf } from './tar.ts'
+} from './tally/encrypted-tally.ts'
+export { type ByteSource, sourceOf } from './archive/tar.ts'
 export {
   createTrusteeKey,
   decodeTrusteeKey,
@@ -185,7 +185,7 @@ export {
   verificationKeys,
   verifyTrusteeKey,
   verifyTrustees,
-} from './trustees.ts'
+} from './dkg/trustee-keys.ts'
 export type * from './types.ts'
 export {
   type BallotOutcome,
@@ -193,6 +193,6 @@ export {
   type SentBallot,
   verifyAccelerated,
   verifySentBallots,
-} from './verify-accelerated.ts'
-export { verifyAnyBallots, verifyBallot, verifyBallots } from './verify-ballot.ts'
-export { coarserWeights, isTooReadable, readableVotes, weightGroups } from './weight-secrecy.ts'
+} from './batch-verification/verify-accelerated.ts'
+export { verifyAnyBallots, verifyBallot, verifyBallots } from './ballots/verify-ballot.ts'
+export { coarserWeights, isTooReadable, readableVotes, weightGroups } from './voters/weight-secrecy.ts'

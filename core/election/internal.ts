@@ -3,7 +3,7 @@
  * functions for questions of any type.
  */
 
-export { createAnyBallot, encryptAnyBallot, type PlainAnswer, signAnyBallot } from './create-ballot.ts'
+export { createAnyBallot, encryptAnyBallot, type PlainAnswer, signAnyBallot } from './ballots/create-ballot.ts'
 export { createExchangeBallot } from './exchange/ballot.ts'
 export {
   checkedExchangesAmong,
@@ -48,11 +48,11 @@ export {
 } from './mixnet/proved-decryption.ts'
 export { type FlatTally, flatRow, flatTally, sortRow } from './mixnet/rows.ts'
 export { parseShuffle, type Shuffle, type ShuffleProof, shuffleJson } from './mixnet/shuffle.ts'
-export { allChunksIn, equalParts, joined, type StoredBytes, sliceOf, wholeOf } from './mixnet/stored.ts'
+export { allChunksIn, equalParts, joined, type StoredBytes, sliceOf, wholeOf } from './mixnet/record-list.ts'
 export { decryptionText, resultText, shuffleText, tallyText } from './mixnet/texts.ts'
 export { shuffleError, questionShuffleError } from './mixnet/verify-shuffle.ts'
 export { methodExtra, type StatedMethod, statedMethod } from './numbers/stated-method.ts'
 export { decodeRow, encodeRow, numbersRows, sortedRow, withNumbers } from './numbers/tally.ts'
 export * from './question-types.ts'
-export { combineDecryptions, computeAnyResult, decryptTally } from './result.ts'
-export { anyBallotRejections } from './verify-ballot.ts'
+export { combineDecryptions, computeAnyResult, decryptTally } from './tally/result.ts'
+export { anyBallotRejections } from './ballots/verify-ballot.ts'

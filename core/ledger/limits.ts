@@ -157,22 +157,22 @@ export const MAX_ELECTIONS: number = 2 ** ELECTIONS_DEPTH
 export const MAX_LIVE_ELECTIONS = 4096
 /**
  * One administrator's live elections may take at most this many times the capacity that remains free on the
- * network. Sizes are measured in places (used-places.ts). So on an otherwise empty network, one administrator
+ * network. Sizes are measured in places (quota-usage.ts). So on an otherwise empty network, one administrator
  * can use 3,072 of the 4,096 places, which leaves 1,024 free.
  */
 export const LIVE_SHARE = 3
 /**
- * Minimum quota for one administrator's live elections, in places (used-places.ts). The quota does not fall
+ * Minimum quota for one administrator's live elections, in places (quota-usage.ts). The quota does not fall
  * below this value, no matter how many places other administrators use.
  */
 export const MIN_LIVE_SHARE = 256
 /**
- * Maximum total size of the elections that one administrator drafts in a day, in places (used-places.ts).
+ * Maximum total size of the elections that one administrator drafts in a day, in places (quota-usage.ts).
  * Elections of this total size permanently occupy less than 100 MB of every node's memory.
  */
 export const MAX_PLACES_PER_DAY = 4096
 /**
- * Maximum total size of all elections that one administrator ever drafts, in places (used-places.ts). So it
+ * Maximum total size of all elections that one administrator ever drafts, in places (quota-usage.ts). So it
  * takes at least 16 administrators to fill the network.
  */
 export const MAX_PLACES_EVER: number = MAX_ELECTIONS / 16
@@ -350,7 +350,7 @@ export const CHANGE_ACTS_PER_SPARE = 4
 export const CLOSING_NOTICE_MS = 1000
 /** How long a block must be overdue for a standstill. One failed proposer does not delay a block so long. */
 export const MIN_STANDSTILL_MS = 15_000
-/** How many heartbeats a slow heartbeat lasts (blocks/rest.ts). */
+/** How many heartbeats a slow heartbeat lasts (blocks/idle.ts). */
 export const SLOW_HEARTBEATS = 6
 /** Maximum length of a slow heartbeat. It and three failed proposers in a row make no standstill yet. */
 export const MAX_SLOW_HEARTBEAT_MS = 6000
@@ -418,7 +418,7 @@ export const MAX_TRANSACTION_BYTES = 262_144
 export const MAX_BALLOT_BYTES = 196_608
 /** Maximum size of a trustee's key with its proof, in compact form. */
 export const MAX_TRUSTEE_KEY_BYTES = 512
-/** Encoded size of a key ceremony's certificate (core/election/ceremony). */
+/** Encoded size of a key ceremony's certificate (core/election/dkg). */
 export const CERTIFICATE_BYTES = 128
 /** Encoded size of a member's key. */
 export const MEMBER_KEY_BYTES = 160

@@ -17,17 +17,17 @@ import {
 import { fromHex, sha256HexOf, toHex, utf8 } from '../../core/base/index.ts'
 import { createDeadline } from '../deadline.ts'
 import * as limits from '../limits.ts'
-import { topicName } from '../names.ts'
+import { topicName } from '../protocol-ids.ts'
 import { gossipDirectly } from '../patches/direct-gossip.ts'
 import { forgetOnClockStep } from '../patches/gossip-clock.ts'
 import { meterFrames } from '../patches/gossip-frames.ts'
 import { detachMessages, dropMessagesOf, reporterOf } from '../patches/gossip-messages.ts'
 import { separateOpenings } from '../patches/gossip-openings.ts'
 import { limitTables } from '../patches/gossip-tables.ts'
-import { validateDuplicates } from '../patches/kept-copies.ts'
+import { validateDuplicates } from '../patches/duplicate-validation.ts'
 import { sendVotesFirst } from '../patches/votes-first.ts'
-import { TOPIC_LIMITS } from '../protocols.ts'
-import { createFairScheduler } from '../thread.ts'
+import { TOPIC_LIMITS } from '../protocol-limits.ts'
+import { createFairScheduler } from '../fair-scheduler.ts'
 import {
   type GossipHandler,
   type IsPersistentPeer,
@@ -38,7 +38,7 @@ import {
   type GossipValidators,
   type ValidationResult,
 } from '../types.ts'
-import { createValidationQueue } from './verdict-queue.ts'
+import { createValidationQueue } from './validation-queue.ts'
 
 /** Returns the id of a message: a hash of topic and content, so that no two messages share an id. */
 export function messageId(topic: string, payload: Uint8Array): Uint8Array {
@@ -168,7 +168,7 @@ function gossipOptions(
 
 export interface Gossip {
   /**
-   * Waits until it is a peer's turn to use the main thread (`thread.ts`). The host also calls this function
+   * Waits until it is a peer's turn to use the main thread (`fair-scheduler.ts`). The host also calls this function
    * for requests and answers.
    */
   readonly takeTurn: FairScheduler
@@ -180,7 +180,7 @@ export interface Gossip {
 }
 
 /**
- * Creates the gossipsub service for `createGossip`. `pointsOf` returns a peer's penalty points (scores.ts).
+ * Creates the gossipsub service for `createGossip`. `pointsOf` returns a peer's penalty points (peer-scoring.ts).
  */
 export function gossipService(
   networkId: Uint8Array,

@@ -1,6 +1,6 @@
 /**
  * Implements the `Transport` interface with libp2p. This covers gossip, requests, connections (membership.ts)
- * and peers' penalty points (scores.ts). A host can be started only once.
+ * and peers' penalty points (peer-scoring.ts). A host can be started only once.
  */
 import { type Connection, type Stream, setMaxListeners } from '@libp2p/interface'
 import { randomBytes } from '@noble/hashes/utils.js'
@@ -14,19 +14,19 @@ import {
   GOSSIP_CHECK_MS,
   REJECTED_MESSAGE_POINTS,
 } from '../limits.ts'
-import { protocolId } from '../names.ts'
+import { protocolId } from '../protocol-ids.ts'
 import { type AddressBook, createAddressBook } from '../peers/address-book.ts'
 import { parseAddress } from '../peers/addresses.ts'
 import { keepConnected } from '../peers/bootstrap.ts'
-import { ConnectionManager } from '../peers/membership.ts'
+import { ConnectionManager } from '../peers/connection-manager.ts'
 import { watchPeers } from '../peers/pings.ts'
-import { hostOf } from '../peers/room.ts'
-import { createPeerScores, type PeerScores } from '../peers/scores.ts'
-import { createAdmission, refuseBusy } from '../requests/admission.ts'
-import { scheduleChunks, isProtocolViolation } from '../requests/answers.ts'
-import { EARLY } from '../requests/early-streams.ts'
-import type { SlotHolder } from '../requests/places.ts'
-import { sendRequest, handleRequest } from '../requests/request-response.ts'
+import { hostOf } from '../peers/connection-pruning.ts'
+import { createPeerScores, type PeerScores } from '../peers/peer-scoring.ts'
+import { createAdmission, refuseBusy } from '../rpc/admission.ts'
+import { scheduleChunks, isProtocolViolation } from '../rpc/response-frames.ts'
+import { EARLY } from '../rpc/early-streams.ts'
+import type { SlotHolder } from '../rpc/request-slots.ts'
+import { sendRequest, handleRequest } from '../rpc/request-response.ts'
 import { monotonic, protocolLimits } from '../tuning.ts'
 import {
   type GossipHandler,

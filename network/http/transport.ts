@@ -5,12 +5,12 @@
  */
 
 import { abortedBy, createDeadline, type RestartableDeadline } from '../deadline.ts'
-import { webPath } from '../names.ts'
-import { PROTOCOL_LIMITS } from '../protocols.ts'
-import { maxFrameBytes, readResponse } from '../requests/answers.ts'
+import { webPath } from '../protocol-ids.ts'
+import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
+import { maxFrameBytes, readResponse } from '../rpc/response-frames.ts'
 import { NetworkError, type Protocol, type Transport } from '../types.ts'
 import { framesIn } from './frames.ts'
-import { type Fetch, post, webAddress } from './question.ts'
+import { type Fetch, post, webAddress } from './requests.ts'
 
 /** The HTTP status of an overloaded server. The client then asks another server. */
 const TOO_BUSY = 503

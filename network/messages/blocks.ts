@@ -1,7 +1,7 @@
 /** Messages for agreement, synchronisation and light clients. */
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
-import { type MessageCodec, message } from './message.ts'
+import { type MessageCodec, message } from './codec.ts'
 
 /**
  * A message on the gossip topic `consensus`. If it is a proposal, or a round change that refers to a prepared

@@ -1,6 +1,6 @@
-/** Encodes the pulse, which a validator gossips during a rest and to end one (`node/rest/pulses.ts`). */
+/** Encodes the pulse, which a validator gossips during a rest and to end one (`node/idle/pulses.ts`). */
 import * as ssz from '../../core/base/ssz/index.ts'
-import { type MessageCodec, message } from './message.ts'
+import { type MessageCodec, message } from './codec.ts'
 
 export interface Pulse {
   /** The author's index among the validators of the next block. */

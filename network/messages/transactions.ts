@@ -6,7 +6,7 @@ import { ok, memoize, utf8 } from '../../core/base/index.ts'
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { batchParts, type OfferedTransaction } from './batch-parts.ts'
-import { type MessageCodec, message } from './message.ts'
+import { type MessageCodec, message } from './codec.ts'
 
 export type { OfferedTransaction }
 

@@ -1,8 +1,8 @@
 /** The requests with which a voter's device reads its standing, casts a ballot, and waits for a change. */
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
-import { type MessageCodec, message } from './message.ts'
-import { UUID_TEXT } from './questions.ts'
+import { type MessageCodec, message } from './codec.ts'
+import { UUID_TEXT } from './queries.ts'
 import { ACCELERATOR, type OfferedTransaction } from './transactions.ts'
 
 /**

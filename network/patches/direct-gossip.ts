@@ -13,7 +13,7 @@
  */
 import { fromHex } from '../../core/base/index.ts'
 import * as limits from '../limits.ts'
-import { topicName } from '../names.ts'
+import { topicName } from '../protocol-ids.ts'
 import type { PeerName, GossipValidators } from '../types.ts'
 import { internalsOf } from './internals.ts'
 

@@ -13,8 +13,8 @@ import { STREAM_WINDOW_BYTES } from '../limits.ts'
 import { NetworkError } from '../types.ts'
 import * as limits from '../wire-limits.ts'
 import { internalsOf } from './internals.ts'
-import { mergeChunksOfClass, unpinned } from './pieces.ts'
-import { limitReplies, type ConnectionPacer, pacerOf } from './wire.ts'
+import { mergeChunksOfClass, unpinned } from './merged-chunks.ts'
+import { limitReplies, type ConnectionPacer, pacerOf } from './connection-pacing.ts'
 
 interface Frame {
   readonly header: { readonly flag: number }

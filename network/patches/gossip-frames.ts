@@ -1,6 +1,6 @@
 /**
  * Checks each gossip frame, and holds it back until it is the sender's turn to use the thread (see
- * `thread.ts`).
+ * `fair-scheduler.ts`).
  *
  * Unpatched, gossipsub handles all received frames without yielding to the event loop. A single zero byte is
  * a valid frame, so any peer could stall a node by sending a great many of them.

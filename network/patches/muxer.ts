@@ -5,7 +5,7 @@ import { yamux } from '@libp2p/yamux'
 import { withFrameLimits } from './frame-limits.ts'
 import { internalsOf } from './internals.ts'
 import { withWholeFrames } from './whole-frames.ts'
-import { withFewUpdates } from './windows.ts'
+import { withFewUpdates } from './window-updates.ts'
 
 export interface Muxer {
   readonly activePing: unknown
@@ -30,7 +30,7 @@ export function muxer(options: Parameters<typeof yamux>[0]): () => StreamMuxerFa
 }
 
 /**
- * Makes a muxer obey `negotiateFully: false` (see `requests/early-streams.ts`). It sets the stream's protocol
+ * Makes a muxer obey `negotiateFully: false` (see `rpc/early-streams.ts`). It sets the stream's protocol
  * in advance, because libp2p skips negotiation for a stream whose protocol is already set.
  */
 function withEarlyStreams(muxer: StreamMuxer): StreamMuxer {

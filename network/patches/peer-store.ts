@@ -1,7 +1,7 @@
 /**
  * Limits libp2p's peer store. Unpatched, libp2p keeps up to 80 KiB of identify data per peer, forever. It
  * also decodes, sorts and compares that data for each new stream, and this work bypasses the scheduler in
- * `thread.ts`.
+ * `fair-scheduler.ts`.
  */
 import type { Libp2p, PeerId } from '@libp2p/interface'
 

@@ -9,7 +9,7 @@ import type { Server, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { webSockets } from '@libp2p/websockets'
 import type { Libp2pTransports } from '../hosts/libp2p-node.ts'
-import { guardHttp } from '../http/guard.ts'
+import { guardHttp } from '../http/server-limits.ts'
 import {
   CLOSE_TIMEOUT_MS,
   MAX_WEBSOCKET_FRAME_BYTES,

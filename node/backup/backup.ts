@@ -4,7 +4,7 @@
  *
  * The copy omits the journal and the last-signed record, which guard against signing twice. They would be
  * outdated by the time the backup is restored, and an outdated guard is worse than none (T31).
- * `../repair/recovery.ts` protects a restored validator instead.
+ * `../repair/signing-recovery.ts` protects a restored validator instead.
  *
  * A home whose node was never started has no database. A backup is still useful, because the home's keys
  * exist nowhere else.
@@ -15,14 +15,14 @@ import { shell, toHex } from '../../core/base/index.ts'
 import { copyLevelDatabase, StorageError, systemFiles } from '../../storage/index.ts'
 import { startCacheFile } from '../chain/start-cache-file.ts'
 import { NodeError, type NodeErrorCode } from '../error.ts'
-import { createDirectory } from '../file-system.ts'
+import { createDirectory } from '../system/files/durable-writes.ts'
 import { BACKUP_MANIFEST, dataPaths, exists, readAnyHome, refuseBackup } from '../home/home.ts'
 import { loadNote, type NotedBackup, type HomeNotes, saveNote } from '../home/notes.ts'
 import type { AskPassphrase } from '../keys/keys.ts'
-import { nodeError } from '../lifetime.ts'
+import { nodeError } from '../system/process/lifetime.ts'
 import { damageOf, type OnHeight } from '../repair/check-chain.ts'
 import { checkHome, damageOfCopy } from '../repair/check-home.ts'
-import { isEmptyDirectory } from '../repair/findings.ts'
+import { isEmptyDirectory } from '../repair/check-data.ts'
 import type { ComparedHistory } from '../repair/verified-history.ts'
 import { inventoryOf } from './inventory.ts'
 import { MAX_NOTED_REASON_LENGTH } from './limits.ts'

@@ -4,7 +4,7 @@
  */
 import { constants, open, readdir, stat } from 'node:fs/promises'
 import { join, relative, resolve } from 'node:path'
-import { TEMPORARY_NAME } from '../file-system.ts'
+import { TEMPORARY_NAME } from '../system/files/durable-writes.ts'
 import { BACKUP_MANIFEST, exists, type HomeOfNoNetwork } from '../home/home.ts'
 import { NOTE_FILES } from '../home/notes.ts'
 import type { NodeSettings } from '../home/settings.ts'

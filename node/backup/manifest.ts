@@ -20,7 +20,7 @@ import {
   utf8,
 } from '../../core/base/index.ts'
 import { NodeError } from '../error.ts'
-import { syncDirectory } from '../file-system.ts'
+import { syncDirectory } from '../system/files/durable-writes.ts'
 import { BACKUP_MANIFEST, exists } from '../home/home.ts'
 import { MAX_NAME_LENGTH } from '../home/limits.ts'
 import { asCaller } from '../home/owner.ts'
@@ -135,7 +135,7 @@ export function isInside(path: string): boolean {
   return path !== BACKUP_MANIFEST && (parts[0] !== 'data' || (parts[1] === 'chain' && parts.length === 3))
 }
 
-/** Copies a file with its time, by which `../repair/against-backup.ts` tells an edit from damage. */
+/** Copies a file with its time, by which `../repair/compare-backup.ts` tells an edit from damage. */
 export async function copyInto(to: string, from: string, path: string): Promise<void> {
   const copy = join(to, path)
   const { atime, mtime } = await stat(join(from, path))

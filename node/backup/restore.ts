@@ -3,24 +3,24 @@
  * a home, and plans the recovery as `psephos repair` does.
  *
  * A restored validator does not vote until the other validators have reported their heights
- * (`../repair/recovery.ts`). If an election closed before the restore, a restored trustee decrypts it only
+ * (`../repair/signing-recovery.ts`). If an election closed before the restore, a restored trustee decrypts it only
  * with the operator's permission (`../home/trustee-decryptions.ts`).
  */
 import { dirname, join, resolve } from 'node:path'
 import { toHex } from '../../core/base/index.ts'
 import { NodeError } from '../error.ts'
-import { createDirectory } from '../file-system.ts'
+import { createDirectory } from '../system/files/durable-writes.ts'
 import { BACKUP_MANIFEST, dataPaths, exists, homeKeyFiles } from '../home/home.ts'
 import type { NodeSettings } from '../home/settings.ts'
 import { openDecryptions } from '../home/trustee-decryptions.ts'
-import { throwNodeError } from '../lifetime.ts'
+import { throwNodeError } from '../system/process/lifetime.ts'
 import { type RepairAdvice, adviceFor } from '../repair/advice.ts'
 import type { OnHeight } from '../repair/check-chain.ts'
 import { type CheckedHome, checkHome, damageOfCopy } from '../repair/check-home.ts'
 import { aheadOf, planRepair } from '../repair/plan.ts'
-import { canQueryOthers } from '../repair/recovery.ts'
+import { canQueryOthers } from '../repair/signing-recovery.ts'
 import { markRestored } from '../repair/restored-home.ts'
-import { type RepairContextOptions, gatherRepairContext } from '../repair/story.ts'
+import { type RepairContextOptions, gatherRepairContext } from '../repair/repair-context.ts'
 import {
   type BackupManifest,
   copyInto,

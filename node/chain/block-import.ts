@@ -21,8 +21,8 @@ import {
   validatorsRoot,
 } from '../../core/ledger/index.ts'
 import type { CertifiedBlock } from '../../network/index.ts'
-import type { ValidatorSets } from '../agreement/validator-sets.ts'
-import type { Logger } from '../log.ts'
+import type { ValidatorSets } from '../consensus/validator-sets.ts'
+import type { Logger } from '../system/log/logger.ts'
 import { type Chain, type FinalBlock, isWhole, type CheckpointPin, type ProofsBy } from './chain.ts'
 import { divergence, fork, offCheckpoint } from './divergence.ts'
 import { knowsNextVersion } from './protocol-upgrade.ts'

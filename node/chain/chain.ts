@@ -48,9 +48,9 @@ import {
 } from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
 import type { ChainStore, FinalisedHeight } from '../../storage/index.ts'
-import type { Clock } from '../clock.ts'
+import type { Clock } from '../system/time/clock.ts'
 import { NodeError } from '../error.ts'
-import type { Logger } from '../log.ts'
+import type { Logger } from '../system/log/logger.ts'
 import { type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
 import type { BallotArchive } from './ballot-archive.ts'
 import { fork, offCheckpoint } from './divergence.ts'
@@ -104,7 +104,7 @@ export interface CommittedBlock {
   readonly state: State
 }
 
-/** What a checkpoint demands of the chain (`../checkpoint-keeper.ts`). */
+/** What a checkpoint demands of the chain (`./checkpoint-updater.ts`). */
 export interface CheckpointPin {
   /** The height of the checkpoint's last block. */
   readonly height: number
@@ -395,7 +395,7 @@ export class Chain {
     this.#committedAt = this.#dependencies.clock.monotonic()
     this.#executed.clear()
     // Forget that these transactions are verified, because no later block can contain them. But keep the ids
-    // while `recheck.ts` has blocks left to verify, so that it does not verify these ballots again.
+    // while `ballot-recheck.ts` has blocks left to verify, so that it does not verify these ballots again.
     const isChecked = this.proofsVerifiedTo() >= height
     for (const { id } of block.transactions)
       if (isChecked) this.#verified.delete(id)

@@ -12,12 +12,12 @@ export const PROGRESS_INTERVAL_MS = 5000
 export const MAX_VERIFIED_IDS = 65_536
 
 /**
- * Maximum number of ballots that `recheck.ts` gives to the verifier at once. The limit is small, so that the
+ * Maximum number of ballots that `ballot-recheck.ts` gives to the verifier at once. The limit is small, so that the
  * recheck reacts quickly when the node stops or a proof fails.
  */
 export const RECHECK_BALLOTS = 16
 /**
- * Maximum number of blocks that `recheck.ts` reads before it saves its progress, when the blocks have no
+ * Maximum number of blocks that `ballot-recheck.ts` reads before it saves its progress, when the blocks have no
  * ballots to verify. Saving after every such block would take longer than reading the block.
  */
 export const RECHECK_BLOCKS = 256

@@ -5,7 +5,7 @@
  * vote. The node has held these together before, and on election night they would push each other out.
  */
 import { type ElectionState, listBytesOf } from '../../core/ledger/index.ts'
-import type { Clock } from '../clock.ts'
+import type { Clock } from '../system/time/clock.ts'
 import { LIST_IDLE_MS, MAX_CACHED_LIST_BYTES } from './limits.ts'
 
 interface Cached {

@@ -3,9 +3,9 @@
  * operator should act soon. If a check fails, clients should use another node.
  */
 import { durationText } from '../../core/base/index.ts'
-import { MAX_CLOCK_LEAD_MS } from '../agreement/limits.ts'
-import type { Clock, Timer } from '../clock.ts'
-import type { Logger } from '../log.ts'
+import { MAX_CLOCK_LEAD_MS } from '../consensus/limits.ts'
+import type { Clock, Timer } from '../system/time/clock.ts'
+import type { Logger } from '../system/log/logger.ts'
 import { MAX_SUBMITTED_JOBS, MAX_VERIFIER_JOBS } from '../verifier/limits.ts'
 import {
   HEALTH_INTERVAL_MS,
@@ -53,7 +53,7 @@ interface Rule extends Pick<HealthCheck, 'name' | 'unit'> {
   readonly fails?: (vitals: Vitals) => boolean
   readonly advice: string | ((vitals: Vitals) => string)
   /**
-   * Describes the problem. Only checks of this machine have this function, because `situations.ts` describes
+   * Describes the problem. Only checks of this machine have this function, because `conditions.ts` describes
    * problems with the network.
    */
   readonly problem?: (value: number) => string

@@ -5,11 +5,11 @@
 
 import { type HeightReport, maxFaulty, proposerOf, quorum } from '../../consensus/index.ts'
 import { durationText, listText } from '../../core/base/index.ts'
-import type { ConsensusReactor } from '../agreement/agreement.ts'
-import type { ValidatorSets } from '../agreement/validator-sets.ts'
+import type { ConsensusReactor } from '../consensus/reactor.ts'
+import type { ValidatorSets } from '../consensus/validator-sets.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
-import type { Clock } from '../clock.ts'
-import type { Logger } from '../log.ts'
+import type { Clock } from '../system/time/clock.ts'
+import type { Logger } from '../system/log/logger.ts'
 import { SLOW_HEIGHT_ROUNDS, SLOW_HEIGHTS_OVER_MS, SLOW_HEIGHTS_REMINDER_MS } from './limits.ts'
 import { progressLimitMs } from './vitals.ts'
 

@@ -1,4 +1,4 @@
-/** Reads the facts in a home from which its operator's tasks follow (`tasks.ts`). */
+/** Reads the facts in a home from which its operator's tasks follow (`operator-tasks.ts`). */
 import { stat } from 'node:fs/promises'
 import { checkpointPath } from '../home/checkpoint.ts'
 import { homeKeyFiles, type PublicHome } from '../home/home.ts'
@@ -6,7 +6,7 @@ import { chosenBackupFolder, loadNote } from '../home/notes.ts'
 import { serviceCommands } from '../home/service.ts'
 import { openDecryptions, type WaitingDecryption } from '../home/trustee-decryptions.ts'
 import { MAX_TASKS_OF_A_KIND } from './limits.ts'
-import type { HomeFacts } from './tasks.ts'
+import type { HomeFacts } from './operator-tasks.ts'
 
 /** Loads the facts. It takes no lock and opens no key. An unreadable file counts as missing. */
 export async function loadHomeFacts({

@@ -1,8 +1,8 @@
 /** Thresholds and intervals of the health checks and of the operator's tasks. */
 import { assert } from '../../core/base/index.ts'
-import { MAX_CLOCK_LEAD_MS } from '../agreement/limits.ts'
+import { MAX_CLOCK_LEAD_MS } from '../consensus/limits.ts'
 import { GIB } from '../limits.ts'
-import { MAX_MEMPOOL_BYTES } from '../pool/limits.ts'
+import { MAX_MEMPOOL_BYTES } from '../mempool/limits.ts'
 
 /**
  * Number of heartbeat intervals without a block after which the diagnostics explain what the network is

@@ -3,8 +3,8 @@
  * the background, so that callers can read the values without waiting.
  */
 import { statfs } from 'node:fs/promises'
-import type { Clock, Timer } from '../clock.ts'
-import type { Incidents } from './faults.ts'
+import type { Clock, Timer } from '../system/time/clock.ts'
+import type { Incidents } from './incidents.ts'
 import { LAG_SAMPLE_MS, MACHINE_INTERVAL_MS, RESTING_LAG_SAMPLE_MS } from './limits.ts'
 
 /** The last measurements. A value that cannot be measured is absent. */

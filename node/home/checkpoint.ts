@@ -10,7 +10,7 @@ import {
 } from '../../client/index.ts'
 import { CHECKPOINT_FILE } from '../../client/site.ts'
 import { NodeError } from '../error.ts'
-import { replaceFile } from '../file-system.ts'
+import { replaceFile } from '../system/files/durable-writes.ts'
 import { exists } from './home.ts'
 
 export const checkpointPath = (directory: string): string => join(directory, CHECKPOINT_FILE)

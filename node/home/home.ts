@@ -26,7 +26,7 @@ import { type Genesis, networkIdOf, parseGenesis } from '../../core/ledger/index
 import { peerNameOf } from '../../network/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
-import { createDirectory, createFile } from '../file-system.ts'
+import { createDirectory, createFile } from '../system/files/durable-writes.ts'
 import { type AskPassphrase, type HomeKeys, loadKey, type NodeKeys, saveKey } from '../keys/keys.ts'
 import type { KeyPurpose, KeyProtection } from '../keys/keystore.ts'
 import { joinTrusteeKeys, splitTrusteeKeys } from '../keys/trustee-months.ts'
@@ -70,7 +70,7 @@ export const BACKUP_MANIFEST = 'backup.json'
 /**
  * Paths of a node's stored data. `restored`, `goesFirst` and `keyInUse` mark a home that must recover
  * (`repair/restored-home.ts`). `copyWait` and `consent` exist only during a start (`repair/consent.ts`), and
- * `scratch` only for a moment (`scratch.ts`). `keyLock` holds no data (`../keys/key-lock.ts`).
+ * `scratch` only for a moment (`system/files/scratch.ts`). `keyLock` holds no data (`../keys/key-lock.ts`).
  */
 export type DataPaths = Readonly<
   Record<

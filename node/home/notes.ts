@@ -1,6 +1,6 @@
 /**
  * Saves and loads the notes in a home: the last backup, any damage, and the state of the pages' certificate.
- * They tell the operator what to do (`../health/tasks.ts`). No decision about signing depends on them, so a
+ * They tell the operator what to do (`../health/operator-tasks.ts`). No decision about signing depends on them, so a
  * missing or damaged note counts as no note. They hold no secret.
  */
 import { lchown, rm, stat } from 'node:fs/promises'
@@ -8,7 +8,7 @@ import { isAbsolute, join } from 'node:path'
 import * as z from 'zod'
 import { fromJson, Mutex, utf8 } from '../../core/base/index.ts'
 import { systemFiles } from '../../storage/index.ts'
-import { replaceFile } from '../file-system.ts'
+import { replaceFile } from '../system/files/durable-writes.ts'
 import { KIB } from '../limits.ts'
 
 /** Maximum size of a note, which has a few times, two sentences and a list of indexes. */

@@ -8,7 +8,7 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { reasonOf, Mutex } from '../../core/base/index.ts'
-import type { RootLogger } from '../log.ts'
+import type { RootLogger } from '../system/log/logger.ts'
 import { type Home, readSettings } from './home.ts'
 import { type NodeSettings, SETTING_NAMES } from './settings.ts'
 

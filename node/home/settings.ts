@@ -13,7 +13,7 @@ import * as z from 'zod'
 import { present, shell, unicodeText } from '../../core/base/index.ts'
 import { listenSocket, peerAt, type Socket } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
-import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../log-levels.ts'
+import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../system/log/levels.ts'
 import { MAX_TRUSTEE_MIN_VOTERS } from '../trustee/limits.ts'
 import { MAX_VERIFIER_THREADS } from '../verifier/limits.ts'
 import {

@@ -50,7 +50,7 @@ export interface DecryptionOf {
  * kind:
  * - `tally`: it is the tally's hash as given in the election's archive. If the ballots are shuffled, it is
  *   instead the SHA-256 of the sums and the shuffled ciphertexts.
- * - `ceremony`: it is the hash of the step's data (`../trustee/views.ts`).
+ * - `ceremony`: it is the hash of the step's data (`../trustee/view-hashes.ts`).
  * - `tickets`: it is the SHA-256 of the batch's shuffled ciphertexts. But in a `WaitingDecryption` it is the
  *   SHA-256 of the exchange's uuid and the keys of any `successors`, because the operator allows all batches
  *   of an exchange at once.

@@ -3,7 +3,7 @@ import { mkdir, readdir, unlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { openLevelDatabase, StorageError } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
-import { TEMPORARY_NAME, syncDirectory } from '../file-system.ts'
+import { TEMPORARY_NAME, syncDirectory } from '../system/files/durable-writes.ts'
 import { dataPaths } from '../home/home.ts'
 
 /**

@@ -9,9 +9,9 @@ import { resolve } from 'node:path'
 import { fromHex, shell, toHex, unicodeText, utf8 } from '../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { NodeError } from '../error.ts'
-import { createFile } from '../file-system.ts'
-import { MAX_HTTP_TOKEN_LENGTH } from '../http/limits.ts'
-import { systemRandom } from '../random.ts'
+import { createFile } from '../system/files/durable-writes.ts'
+import { MAX_HTTP_TOKEN_LENGTH } from '../operator-api/limits.ts'
+import { systemRandom } from '../system/random.ts'
 import {
   decodeKeystore,
   decryptKey,

@@ -4,7 +4,7 @@
  * Copies of the old key files may remain on the disk or in backups.
  */
 
-import { replaceFile } from '../file-system.ts'
+import { replaceFile } from '../system/files/durable-writes.ts'
 import { exists, homeKeyFiles, type KeyFile, once, readAnyHome, savePeerId } from '../home/home.ts'
 import { sweepKeyDrafts, withKeyLock } from './key-lock.ts'
 import { type AskPassphrase, keyFile, openKey, readKeyFile } from './keys.ts'

@@ -33,7 +33,7 @@ export interface ElectionKeyContext {
 
 /** The inputs from which the secrets of one attempt at a key ceremony are derived. */
 export interface CeremonyKeyContext {
-  /** The hash of the network id, the draft and the administrator's key (`node/trustee/views.ts`). */
+  /** The hash of the network id, the draft and the administrator's key (`node/trustee/view-hashes.ts`). */
   readonly draftHash: Uint8Array
   /** For each member of the ceremony, its index in the draft's list of trustees. */
   readonly members: readonly number[]

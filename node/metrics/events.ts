@@ -2,7 +2,7 @@
 import { NetworkError, type Transport } from '../../network/index.ts'
 import type { Database } from '../../storage/index.ts'
 import type { Chain } from '../chain/chain.ts'
-import type { ConsensusStep, Meter } from '../meter.ts'
+import type { ConsensusStep, Meter } from './meter.ts'
 import { type Instruments, LONG_TIMES, SHORT_TIMES } from './instruments.ts'
 
 const MS = 1000

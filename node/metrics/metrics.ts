@@ -9,9 +9,9 @@ import { MAX_HEIGHT } from '../../consensus/index.ts'
 import { electionBriefs } from '../../core/ledger/index.ts'
 import type { Libp2pOptions } from '../../network/index.ts'
 import { LAG_SAMPLE_MS } from '../health/limits.ts'
-import type { HomeFacts } from '../health/tasks.ts'
-import type { OperatorEndpoint } from '../http/server.ts'
-import type { Meter } from '../meter.ts'
+import type { HomeFacts } from '../health/operator-tasks.ts'
+import type { OperatorEndpoint } from '../operator-api/server.ts'
+import type { Meter } from './meter.ts'
 import type { NodePorts, RunningNode } from '../node.ts'
 import { createMeter, meteredDatabase, meteredTransport, watchBlocks } from './events.ts'
 import { Instruments } from './instruments.ts'
@@ -71,7 +71,7 @@ export function createMetrics(): Metrics {
             queues: node.queues(),
             elections: electionBriefs(node.chain.state()),
             // A restored validator's last-signed record reports `MAX_HEIGHT` while it is locked
-            // (`../repair/recovery.ts`). The real height is then unknown.
+            // (`../repair/signing-recovery.ts`). The real height is then unknown.
             signedHeight: signedHeight === MAX_HEIGHT ? undefined : signedHeight,
           }
           read(moment)

@@ -5,11 +5,11 @@
  * that voters choose (T36).
  */
 import type { ElectionBrief } from '../../core/ledger/index.ts'
-import type { Diagnostics } from '../diagnostics.ts'
-import { CONDITION_CODES } from '../health/situations.ts'
-import { type HomeFacts, TASK_CODES, tasksOf, URGENCIES } from '../health/tasks.ts'
+import type { Diagnostics } from '../health/diagnostics.ts'
+import { CONDITION_CODES } from '../health/conditions.ts'
+import { type HomeFacts, TASK_CODES, tasksOf, URGENCIES } from '../health/operator-tasks.ts'
 import type { ValidatorPresence, Vitals } from '../health/vitals.ts'
-import type { QueueFill } from '../meter.ts'
+import type { QueueFill } from './meter.ts'
 import type { Instruments } from './instruments.ts'
 
 export interface MetricsSnapshot {

@@ -4,7 +4,7 @@
  */
 import { listText, optionArgs, shell } from '../../core/base/index.ts'
 import { OperatorConsent, type CopyWait } from './consent.ts'
-import type { RespondingNode, OtherNode } from './others.ts'
+import type { RespondingNode, OtherNode } from './peer-heads.ts'
 import {
   aheadOf,
   areCopiesEnough,

@@ -31,7 +31,7 @@ import type { NodeSettings } from '../home/settings.ts'
 import { isLastingRecord, openDecryptions } from '../home/trustee-decryptions.ts'
 import { FORGOTTEN_FOLDER, loadRecord } from '../home/trustee-forgotten.ts'
 import { readHttpToken } from '../keys/keys.ts'
-import { damageAgainstBackup } from './against-backup.ts'
+import { damageAgainstBackup } from './compare-backup.ts'
 import { damageOf } from './check-chain.ts'
 import { type CheckedKeys, type KeyClaims, checkKeys, type FileDamage, type KeyCheckOptions } from './check-keys.ts'
 

@@ -17,7 +17,7 @@ import {
   type DataConditions,
   checkGuards,
   NO_DATABASE,
-} from './findings.ts'
+} from './check-data.ts'
 import { isRestored } from './restored-home.ts'
 import type { Signatory } from './signed-slots.ts'
 

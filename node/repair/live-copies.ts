@@ -1,7 +1,7 @@
 /**
  * Tracks the *live copies* of a network's only validator: the peers in its settings, except the nodes of
  * former validators. No quorum protects such a validator from its own old disk, so it relies on these nodes
- * at each start (`start-gate.ts`) and before each decryption (`../trustee/gate.ts`).
+ * at each start (`double-sign-gate.ts`) and before each decryption (`../trustee/decryption-gate.ts`).
  *
  * Remaining risks (docs/security/risks.md):
  * - A copy's status is not signed. A dishonest copy can hide blocks, claim blocks that it lacks, or delay
@@ -14,11 +14,11 @@ import { blockId, decodeHeaderOf, type Genesis, type State } from '../../core/le
 import type { PeerName } from '../../network/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import type { ChainStore } from '../../storage/index.ts'
-import type { ValidatorSets } from '../agreement/validator-sets.ts'
+import type { ValidatorSets } from '../consensus/validator-sets.ts'
 import type { Chain } from '../chain/chain.ts'
-import type { Clock } from '../clock.ts'
-import { isPeerOf } from '../peers/validator-peer.ts'
-import type { PeerHead } from '../sync/sync.ts'
+import type { Clock } from '../system/time/clock.ts'
+import { isPeerOf } from '../gossip/validator-peers.ts'
+import type { PeerHead } from '../block-sync/block-sync.ts'
 import type { CopyStatus } from '../trustee/board.ts'
 import { COPY_PATIENCE_MS, MAX_AWAITED_DECRYPTIONS, MAX_COPY_LAG } from './limits.ts'
 

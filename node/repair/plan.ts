@@ -15,23 +15,23 @@
  *   that is higher. The other validators must finalise these heights. If they are fewer than a quorum, the
  *   operator must state that no other node has a later block.
  * - If both guards are lost, the home knows as little as a restored one, and is marked as such. Its node then
- *   asks the other validators (`recovery.ts`).
+ *   asks the other validators (`signing-recovery.ts`).
  * - If the database is damaged, LevelDB recovers what it can. If the result is not a complete chain, the
  *   database is set aside, and the node fetches the chain from the network. A lone validator's chain is set
  *   aside only if another node has all of it, or if the operator says so.
  * - A lone validator is a quorum, so it can sign a second chain. It goes on by itself only if its guards show
  *   that its database has every final block. Otherwise it fetches later blocks from any node that has them,
  *   and then needs consent to give up the rest. The consent names the height. If all its live copies
- *   answer, its node does that by itself (`start-gate.ts`).
+ *   answer, its node does that by itself (`double-sign-gate.ts`).
  * - A home that has stopped with `key-in-use` is treated as a restored one.
  */
 import { MAX_ROUND, quorum } from '../../consensus/index.ts'
 import { compareSlots, type SignedSlot } from '../../storage/index.ts'
 import type { KnownValidators } from './check-home.ts'
 import type { FileDamage } from './check-keys.ts'
-import type { DatabaseCondition, DataConditions, GuardConditions } from './findings.ts'
-import type { RespondingNode, OtherNode } from './others.ts'
-import { canGoFirst } from './recovery.ts'
+import type { DatabaseCondition, DataConditions, GuardConditions } from './check-data.ts'
+import type { RespondingNode, OtherNode } from './peer-heads.ts'
+import { canGoFirst } from './signing-recovery.ts'
 import { barrierAt, COMMIT_STEP } from './signed-slots.ts'
 
 export interface KnownBackup {
@@ -87,7 +87,7 @@ export type RepairStep =
   | { readonly act: 'leave-chain' }
   /** Recovers a copy of the database, and ends the repair unless it has a complete chain up to `height`. */
   | { readonly act: 'try-on-copy'; readonly height: number }
-  /** Lets this validator vote before the other restored validators (`recovery.ts`). */
+  /** Lets this validator vote before the other restored validators (`signing-recovery.ts`). */
   | { readonly act: 'go-first' }
 
 export type RepairObstacle =

@@ -19,25 +19,25 @@ import {
   saveLastSigned,
   systemFiles,
 } from '../../storage/index.ts'
-import { SILENCE } from '../agreement/journal-record.ts'
+import { SILENCE } from '../consensus/wal-record.ts'
 import { loadManifest } from '../backup/manifest.ts'
-import { replaceFile } from '../file-system.ts'
+import { replaceFile } from '../system/files/durable-writes.ts'
 import { dataPaths, exists, once, readHome } from '../home/home.ts'
 import { loadNote, removeNote, saveNote } from '../home/notes.ts'
 import { DECRYPTED_PATH, openDecryptions } from '../home/trustee-decryptions.ts'
 import type { AskPassphrase } from '../keys/keys.ts'
-import { throwNodeError } from '../lifetime.ts'
+import { throwNodeError } from '../system/process/lifetime.ts'
 import { type RepairAdvice, adviceFor, type RepairContext } from './advice.ts'
-import { isAsInBackup } from './against-backup.ts'
+import { isAsInBackup } from './compare-backup.ts'
 import type { OnHeight } from './check-chain.ts'
 import { checkFiles } from './check-files.ts'
 import { type CheckedHome, checkHome } from './check-home.ts'
 import { OperatorConsent, type CopyWait } from './consent.ts'
-import { checkDatabase } from './findings.ts'
+import { checkDatabase } from './check-data.ts'
 import { type RepairChoices, needsBackup, type RepairPlan, planRepair, type RepairStep } from './plan.ts'
 import { markFirst, markRestored, unmarkRestored } from './restored-home.ts'
-import { type RepairContextOptions, gatherRepairContext } from './story.ts'
-import { type ReplacementFiles, loadReplacementFiles } from './take-files.ts'
+import { type RepairContextOptions, gatherRepairContext } from './repair-context.ts'
+import { type ReplacementFiles, loadReplacementFiles } from './replacement-files.ts'
 
 export interface RepairOptions
   extends Pick<RepairContextOptions, 'home' | 'peers' | 'now' | 'onAsk' | 'lacksPassphrase'> {

@@ -1,7 +1,7 @@
 /**
  * Keeps a restored home from signing. While the file `data/restored` exists, the node does not know what the
  * validator signed last. So the journal and the last-signed record (the "guards") stay locked until
- * `recovery.ts` has found a safe height. The file is removed only after both guards are on disk. If the node
+ * `signing-recovery.ts` has found a safe height. The file is removed only after both guards are on disk. If the node
  * crashes before then, it asks the other validators for their heights again.
  *
  * While `data/key-in-use` exists, the validator does not start. Otherwise a twin that has stopped would recover
@@ -22,8 +22,8 @@ import {
   saveLastSigned,
   systemFiles,
 } from '../../storage/index.ts'
-import { SILENCE } from '../agreement/journal-record.ts'
-import { keyInUse } from '../agreement/own-key.ts'
+import { SILENCE } from '../consensus/wal-record.ts'
+import { keyInUse } from '../consensus/twin-detection.ts'
 import { type DataPaths, dataPaths, exists } from '../home/home.ts'
 import { OperatorConsent } from './consent.ts'
 import { MAX_MARK_BYTES } from './limits.ts'

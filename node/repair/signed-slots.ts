@@ -17,8 +17,8 @@ import { assert, equalBytes } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import type { Genesis } from '../../core/ledger/index.ts'
 import { compareSlots, type SignedSlot } from '../../storage/index.ts'
-import { slotOf } from '../agreement/consensus-message.ts'
-import { decodeRecord, isSilent } from '../agreement/journal-record.ts'
+import { slotOf } from '../consensus/consensus-message.ts'
+import { decodeRecord, isSilent } from '../consensus/wal-record.ts'
 
 export interface Signatory {
   readonly networkId: Uint8Array

@@ -25,8 +25,8 @@ import {
 import type { SubmitOutcome } from '../../network/index.ts'
 import type { BallotArchive } from '../chain/ballot-archive.ts'
 import type { Chain } from '../chain/chain.ts'
-import type { CountReviewer } from '../chain/reviewer.ts'
-import type { Mempool } from '../pool/pool.ts'
+import type { CountReviewer } from '../chain/count-reviewer.ts'
+import type { Mempool } from '../mempool/mempool.ts'
 
 /**
  * A batch of tickets that the trustees must decrypt (`core/ledger/tickets/ticket-batches.ts`), together with

@@ -34,9 +34,9 @@ import {
   type Unsigned,
 } from '../../core/ledger/index.ts'
 import { PIECES_AT_ONCE } from '../chain/limits.ts'
-import type { Clock } from '../clock.ts'
-import type { Logger } from '../log.ts'
-import { type TrusteeIdentity, type DutyRejection, decryptionKey } from './acts.ts'
+import type { Clock } from '../system/time/clock.ts'
+import type { Logger } from '../system/log/logger.ts'
+import { type TrusteeIdentity, type DutyRejection, decryptionKey } from './transactions.ts'
 import type { TrusteeDuty } from './duty.ts'
 import { JobLanes } from './lanes.ts'
 import { TRUSTEE_RETRY_MS } from './limits.ts'

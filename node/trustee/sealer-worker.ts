@@ -1,7 +1,7 @@
 /** A worker thread that seals envelopes. It sends one answer for each job, in the order of the jobs. */
 import { getPriority, setPriority } from 'node:os'
 import { parentPort } from 'node:worker_threads'
-import { systemRandom } from '../random.ts'
+import { systemRandom } from '../system/random.ts'
 import { WORKER_NICENESS } from '../verifier/limits.ts'
 import { type SealJob, sealingWith } from './sealer.ts'
 

@@ -4,7 +4,7 @@ import { LruMap, unwrap } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { decodeBallot, type Election, parseElection } from '../../core/election/index.ts'
 import { sealEnvelopes } from '../../core/election/return-codes/index.ts'
-import { startThread } from '../thread.ts'
+import { startThread } from '../system/threads/start-thread.ts'
 import { MAX_SEALER_ELECTIONS } from './limits.ts'
 
 /** The data for one member's answer to one ballot. */

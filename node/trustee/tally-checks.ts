@@ -6,12 +6,12 @@
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { reasonOf, refuse, toHex } from '../../core/base/index.ts'
 import type { FlatRows } from '../../core/ledger/index.ts'
-import type { Clock } from '../clock.ts'
-import type { Logger } from '../log.ts'
+import type { Clock } from '../system/time/clock.ts'
+import type { Logger } from '../system/log/logger.ts'
 import type { TrusteeBoard } from './board.ts'
 import { JobLanes } from './lanes.ts'
 import { RECOUNT_PROGRESS_MS, TRUSTEE_RETRY_MS } from './limits.ts'
-import { tallyView } from './views.ts'
+import { tallyView } from './view-hashes.ts'
 
 interface Dependencies {
   readonly clock: Clock
@@ -23,7 +23,7 @@ interface Dependencies {
 }
 
 interface Check {
-  /** The hash of the checked data (`views.ts`). The check's result holds only for this hash. */
+  /** The hash of the checked data (`view-hashes.ts`). The check's result holds only for this hash. */
   readonly view: string
   readonly abort: AbortController
   rows?: FlatRows

@@ -1,7 +1,7 @@
 /**
  * Shuffles and decrypts ("opens") the tickets of voters who voted on paper, so that their credentials can be
  * struck off (`core/ledger/tickets/ticket-batches.ts`). The trustee acts only if the drafts match the ones
- * that it has recorded (`answers.ts`). It shuffles any batch of tickets, but decrypts a batch only if all of
+ * that it has recorded (`dkg-guard.ts`). It shuffles any batch of tickets, but decrypts a batch only if all of
  * these conditions hold (T22):
  *
  * 1. Each ticket is signed by as many registrars as the election's roll requires. The ciphertexts come from
@@ -43,14 +43,14 @@ import {
   ticketRow,
   trusteePlace,
 } from '../../core/ledger/index.ts'
-import type { Clock } from '../clock.ts'
+import type { Clock } from '../system/time/clock.ts'
 import { trusteeSigningKey } from '../keys/trustee-secrets.ts'
-import { type DutyResult, type TrusteeIdentity, type DutyRejection, decryptionKey } from './acts.ts'
-import type { DkgGuard } from './answers.ts'
+import { type DutyResult, type TrusteeIdentity, type DutyRejection, decryptionKey } from './transactions.ts'
+import type { DkgGuard } from './dkg-guard.ts'
 import type { OpenBatch } from './board.ts'
-import { type DecryptionGate, successorsOf } from './gate.ts'
+import { type DecryptionGate, successorsOf } from './decryption-gate.ts'
 import type { Mixer } from './mixer.ts'
-import { draftHash, hashOf, stepView } from './views.ts'
+import { draftHash, hashOf, stepView } from './view-hashes.ts'
 
 interface Dependencies {
   readonly clock: Pick<Clock, 'now'>

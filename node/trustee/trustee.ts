@@ -3,26 +3,26 @@
  *
  * For each election whose draft names the trustee's key, the trustee takes part in the key ceremony, as
  * certified by a quorum (T24). After the election closes, the trustee shuffles ranked and graded ballots when
- * its turn comes, and publishes its partial decryption if `gate.ts` allows that (T22). It also decrypts the
+ * its turn comes, and publishes its partial decryption if `decryption-gate.ts` allows that (T22). It also decrypts the
  * tickets of voters who voted on paper (`tickets.ts`).
  *
  * After a restart the trustee repeats all work that is not final yet (T23). It gives only one answer to each
- * step, and accepts only one draft for each election (`answers.ts`). Each administrator's elections have
+ * step, and accepts only one draft for each election (`dkg-guard.ts`). Each administrator's elections have
  * their own queue of work (`lanes.ts`), and the trustee keeps polling for new duties while that work runs.
  */
 import { AssertionFailure, refuse, Mutex, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { encodeTransaction, transactionId } from '../../core/ledger/index.ts'
-import type { Clock, Timer } from '../clock.ts'
+import type { Clock, Timer } from '../system/time/clock.ts'
 import type { DecryptionRecords } from '../home/trustee-decryptions.ts'
 import type { TrusteeKeys } from '../keys/trustee-months.ts'
 import { trusteePublicKey } from '../keys/trustee-secrets.ts'
-import type { Logger } from '../log.ts'
-import type { TrusteeIdentity } from './acts.ts'
-import { DkgGuard } from './answers.ts'
+import type { Logger } from '../system/log/logger.ts'
+import type { TrusteeIdentity } from './transactions.ts'
+import { DkgGuard } from './dkg-guard.ts'
 import type { TrusteeBoard } from './board.ts'
-import { DownloadCache } from './downloads.ts'
-import { DecryptionGate } from './gate.ts'
+import { DownloadCache } from './download-cache.ts'
+import { DecryptionGate } from './decryption-gate.ts'
 import { JobLanes } from './lanes.ts'
 import { MAX_ACTS_PER_ADMINISTRATOR, TRUSTEE_RETRY_MS } from './limits.ts'
 import { type Mixer, mixOnThread } from './mixer.ts'

@@ -18,10 +18,10 @@ import type { Worker } from 'node:worker_threads'
 import { assert, concatAll, equalBytes, ok, toHex } from '../../core/base/index.ts'
 import type { AnyElection, BallotOutcome, BallotRefusal, BallotReplacement } from '../../core/election/index.ts'
 import { NodeError } from '../error.ts'
-import type { Logger } from '../log.ts'
-import { type Meter, NO_METER } from '../meter.ts'
-import { startThread } from '../thread.ts'
-import { VerifierElectionCache } from './known-elections.ts'
+import type { Logger } from '../system/log/logger.ts'
+import { type Meter, NO_METER } from '../metrics/meter.ts'
+import { startThread } from '../system/threads/start-thread.ts'
+import { VerifierElectionCache } from './election-cache.ts'
 import {
   ACCELERATED_BATCH_BYTES,
   CROWD_GAP_MS,

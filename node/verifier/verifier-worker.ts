@@ -1,6 +1,6 @@
 /**
  * A thread that verifies ballots. It receives batches of bytes and returns a result for each ballot. Its only
- * state is a cache of elections (`known-elections.ts`), so that `verifier-pool.ts` need not send their JSON
+ * state is a cache of elections (`election-cache.ts`), so that `verifier-pool.ts` need not send their JSON
  * again.
  */
 import { getPriority, setPriority } from 'node:os'
@@ -23,8 +23,8 @@ import {
   verifyReplacement,
   verifySentBallots,
 } from '../../core/election/index.ts'
-import { systemRandom } from '../random.ts'
-import { VerifierElectionCache } from './known-elections.ts'
+import { systemRandom } from '../system/random.ts'
+import { VerifierElectionCache } from './election-cache.ts'
 import { WORKER_NICENESS } from './limits.ts'
 
 /** An election that occurs in a batch, and the number of the batch's ballots that belong to it. */

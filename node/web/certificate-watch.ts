@@ -7,7 +7,7 @@ import {
   type CertificateSettings,
   type DatedCertificate,
   readCertificate,
-} from './certificate.ts'
+} from './tls-certificate.ts'
 import { CERTIFICATE_LOOK_MS, CERTIFICATE_WARNING_MS } from './limits.ts'
 
 /** A TLS certificate that is reloaded when its files change. */

@@ -10,7 +10,7 @@ export const MAX_DESKS = 32
 export const MAX_TEXT_LENGTH = 256
 
 // ---- connections ----------------------------------------------------------------------------------------------------
-/** Maximum number of connections. A low limit of open files lowers it (`../open-files.ts`). */
+/** Maximum number of connections. A low limit of open files lowers it (`../system/process/open-file-limit.ts`). */
 export const MAX_CONNECTIONS = 8192
 /** Maximum number of connections at the port for ACME, which only answers challenges and redirects. */
 export const MAX_CHALLENGE_CONNECTIONS = 1024

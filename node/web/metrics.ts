@@ -1,6 +1,6 @@
 /** Metrics of the web pages. They count requests, and say nothing about who asked (T38). */
 import { Counter, Gauge, type Registry } from 'prom-client'
-import type { WebMeasurements } from './messages.ts'
+import type { WebMeasurements } from './thread-messages.ts'
 
 /**
  * Creates the metrics in a registry. Returns a function that updates them from a report by the web server's

@@ -3,13 +3,13 @@
  * certificate closes the pages, but never stops the node. The home's note `certificate` tells the operator.
  */
 import { reasonOf, Mutex } from '../../core/base/index.ts'
-import { type Clock, sleep } from '../clock.ts'
+import { type Clock, sleep } from '../system/time/clock.ts'
 import { saveNote } from '../home/notes.ts'
 import { CertificateRenewal } from './acme/renewal.ts'
-import type { TlsCertificate, CertificateError, CertificateState, DatedCertificate } from './certificate.ts'
+import type { TlsCertificate, CertificateError, CertificateState, DatedCertificate } from './tls-certificate.ts'
 import { type CertificateLog, watchCertificate } from './certificate-watch.ts'
 import { CERTIFICATE_LOOK_MS } from './limits.ts'
-import type { ThreadLog, WebThreadOptions } from './messages.ts'
+import type { ThreadLog, WebThreadOptions } from './thread-messages.ts'
 import type { PagesSettings } from './settings.ts'
 
 export interface CertificateOptions extends Pick<WebThreadOptions, 'socketShare'> {

@@ -1,10 +1,10 @@
 /** Opens the ports for pages, ACME and metrics. A validator needs none of them, so no failure stops it. */
 import { reasonOf } from '../../core/base/index.ts'
-import { type Clock, sleep } from '../clock.ts'
+import { type Clock, sleep } from '../system/time/clock.ts'
 import { type ClosedPort, closedPortText } from './closed-port.ts'
 import { PORT_RETRY_MS } from './limits.ts'
-import { parseHttpListen } from './listen.ts'
-import type { ThreadLog } from './messages.ts'
+import { parseHttpListen } from './listen-address.ts'
+import type { ThreadLog } from './thread-messages.ts'
 
 type Setting = ClosedPort['setting']
 

@@ -5,12 +5,12 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Registry } from 'prom-client'
 import type { HttpResponder } from '../../network/index.ts'
-import type { startThread } from '../thread.ts'
+import type { startThread } from '../system/threads/start-thread.ts'
 import type { ClosedPort } from './closed-port.ts'
 import { RESTART_MAX_MS, RESTART_MS, THREAD_OLD_MIB, THREAD_YOUNG_MIB } from './limits.ts'
-import { parseHttpListen } from './listen.ts'
-import type { WebMeasurements, ThreadLogLevel, OfValidators, WebThreadOptions, ToNode, ToThread } from './messages.ts'
-import { ThreadOutbox } from './outbox.ts'
+import { parseHttpListen } from './listen-address.ts'
+import type { WebMeasurements, ThreadLogLevel, OfValidators, WebThreadOptions, ToNode, ToThread } from './thread-messages.ts'
+import { ThreadOutbox } from './thread-outbox.ts'
 import { createBridgeServer } from './thread-bridge.ts'
 
 export interface WebOptions extends WebThreadOptions {
@@ -19,7 +19,7 @@ export interface WebOptions extends WebThreadOptions {
   readonly logger: Readonly<
     Record<ThreadLogLevel, (message: string, fields?: Readonly<Record<string, unknown>>) => void>
   >
-  /** Starts a thread (`node/thread.ts`). */
+  /** Starts a thread (`node/system/threads/start-thread.ts`). */
   readonly startThread: typeof startThread
   /** The metrics registry, if metrics are enabled. */
   readonly registry?: Registry | undefined

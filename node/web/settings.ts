@@ -4,7 +4,7 @@ import * as z from 'zod'
 import type { SiteOffice } from '../../client/site.ts'
 import { webAddress } from '../../network/index.ts'
 import { MAX_DESKS, MAX_HOSTS, MAX_TEXT_LENGTH } from './limits.ts'
-import { parseHttpListen } from './listen.ts'
+import { parseHttpListen } from './listen-address.ts'
 
 /** The ACME directory of Let's Encrypt. It is no default: a node asks only the authority in its settings. */
 export const LETS_ENCRYPT = 'https://acme-v02.api.letsencrypt.org/directory'

@@ -13,7 +13,7 @@ import {
   type WholeResponse,
 } from '../../network/index.ts'
 import { CROSSING_BYTES } from './limits.ts'
-import type { ThreadOutbox } from './outbox.ts'
+import type { ThreadOutbox } from './thread-outbox.ts'
 
 /** A message from the thread: a query, a request for the answer's next piece, or a cancellation. */
 export type BridgeRequest =

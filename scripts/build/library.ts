@@ -49,7 +49,7 @@ const WITH_KERNEL: Plugin = {
       namespace: 'with-kernel',
     }))
     onLoad({ filter: /./, namespace: 'with-kernel' }, ({ path }) => ({
-      contents: `import './core/crypto/kernel/at-once.ts'\nexport * from '${path}'`,
+      contents: `import './core/crypto/kernel/load-eagerly.ts'\nexport * from '${path}'`,
       resolveDir: ROOT,
     }))
   },

@@ -25,7 +25,7 @@ const VOTE: PageStages = {
   next: [
     'apps/pages/vote/network.ts',
     'apps/pages/vote/custody.ts',
-    'client/questions/custody.ts',
+    'client/queries/custody.ts',
     'core/crypto/kernel/secrets.json',
   ],
   texts: Object.fromEntries(

@@ -7,7 +7,7 @@ import { libraryPage } from './library.ts'
 import { limitsPage } from './limits.ts'
 import { metricsPage } from './metrics.ts'
 import { openApi, withOpenEnums } from './openapi.ts'
-import { rejectionsPage } from './refusals.ts'
+import { rejectionsPage } from './rejections.ts'
 import { nodeSchema, settingsPage } from './settings.ts'
 
 /** Returns the text of each generated file, by its path in the checkout. */

@@ -113,7 +113,7 @@ function results({ typeOf }: TypeCompiler, schemas: TypeSchemas): readonly Route
 }
 
 function health({ typeOf }: TypeCompiler, schemas: TypeSchemas): readonly RoutePaths[] {
-  const answers = schemas.propertiesOf(typeOf('node/http/types.ts', 'OperatorAnswers'))
+  const answers = schemas.propertiesOf(typeOf('node/operator-api/types.ts', 'OperatorAnswers'))
   const failure: JsonSchema = { type: 'object', properties: { error: TEXT }, required: ['error'] }
   const verbose = query('verbose', 'optional', 'Adds all checks.')
   return Object.entries(answers).map(([path, { description = '', ...schema }]) => {

@@ -10,7 +10,7 @@
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { freePorts } from '../../apps/cli/ports.ts'
-import type { NetworkConnection } from '../../apps/office/network.ts'
+import type { NetworkConnection } from '../../apps/office/network/connection.ts'
 import { fromUtf8 } from '../../core/base/index.ts'
 import type { Diagnostics } from '../../node/index.ts'
 import { castAtOnce, type BenchDaemons, withDaemons, withProcesses } from './daemons.ts'

@@ -5,7 +5,7 @@
  */
 
 import { createClientBoard } from '../../apps/office/plans/trustee/client-board.ts'
-import { sendAndWait } from '../../apps/office/transact.ts'
+import { sendAndWait } from '../../apps/office/network/transactions.ts'
 import { quorum } from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'

@@ -22,7 +22,7 @@ import {
   transactionId,
 } from '../../core/ledger/index.ts'
 import { systemRandom, trusteePublicKey } from '../../node/index.ts'
-import { performDuty } from '../../node/trustee/acts.ts'
+import { performDuty } from '../../node/trustee/transactions.ts'
 import { dutyOf } from '../../node/trustee/duty.ts'
 import { keyOf } from '../support/basics/parties.ts'
 import { aChain, aDraft, aGenesis, extend, signed } from '../support/ledger/ledger-builders.ts'

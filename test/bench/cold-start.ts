@@ -1,13 +1,13 @@
 /**
  * Four daemons that get ballots from their first second on, as when polls open. Ballots are due at a fixed
  * rate (`--rate`) for `--seconds`, without a warm-up. Each ballot has randomness of its own
- * (`kept-network.ts`).
+ * (`cached-network.ts`).
  *
  * Reference: the same load once more, on the same daemons.
  */
 import { ballotsNeeded } from '../../apps/cli/load/run.ts'
 import { castWithCosts, withDaemons } from './daemons.ts'
-import { withCachedNetwork } from './kept-network.ts'
+import { withCachedNetwork } from './cached-network.ts'
 import type { BenchOptions, BenchReporter } from './report.ts'
 
 /** Prints `cold-start.*`. */

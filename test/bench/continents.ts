@@ -22,7 +22,7 @@ import {
 } from '../../consensus/index.ts'
 import { DEFAULT_PARAMETERS } from '../../core/ledger/index.ts'
 import { MESH_PEERS } from '../../network/index.ts'
-import { shortened } from '../../node/agreement/short-form.ts'
+import { shortened } from '../../node/consensus/short-round-change.ts'
 import type { Timer } from '../../node/index.ts'
 import { VirtualClock } from '../simulator/world/clock.ts'
 import { block, messageOf, someValidators } from '../support/consensus/builders.ts'

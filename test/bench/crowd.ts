@@ -1,7 +1,7 @@
 /**
  * Separate voters who come at a fixed rate (`--rate`) for `--seconds`, after a warm-up. Each has an IP address
  * and connections of its own, and makes the requests of the voters' page with a prepared ballot
- * (`apps/cli/load/page-visit.ts`). The four daemons share this machine with the imitated voters. The election
+ * (`apps/cli/load/page-session.ts`). The four daemons share this machine with the imitated voters. The election
  * has one yes-or-no question. There is no TLS and no file; `visit.ts` measures those.
  *
  * - `crowd` measures this build, a bare Node.js server that gives the same answers, and the last release.
@@ -9,7 +9,7 @@
  * - `crowd-overload` offers `--rate`, and then three times as much.
  */
 import type { CrowdOptions } from '../../apps/cli/load/crowd.ts'
-import { PageSession } from '../../apps/cli/load/page-visit.ts'
+import { PageSession } from '../../apps/cli/load/page-session.ts'
 import { ballotsNeeded } from '../../apps/cli/load/run.ts'
 import { recordResponses } from './crowd/bare.ts'
 import { type CostedCrowd, costedCrowd, onNewDaemons, RELEASE, type Servers } from './crowd/served.ts'

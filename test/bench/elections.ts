@@ -12,7 +12,7 @@
  */
 import { availableParallelism } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { send } from '../../apps/office/transact.ts'
+import { send } from '../../apps/office/network/transactions.ts'
 import { assert } from '../../core/base/index.ts'
 import type { RollEntry } from '../../core/election/index.ts'
 import {

@@ -6,11 +6,11 @@
  * daemons are warmed up by a crowd of other voters, and share this machine with the imitated telephones.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { percentile } from '../../apps/cli/load/book.ts'
+import { percentile } from '../../apps/cli/load/recorder.ts'
 import { readyBallot } from '../../apps/cli/load/crowd.ts'
 import { SimulatedBrowser } from '../../apps/cli/load/device.ts'
-import { chunksOf, PageSession, type ReadyBallot, type LoadSite } from '../../apps/cli/load/page-visit.ts'
-import { sendAndWait } from '../../apps/office/transact.ts'
+import { chunksOf, PageSession, type ReadyBallot, type LoadSite } from '../../apps/cli/load/page-session.ts'
+import { sendAndWait } from '../../apps/office/network/transactions.ts'
 import { MEETING_PAUSE_MS, POLL_INTERVAL_MS, WATCHED_PROOFS_MS } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { choiceElectionOf, isDraft } from '../../core/ledger/index.ts'
@@ -27,7 +27,7 @@ import { quickBallots } from '../support/election/quick-ballots.ts'
 import { aPreparation } from '../support/ledger/ledger-builders.ts'
 import { costedCrowd, withServedPages } from './crowd/served.ts'
 import { type BenchDaemons, draftFor } from './daemons.ts'
-import { withCachedNetwork } from './kept-network.ts'
+import { withCachedNetwork } from './cached-network.ts'
 import { fillingCredentials, offer } from './made-network.ts'
 import { type BenchOptions, progress, type BenchReporter } from './report.ts'
 

@@ -8,8 +8,8 @@
  */
 
 import { verifyReceipt } from '../../client/index.ts'
-import { sentLightBlock, signedHead } from '../../client/light/block.ts'
-import { HeaderClient } from '../../client/light/client.ts'
+import { sentLightBlock, signedHead } from '../../client/light/light-block.ts'
+import { HeaderClient } from '../../client/light/light-client.ts'
 import { createReceipt } from '../../client/voting/receipt.ts'
 import { decodeCertificate, verifyCertificate } from '../../consensus/index.ts'
 import { unwrap } from '../../core/base/index.ts'

@@ -7,7 +7,7 @@
 import { stat } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
-import { makePrivateDirectory, replaceFileBy } from '../../apps/office/files.ts'
+import { makePrivateDirectory, replaceFileBy } from '../../apps/office/files/read-write.ts'
 import { hintsPath } from '../../apps/office/reading/archives/hints.ts'
 import { concatAll, unwrap } from '../../core/base/index.ts'
 import {
@@ -17,10 +17,10 @@ import {
   type Random,
   randomScalar,
 } from '../../core/crypto/index.ts'
-import { accelerateBallot } from '../../core/election/accelerator.ts'
-import { archivePieces, type HashedEntry } from '../../core/election/archive.ts'
+import { accelerateBallot } from '../../core/election/batch-verification/accelerator.ts'
+import { archivePieces, type HashedEntry } from '../../core/election/archive/archive.ts'
 import { hintsHead } from '../../core/election/audit/hints.ts'
-import { publicCredential, publicCredentials } from '../../core/election/credentials.ts'
+import { publicCredential, publicCredentials } from '../../core/election/voters/credentials.ts'
 import {
   addBallots,
   type BoardHead,
@@ -109,7 +109,7 @@ const secretOf = (voter: number): bigint => BigInt(voter + 1)
 const isYes = (voter: number): boolean => voter % 2 === 0
 const VOTERS_AT_ONCE = 4096
 
-/** The hints of all ballots. The first point is that of the credential (`core/election/accelerator.ts`). */
+/** The hints of all ballots. The first point is that of the credential (`core/election/batch-verification/accelerator.ts`). */
 function* hintsOf({ election, makeBallot }: MadeElection, voters: number): Generator<Uint8Array, void> {
   yield hintsHead(election)
   const rest = [0, 1].map((voter) => {

@@ -2,7 +2,7 @@
  * `npm run bench -- NAME`: measures one thing, or several. To add a measurement, write a file with a function
  * `run` and add it to the table.
  */
-import { hashNatively } from '../../node/native-hasher.ts'
+import { hashNatively } from '../../node/system/process/native-hasher.ts'
 import { createReport, type BenchOptions, type BenchReporter } from './report.ts'
 
 interface Measurement {

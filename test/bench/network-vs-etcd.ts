@@ -6,7 +6,7 @@
  * First, ballots are due at a fixed rate (`--rate`) for `--seconds`, like in `network`, after a warm-up at a
  * lower rate. Then etcd's own measurement finds its limit (`etcdctl check perf --load=l`: 60 s, at most 8,000
  * writes a second). Last, new daemons are offered more than etcd has committed, to find theirs. Each ballot
- * has randomness of its own (`kept-network.ts`). Needs Debian's packages etcd-server and etcd-client.
+ * has randomness of its own (`cached-network.ts`). Needs Debian's packages etcd-server and etcd-client.
  *
  * `network-vs-0.5` needs no etcd. It offers the same load to new daemons of this release and of release 0.5,
  * each on the newest protocol version that it knows. The warm-up lasts `--seconds`, too. The releases run in
@@ -25,7 +25,7 @@ import { ballotsNeeded } from '../../apps/cli/load/run.ts'
 import { freePorts } from '../../apps/cli/ports.ts'
 import { releasedProgram } from '../support/releases/released.ts'
 import { type CostedOutcome, cast, castWithCosts, type BenchDaemons, PSEPHOS, withDaemons } from './daemons.ts'
-import { withCachedNetwork } from './kept-network.ts'
+import { withCachedNetwork } from './cached-network.ts'
 import { type BenchOptions, progress, type BenchReporter } from './report.ts'
 
 const execute = promisify(execFile)

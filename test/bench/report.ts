@@ -1,5 +1,5 @@
 /** How measurements print their figures: one line for each, or with `--json` one JSON object on each line. */
-import { percentile } from '../../apps/cli/load/book.ts'
+import { percentile } from '../../apps/cli/load/recorder.ts'
 
 /**
  * What the command line sets. A measurement gets its defaults from the table in `main.ts`, and 0 for an

@@ -11,7 +11,7 @@ import { createDice } from '../simulator/dice.ts'
 import { parseOptions } from './options.ts'
 import { type ChaosReport, reportOf, reportText } from './report.ts'
 import type { ScenarioFigures } from './scenario.ts'
-import { judgeRun } from './verdict.ts'
+import { judgeRun } from './result.ts'
 import { closeWorld, openWorld, type ChaosWorld } from './world.ts'
 
 /** A run that takes longer hangs. */

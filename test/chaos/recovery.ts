@@ -2,7 +2,7 @@
  * How long a network takes to go on: from the moment at which enough daemons are ready again to the next new
  * finalised height.
  */
-import { START_WAIT_MS } from '../../node/sync/limits.ts'
+import { START_WAIT_MS } from '../../node/block-sync/limits.ts'
 import type { Sighting } from './facts.ts'
 
 /** One loss of the quorum and what became of it. */

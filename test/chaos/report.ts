@@ -1,9 +1,9 @@
 /** What a run ends with: figures for people, or one JSON object. */
-import { percentile } from '../../apps/cli/load/book.ts'
+import { percentile } from '../../apps/cli/load/recorder.ts'
 import type { ChaosViolation } from './facts.ts'
 import { boundMs, recoveries } from './recovery.ts'
 import type { ScenarioFigures } from './scenario.ts'
-import type { ChaosResult } from './verdict.ts'
+import type { ChaosResult } from './result.ts'
 import { QUORUM, type ChaosWorld } from './world.ts'
 
 export interface ChaosReport {

@@ -6,7 +6,7 @@ import { bulkFor, encodePoints, GENERATOR, MAX_BULK_PAIRS, ORDER } from '../../c
 import { SUMS_AT_ONCE } from '../../core/crypto/kernel/limits.ts'
 import { startBulkSecrets } from '../../core/crypto/kernel/start.ts'
 import { createPlainArithmetic } from '../../core/crypto/plain-arithmetic.ts'
-import { wordAt } from '../../core/election/mixnet/stored.ts'
+import { wordAt } from '../../core/election/mixnet/record-list.ts'
 import { multiplesOfG } from '../support/election/flat-rows.ts'
 import { everyKernel } from '../support/election/kernels.ts'
 import { bulkSuite, checkSums, someScalars, timesG } from './bulk-suite.ts'

@@ -24,7 +24,7 @@ import {
   type WithProofBatch,
 } from '../../core/crypto/index.ts'
 import { drawWeights } from '../../core/crypto/weights.ts'
-import { invert } from '../../core/election/result.ts'
+import { invert } from '../../core/election/tally/result.ts'
 import { seeded, TORSION_POINTS } from '../support/election/builders.ts'
 
 const P = ed25519.Point.CURVE().p

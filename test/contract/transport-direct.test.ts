@@ -1,4 +1,4 @@
-import '../../network/hosts/older-engines.ts'
+import '../../network/hosts/polyfills.ts'
 import assert from 'node:assert/strict'
 import { tcp } from '@libp2p/tcp'
 import { quorum } from '../../consensus/index.ts'
@@ -6,7 +6,7 @@ import { utf8 } from '../../core/base/index.ts'
 import { createGossip, gossipService } from '../../network/gossip/gossip.ts'
 import { createHost } from '../../network/hosts/libp2p-host.ts'
 import { peerNameOf, type Transport, type GossipValidators } from '../../network/index.ts'
-import { topicName } from '../../network/names.ts'
+import { topicName } from '../../network/protocol-ids.ts'
 import { eventually } from './transport-suite.ts'
 
 const networkId = new Uint8Array(32).fill(5)

@@ -6,7 +6,7 @@ import { multiaddr } from '@multiformats/multiaddr'
 import { gossipService } from '../../network/gossip/gossip.ts'
 import { createLibp2pNode, type Libp2pNode, type Libp2pNodeOptions } from '../../network/hosts/libp2p-node.ts'
 import { createLibp2pTransport, type Transport, type TransportTuning } from '../../network/index.ts'
-import { topicName } from '../../network/names.ts'
+import { topicName } from '../../network/protocol-ids.ts'
 import { eventually } from './transport-suite.ts'
 
 const NETWORK_ID = new Uint8Array(32).fill(9)

@@ -22,7 +22,7 @@ import {
   type Transport,
 } from '../../network/index.ts'
 import { BROKEN_FRAME_POINTS, READ_AHEAD_BYTES, STREAM_BUFFER_BYTES } from '../../network/limits.ts'
-import { protocolId, topicName } from '../../network/names.ts'
+import { protocolId, topicName } from '../../network/protocol-ids.ts'
 import { collect, eventually, failsWith, SHORT_IDLE_MS } from './transport-suite.ts'
 
 const NETWORK_ID = new Uint8Array(32).fill(9)

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import type { FuzzReport } from '../fuzz/types.ts'
-import { watch } from '../fuzz/watch.ts'
+import { watch } from '../fuzz/watchdog.ts'
 import { ROOT } from '../support/source/source-files.ts'
 
 const PLAN = { seed: 7, inputs: 200 }

@@ -70,7 +70,7 @@ describe("the archive of the clerk's desk", () => {
       metafile: true,
       logLevel: 'error',
     })
-    // `node/native-hasher.ts` loads that hasher only if the binary works.
+    // `node/system/process/native-hasher.ts` loads that hasher only if the binary works.
     const imported = Object.entries(metafile.inputs)
       .filter(([file]) => !file.endsWith('/hasher/hashtree.js'))
       .flatMap(([, { imports }]) =>

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { appendFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { resultMakers, type DoctorResult, resultsView } from '../../apps/cli/doctor/findings.ts'
+import { resultMakers, type DoctorResult, resultsView } from '../../apps/cli/doctor/check-results.ts'
 import { checkClock, publishedAddresses } from '../../apps/cli/doctor/peer.ts'
 import { plainText } from '../../apps/cli/layout/layout.ts'
 import { toHex } from '../../core/base/index.ts'

@@ -1,7 +1,7 @@
 /** Enrolment through glewlwyd, an identity provider that shares no code with the libraries of psephos. */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { fetchToken } from '../../client/enrolment/desks.ts'
+import { fetchToken } from '../../client/enrolment/requests.ts'
 import { anOpenEntry } from '../support/enrolment/log-in-entries.ts'
 import { inLogInTown, LOG_IN_ELECTION } from '../support/enrolment/log-in-town.ts'
 import { redirectOf, withGlewlwyd } from '../support/programs/glewlwyd.ts'

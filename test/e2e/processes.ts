@@ -14,7 +14,7 @@ import { runCommandLine } from '../../apps/cli/run.ts'
 import { MIN_SCRYPT_N } from '../../node/keys/limits.ts'
 import { assertFields } from '../promises/json-fields.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { memoizeSignatures } from '../support/consensus/remembered-signatures.ts'
+import { memoizeSignatures } from '../support/consensus/memoized-signatures.ts'
 import { runCommand } from '../unit/cli/command-line.ts'
 
 /** The executable of the build. */

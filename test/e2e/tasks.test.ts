@@ -1,10 +1,10 @@
 /** Tasks and releases of real daemons. `test/release/alerts.test.ts` has each kind of task. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import type { DoctorResult } from '../../apps/cli/doctor/findings.ts'
+import type { DoctorResult } from '../../apps/cli/doctor/check-results.ts'
 import { fetchReport } from '../../apps/cli/operating/report.ts'
 import { type Daemon, startDaemon } from '../../node/daemon.ts'
-import type { OperatorTask } from '../../node/health/tasks.ts'
+import type { OperatorTask } from '../../node/health/operator-tasks.ts'
 import { saveNote } from '../../node/home/notes.ts'
 import { createLogger, openHome } from '../../node/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'

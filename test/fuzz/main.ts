@@ -10,7 +10,7 @@ import { inputOf } from './inputs.ts'
 import { judgeOne } from './judge.ts'
 import { allTargets } from './registry.ts'
 import type { FuzzTarget, FuzzReport } from './types.ts'
-import { watch } from './watch.ts'
+import { watch } from './watchdog.ts'
 
 const USAGE =
   'usage: npm run fuzz -- [--inputs N] [--only NAME]... [--seed S] [--input I] [--jobs N] [--json]'

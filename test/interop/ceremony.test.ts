@@ -1,7 +1,7 @@
 /** The threshold key ceremony between members who use the official tool and one who uses ours. */
 import { strict as assert } from 'node:assert'
 import { GENERATOR, multiply, multiplySecret } from '../../core/crypto/index.ts'
-import { openMessage } from '../../core/election/ceremony/share.ts'
+import { openMessage } from '../../core/election/dkg/share.ts'
 import {
   auditArchive,
   ceremonyKeys,

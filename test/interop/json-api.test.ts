@@ -8,8 +8,8 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { gunzipSync } from 'node:zlib'
 import { checkpointFile, parseCheckpoint, type TrustRoot } from '../../client/index.ts'
-import { sentLightBlock } from '../../client/light/block.ts'
-import { verifySequential } from '../../client/light/way.ts'
+import { sentLightBlock } from '../../client/light/light-block.ts'
+import { verifySequential } from '../../client/light/verify-sequential.ts'
 import { fromBase64, fromHex, toBase64, toHex, unwrap } from '../../core/base/index.ts'
 import { ballotId } from '../../core/election/index.ts'
 import {
@@ -28,7 +28,7 @@ import {
 } from '../../core/ledger/index.ts'
 import { withHttpResponder } from '../../network/index.ts'
 import { SILENT } from '../../node/index.ts'
-import { startThread } from '../../node/thread.ts'
+import { startThread } from '../../node/system/threads/start-thread.ts'
 import type {
   BallotDetails,
   BlockDetails,

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { DASHBOARD_FILES, expressionsIn } from '../support/node/watching.ts'
+import { DASHBOARD_FILES, expressionsIn } from '../support/node/monitoring.ts'
 import { skipWithout } from '../support/programs/needs.ts'
 import { ALERTS, PROMETHEUS, promtool } from '../support/programs/prometheus.ts'
 

@@ -94,9 +94,9 @@ export const PLANTED: readonly PlantedMutant[] = [
   },
   {
     id: 'stored-headers-ignored',
-    file: 'client/light/witnesses.ts',
+    file: 'client/light/fork-detector.ts',
     find: 'const stored = store.at(height)',
     replace: 'const stored = undefined',
-    test: 'test/unit/client/light/witnesses.test.ts',
+    test: 'test/unit/client/light/fork-detector.test.ts',
   },
 ]

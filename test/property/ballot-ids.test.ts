@@ -6,7 +6,7 @@ import { createKernelArithmetic } from '../../core/crypto/kernel/kernel-arithmet
 import { KERNEL_KINDS } from '../../core/crypto/kernel/kinds.ts'
 import { createKernelMemory } from '../../core/crypto/kernel/memory.ts'
 import { createPlainArithmetic } from '../../core/crypto/plain-arithmetic.ts'
-import { ballotPlan, isRecord } from '../../core/election/batch-plan.ts'
+import { ballotPlan, isRecord } from '../../core/election/batch-verification/batch-plan.ts'
 import { ballotId, ballotJson, decodeBallot, EncodedBallot, encodeBallot } from '../../core/election/index.ts'
 import { aBallot, anElection, aVoter } from '../support/election/builders.ts'
 import { aCase, DAMAGE } from '../support/election/random-ballots.ts'

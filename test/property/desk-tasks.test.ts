@@ -11,7 +11,7 @@ import { paperMembers, recordsOf, singleMember } from '../../apps/desk/model/mem
 import { namedIn } from '../../apps/desk/model/paper/copies.ts'
 import { paperStatus } from '../../apps/desk/model/paper/status.ts'
 import { dueTasks } from '../../apps/desk/model/tasks/index.ts'
-import { BackgroundWork } from '../../apps/desk/model/work.ts'
+import { BackgroundWork } from '../../apps/desk/model/background-work.ts'
 import { DeskFolder } from '../../apps/desk/store/folder.ts'
 import { vacanciesOf } from '../../apps/office/plans/ending/succession.ts'
 import { toHex } from '../../core/base/index.ts'

@@ -16,7 +16,7 @@ import {
 } from '../../core/election/index.ts'
 import { pack, rehashed, unpack } from '../support/election/archive-files.ts'
 import { SIX_CIPHERTEXTS } from '../support/election/builders.ts'
-import { memoizedVerifier } from '../support/election/remembering-verifier.ts'
+import { memoizedVerifier } from '../support/election/memoized-verifier.ts'
 import { aWholeElection } from '../support/election/whole-election.ts'
 
 /** Every voter votes: a change of the roll of one who did not could not be seen. */

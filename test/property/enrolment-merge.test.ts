@@ -10,7 +10,7 @@ import {
   play,
   type CheatStep,
 } from '../support/enrolment/cheating-enrolment.ts'
-import { anEnrolment, SERVERS, type TestEnrolment } from '../support/enrolment/merged-desks.ts'
+import { anEnrolment, SERVERS, type TestEnrolment } from '../support/enrolment/merged-servers.ts'
 
 const VOTERS = ['ada', 'ben']
 const HELPER = fc.constantFrom('eve', 'max')

@@ -10,7 +10,7 @@ import {
   play,
   type CheatStep,
 } from '../support/enrolment/cheating-enrolment.ts'
-import { anEnrolment, type TestEnrolment } from '../support/enrolment/merged-desks.ts'
+import { anEnrolment, type TestEnrolment } from '../support/enrolment/merged-servers.ts'
 
 const VOTERS = ['ada', 'ben']
 /** With a voter's name, the server uses a further log-in of that voter. */

@@ -27,7 +27,7 @@ import {
   verifyTransaction,
 } from '../../core/ledger/index.ts'
 import { signedStatements } from '../../core/ledger/state/evidence-ssz.ts'
-import { evidenceTransaction } from '../../node/agreement/evidence.ts'
+import { evidenceTransaction } from '../../node/consensus/evidence.ts'
 import { evidenceAgainst } from '../support/ledger/evidence-builders.ts'
 import { aChain, inputsOf, keyOf, signAs } from '../support/ledger/ledger-builders.ts'
 

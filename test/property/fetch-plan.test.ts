@@ -4,7 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { type FetchRange, type FetchView, planFetches } from '../../node/sync/fetch-plan.ts'
+import { type FetchRange, type FetchView, planFetches } from '../../node/block-sync/fetch-plan.ts'
 import {
   SYNC_BATCH_BLOCKS,
   SYNC_BUFFER_BYTES,
@@ -14,7 +14,7 @@ import {
   SYNC_RANGE_BYTES,
   SYNC_RANGES,
   SYNC_WINDOW_BLOCKS,
-} from '../../node/sync/limits.ts'
+} from '../../node/block-sync/limits.ts'
 
 const NOW = 1_000_000
 

@@ -10,11 +10,11 @@ import {
   changesValidatorSet,
   sentLightBlock,
   trustedFrom,
-} from '../../client/light/block.ts'
-import { HeaderClient } from '../../client/light/client.ts'
-import { verifySkipping } from '../../client/light/climb.ts'
-import { openLightStore } from '../../client/light/store.ts'
-import { verifyHeader } from '../../client/light/verify.ts'
+} from '../../client/light/light-block.ts'
+import { HeaderClient } from '../../client/light/light-client.ts'
+import { verifySkipping } from '../../client/light/verify-skipping.ts'
+import { openLightStore } from '../../client/light/trusted-store.ts'
+import { verifyHeader } from '../../client/light/verify-header.ts'
 import type { TrustRoot } from '../../client/types.ts'
 import { maxFaulty, quorum } from '../../consensus/index.ts'
 import { unwrap } from '../../core/base/index.ts'

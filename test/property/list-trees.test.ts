@@ -6,7 +6,7 @@ import { strict as assert } from 'node:assert'
 import { ByteVectorType, ListCompositeType } from '@chainsafe/ssz'
 import fc from 'fast-check'
 import { toHex } from '../../core/base/index.ts'
-import { NO_VOTERS, voterAt, votersFrom, withVoters } from '../../core/ledger/state/voter-places.ts'
+import { NO_VOTERS, voterAt, votersFrom, withVoters } from '../../core/ledger/state/voter-indexes.ts'
 import {
   type ListTree,
   listRoot,

@@ -12,8 +12,8 @@ import {
   randomScalar,
 } from '../../core/crypto/index.ts'
 import { withPlainBatch } from '../../core/crypto/plain-batch.ts'
-import { accelerateBallot } from '../../core/election/accelerator.ts'
-import { ballotPlan } from '../../core/election/batch-plan.ts'
+import { accelerateBallot } from '../../core/election/batch-verification/accelerator.ts'
+import { ballotPlan } from '../../core/election/batch-verification/batch-plan.ts'
 import { ballotText, statementTexts } from '../../core/election/homomorphic/proofs.ts'
 import {
   type Ballot,
@@ -24,7 +24,7 @@ import {
   signBallot,
   verifyBallot,
 } from '../../core/election/index.ts'
-import { addBallots, emptyTally, tallyPoints } from '../../core/election/tally.ts'
+import { addBallots, emptyTally, tallyPoints } from '../../core/election/tally/encrypted-tally.ts'
 import {
   aBallot,
   anElection,

@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
 import { type DurableFiles, openWal, openLastSigned, StorageError } from '../../storage/index.ts'
-import { encodeFrame, encodeHeader } from '../../storage/journal-format.ts'
+import { encodeFrame, encodeHeader } from '../../storage/wal-format.ts'
 
 /** Bytes that a disk writes whole or not at all. */
 const SECTOR_BYTES = 512

@@ -2,7 +2,7 @@
  * What a newspaper would print after an election: who could vote, who did, the result, the times, and whether
  * every check passed.
  */
-import { pairs } from '../../apps/office/text.ts'
+import { pairs } from '../../apps/office/format/text.ts'
 import { officialRejections } from '../e2e/official-tool.ts'
 import { beleniosTool } from '../support/programs/belenios-tool.ts'
 

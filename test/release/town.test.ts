@@ -6,7 +6,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { MAIN, requireBuild } from '../e2e/processes.ts'
-import { missingParts } from '../promises/answers.ts'
+import { missingParts } from '../promises/responses.ts'
 import { withShiftedClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { releasedFiles } from '../support/releases/old-database.ts'

@@ -12,12 +12,12 @@ import {
   seriesId,
   statusOf,
 } from '../../core/ledger/index.ts'
-import { dueAt } from '../../node/agreement/pace.ts'
+import { dueAt } from '../../node/consensus/block-pacing.ts'
 import type { Chain } from '../../node/chain/chain.ts'
-import { CountReviewer } from '../../node/chain/reviewer.ts'
+import { CountReviewer } from '../../node/chain/count-reviewer.ts'
 import { memoryDecryptions } from '../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../node/index.ts'
-import { memoryScratch } from '../../node/scratch.ts'
+import { memoryScratch } from '../../node/system/files/scratch.ts'
 import { TRUSTEE_RETRY_MS } from '../../node/trustee/limits.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
 import { aRequest, aSignature, atSecond } from '../support/ledger/changes.ts'

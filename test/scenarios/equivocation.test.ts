@@ -40,7 +40,7 @@ import {
   nameOf,
   validatorKey,
 } from '../support/node/node-network.ts'
-import { doubleSigner } from '../support/node/two-tongued.ts'
+import { doubleSigner } from '../support/node/double-signer.ts'
 
 const LIAR = 3
 const HONEST = [0, 1, 2]

@@ -13,7 +13,7 @@ import { accelerateBallot, type SentBallot, verifySentBallots } from '../../core
 import { awaitedSeat, encodeTransaction, governance, type State } from '../../core/ledger/index.ts'
 import { identified } from '../../core/ledger/transactions/decoded.ts'
 import { encodeEnvelope } from '../../network/index.ts'
-import { systemRandom } from '../../node/random.ts'
+import { systemRandom } from '../../node/system/random.ts'
 import type { BallotVerifier } from '../../node/verifier/verifier.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../support/ledger/governance-builders.ts'
 import { aBallot, cast, keyOf, signAs } from '../support/ledger/ledger-builders.ts'

@@ -32,7 +32,7 @@ import {
   type TestChain,
 } from '../support/ledger/ledger-builders.ts'
 import { fill, numberedDrafts } from '../support/ledger/many-drafts.ts'
-import { assertLastRefused, assertRefused, executeForged } from '../support/ledger/refusals.ts'
+import { assertLastRefused, assertRefused, executeForged } from '../support/ledger/rejections.ts'
 import { rollChunksBy, rollSignatureBy } from '../support/ledger/roll-builders.ts'
 
 const DAY_MS = 86_400_000

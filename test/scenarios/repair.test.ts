@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { decodeMessage } from '../../consensus/index.ts'
 import { decodeEnvelope } from '../../network/index.ts'
-import { SILENCE } from '../../node/agreement/journal-record.ts'
+import { SILENCE } from '../../node/consensus/wal-record.ts'
 import { barrierAt } from '../../node/repair/signed-slots.ts'
 import { memoryWal, memoryLastSigned } from '../../storage/index.ts'
 import { withFaults } from '../support/network/faulty-transport.ts'

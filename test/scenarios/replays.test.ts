@@ -19,7 +19,7 @@ import {
   thresholdTrustees,
 } from '../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../support/ledger/mixing-builders.ts'
-import { assertRefused } from '../support/ledger/refusals.ts'
+import { assertRefused } from '../support/ledger/rejections.ts'
 import { rollChunksBy, rollSignatureBy } from '../support/ledger/roll-builders.ts'
 
 /** Drafts an election that lacks only its roll. Two of three registrars must sign. */

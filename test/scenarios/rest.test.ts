@@ -4,7 +4,7 @@ import { sign } from '../../core/crypto/index.ts'
 import { encodeTransaction, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { encodePulse } from '../../network/index.ts'
 import { type Diagnostics, SILENT } from '../../node/index.ts'
-import { pulseBytes } from '../../node/rest/pulses.ts'
+import { pulseBytes } from '../../node/idle/pulses.ts'
 import { aMotion, anApproval } from '../support/ledger/governance-builders.ts'
 import { aBallot, cast, privateKeyOf } from '../support/ledger/ledger-builders.ts'
 import {

@@ -5,7 +5,7 @@ import { openDecryptions } from '../../node/home/trustee-decryptions.ts'
 import { OperatorConsent } from '../../node/repair/consent.ts'
 import { markRestored } from '../../node/repair/restored-home.ts'
 import { createDice } from '../simulator/dice.ts'
-import { withMemoized } from '../simulator/elections/world/remembered.ts'
+import { withMemoized } from '../simulator/elections/world/memoized.ts'
 import { PROFILES, runRollback } from '../simulator/rollbacks/run.ts'
 import { addressOf, aWorld, HOME, RollbackMachine, type RollbackWorld } from '../simulator/rollbacks/world.ts'
 

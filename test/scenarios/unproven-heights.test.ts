@@ -4,9 +4,9 @@
  */
 import { encodeBlock } from '../../core/ledger/index.ts'
 import { encodeCertifiedBlock, encodeStatus } from '../../network/index.ts'
-import { sleep } from '../../node/clock.ts'
+import { sleep } from '../../node/system/time/clock.ts'
 import { type Logger, SILENT } from '../../node/index.ts'
-import { BLOCKS_TIMEOUT_MS, SYNC_HEDGE_MS } from '../../node/sync/limits.ts'
+import { BLOCKS_TIMEOUT_MS, SYNC_HEDGE_MS } from '../../node/block-sync/limits.ts'
 import type { MemoryTransport } from '../support/network/memory-transport.ts'
 import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 

@@ -2,6 +2,6 @@
  * A plugin of mocha that makes tests hash trees as a daemon does. The pages and most commands of the build use
  * the portable hasher. This is no part of `setup.ts`, which must load no code that `npm run mutate` changes.
  */
-import { hashNatively } from '../../node/native-hasher.ts'
+import { hashNatively } from '../../node/system/process/native-hasher.ts'
 
 export const mochaHooks: Mocha.RootHookObject = { beforeAll: hashNatively }

@@ -8,9 +8,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { collectWithoutHelpers } from '../../apps/cli/memory.ts'
-import { delayJit } from '../../node/compile-late.ts'
+import { delayJit } from '../../node/system/process/jit-delay.ts'
 import { buildLocales } from '../../scripts/build/locales.ts'
-import { memoizeScrypt } from './basics/remembered-scrypt.ts'
+import { memoizeScrypt } from './basics/memoized-scrypt.ts'
 
 // The source imports the compiled translations, which are not in git.
 await buildLocales()

@@ -1,8 +1,8 @@
 /** `npm run town`: runs seeds of the town's model, and counts how they end. */
 import { parseArgs } from 'node:util'
 import { groupBy } from '../../core/base/index.ts'
-import { hashNatively } from '../../node/native-hasher.ts'
-import { withMemoized } from '../simulator/elections/world/remembered.ts'
+import { hashNatively } from '../../node/system/process/native-hasher.ts'
+import { withMemoized } from '../simulator/elections/world/memoized.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { type TownRun, runTown } from './town.ts'
 

@@ -1,5 +1,5 @@
 /** Runs the real ledger for the town, with a trustee, and serves it to the real client. */
-import type { NetworkConnection } from '../../apps/office/network.ts'
+import type { NetworkConnection } from '../../apps/office/network/connection.ts'
 import { unwrap } from '../../core/base/index.ts'
 import {
   type Block,
@@ -13,7 +13,7 @@ import {
   type Transaction,
 } from '../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../network/index.ts'
-import { remembering } from '../simulator/elections/world/remembered.ts'
+import { remembering } from '../simulator/elections/world/memoized.ts'
 import { aHub, aPeer, type PeerView, viewOf } from '../support/client/certified-peers.ts'
 import { createClient } from '../support/client/client.ts'
 import * as ledger from '../support/ledger/ledger-builders.ts'

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { withMemoized } from '../simulator/elections/world/remembered.ts'
+import { withMemoized } from '../simulator/elections/world/memoized.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { type TownRun, runTown } from './town.ts'
 

@@ -23,7 +23,7 @@ import {
   registrarsOf,
   type Transaction,
 } from '../../core/ledger/index.ts'
-import { remembering } from '../simulator/elections/world/remembered.ts'
+import { remembering } from '../simulator/elections/world/memoized.ts'
 import { aDraftWith, draftBy } from '../support/ledger/companions.ts'
 import * as ledger from '../support/ledger/ledger-builders.ts'
 import { MINUTE_MS, type TownNetwork, TRUSTEE } from './network.ts'

@@ -15,7 +15,7 @@ import {
   trusteePublicKey,
   trusteeSigningKey,
 } from '../../node/keys/trustee-secrets.ts'
-import { draftHash } from '../../node/trustee/views.ts'
+import { draftHash } from '../../node/trustee/view-hashes.ts'
 import { privateKeyOf } from '../support/basics/parties.ts'
 import { aDraft } from '../support/ledger/ledger-builders.ts'
 

@@ -3,7 +3,7 @@
  * started.
  */
 import { type AuditOptions, auditFile } from '../../office/output/report/audit-file.ts'
-import { requireSound } from '../../office/reading/archives/sound.ts'
+import { requireSound } from '../../office/reading/archives/require-sound.ts'
 import type { CommandContext } from '../context.ts'
 
 /** Audits a file; fails with `audit-failed` if a check fails. */

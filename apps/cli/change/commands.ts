@@ -29,19 +29,19 @@ export function defineChange(program: Command): void {
     'cancel an election before its count, give up a count after a day, or void an uncertain result',
   )
     .examples('psephos change cancel UUID --reason "A name is misspelt" --key registrar.key --home DIR')
-    .runs(async () => (await import('./ask.ts')).runCancel)
+    .runs(async () => (await import('./new-request.ts')).runCancel)
   asking('closing', 'move the closing within the times that the draft allows, or reopen a closed election')
     .option('--to <time>', 'the new closing, such as "2027-05-02 22:00" in the draft\'s time zone')
     .option('--now', 'close at once; if the election is closed already, release its count')
     .examples(
       'psephos change closing UUID --to "2027-05-02 22:00" --reason Outage --key registrar.key --home DIR',
     )
-    .runs(async () => (await import('./ask.ts')).runClosing)
+    .runs(async () => (await import('./new-request.ts')).runClosing)
   asking('withdraw', 'give notice that a candidate or a list has withdrawn')
     .argument('<name>', 'the candidate or list, as on the ballot')
     .question('the number of the question, if several have this name')
     .examples('psephos change withdraw UUID "Ada Roe" --reason "Own wish" --key registrar.key --home DIR')
-    .runs(async () => (await import('./ask.ts')).runWithdraw)
+    .runs(async () => (await import('./new-request.ts')).runWithdraw)
   defineVoterChanges(change)
   signing(
     'successor',

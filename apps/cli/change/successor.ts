@@ -1,7 +1,7 @@
 /** Implements `psephos change successor`. */
 import { shell, toHex } from '../../../core/base/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
-import { nameOf } from '../../office/names.ts'
+import { nameOf } from '../../office/network/party-names.ts'
 import { consequenceLines } from '../../office/output/text/changes.ts'
 import { changePlan } from '../../office/plans/changes/plan.ts'
 import { readFamily } from '../../office/plans/changes/scope.ts'
@@ -11,7 +11,7 @@ import {
   requireSuccessors,
   vacanciesOf,
 } from '../../office/plans/ending/succession.ts'
-import { oneLine } from '../../office/text.ts'
+import { oneLine } from '../../office/format/text.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmAndSign } from './signing.ts'

@@ -3,8 +3,8 @@ import type { Client } from '../../../client/index.ts'
 import { optionArgs, shell } from '../../../core/base/index.ts'
 import { isRoster, isSeriesId, seriesIdIn } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
-import { textOf, warn } from '../../office/message.ts'
-import type { ConnectionOptions } from '../../office/network.ts'
+import { textOf, warn } from '../../office/diagnostics/message.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { entryText, mayHidePaperBallot } from '../../office/output/text/code-change.ts'
 import {
   type VoterDecision,
@@ -24,7 +24,7 @@ import {
   type VoterRegister,
 } from '../../office/register/codes/voter-register.ts'
 import { type PapersRegisters, withPapersRegisters } from '../../office/register/rolls/series/people.ts'
-import { oneLine } from '../../office/text.ts'
+import { oneLine } from '../../office/format/text.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmAndSign } from './signing.ts'

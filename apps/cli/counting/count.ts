@@ -1,7 +1,7 @@
 /** Implements `psephos count FILE... --method NAME`. */
 import { extname } from 'node:path'
 import { OfficeError, usageError } from '../../office/error.ts'
-import { requireFree, writeNewFile } from '../../office/files.ts'
+import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
 import { budgetText, budgetView } from '../../office/output/text/budget-text.ts'
 import {
   type CountedFile,
@@ -21,7 +21,7 @@ import {
 import { countedPabulib } from '../../office/reading/budgets/write.ts'
 import { loadMapping, saveMapping } from '../../office/reading/tables/mapping-file.ts'
 import { mappingTable } from '../../office/reading/tables/mapping-table.ts'
-import { count, oneLine } from '../../office/text.ts'
+import { count, oneLine } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 import type { Prompter } from '../prompter.ts'
 

@@ -5,8 +5,8 @@
 
 import { Option } from 'commander'
 import { FIELDS } from '../../office/output/letters/fields.ts'
-import { TABLE_FORMATS } from '../../office/table-format.ts'
-import { pairs } from '../../office/text.ts'
+import { TABLE_FORMATS } from '../../office/files/table-format.ts'
+import { pairs } from '../../office/format/text.ts'
 import type { Command } from '../command.ts'
 
 const LINKS =

@@ -1,6 +1,6 @@
 /** Implements `psephos credentials copy`. */
 
-import type { ConnectionOptions } from '../../office/network.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { copyCodes } from '../../office/register/codes/changes/copy.ts'
 import type { CredentialsOptions } from '../../office/register/codes/credentials.ts'
 import { registerIn } from '../../office/register/codes/credentials-file.ts'

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path'
 import * as z from 'zod'
 import { jsonOf, ok, type CodedError, type Result, refuse } from '../../../core/base/index.ts'
 import { isFailure, ofFile } from '../../office/error.ts'
-import { readText, replaceFile } from '../../office/files.ts'
+import { readText, replaceFile } from '../../office/files/read-write.ts'
 
 const FILE_BYTES_MAX = 1024 * 1024
 const ENDING = '.enrolment.json'

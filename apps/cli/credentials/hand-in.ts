@@ -4,12 +4,12 @@
  */
 
 import { type HandedIn, registrarsIn } from '../../../client/index.ts'
-import { moveDurably } from '../../../node/file-system.ts'
+import { moveDurably } from '../../../node/system/files/durable-writes.ts'
 import { OfficeError } from '../../office/error.ts'
-import { count, oneLine } from '../../office/text.ts'
+import { count, oneLine } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 import { type EnrolmentFile, enrolmentPath, readEnrolmentFile, writeEnrolmentFile } from './enrolment-file.ts'
-import { explainRejection } from './refusals.ts'
+import { explainRejection } from './rejections.ts'
 
 const NEXT = 'Repeat the command with all servers after --log-in: it logs in at the next one'
 

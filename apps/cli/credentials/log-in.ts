@@ -24,12 +24,12 @@ import {
 } from '../../../client/index.ts'
 import { reasonOf, shell, toHex } from '../../../core/base/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
-import { requireFree, writeNewFile } from '../../office/files.ts'
-import { localTime } from '../../office/local-time.ts'
-import type { NetworkConnection, ConnectionOptions } from '../../office/network.ts'
+import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
+import { localTime } from '../../office/format/local-time.ts'
+import type { NetworkConnection, ConnectionOptions } from '../../office/network/connection.ts'
 import { printCustody } from '../../office/plans/drafts/custody.ts'
 import { requireUuid } from '../../office/register/codes/credentials.ts'
-import { count, oneLine } from '../../office/text.ts'
+import { count, oneLine } from '../../office/format/text.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -57,7 +57,7 @@ import {
   openRedirectServer,
   type RedirectServer,
 } from './redirect-server.ts'
-import { AGAIN, OR_NEXT, explainRejection } from './refusals.ts'
+import { AGAIN, OR_NEXT, explainRejection } from './rejections.ts'
 
 export interface LogInCommandOptions extends ConnectionOptions {
   readonly election: string

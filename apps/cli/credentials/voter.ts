@@ -3,9 +3,9 @@
  * registrar. The `--log-in` option is handled in `log-in.ts`.
  */
 import { createCredential, createEnrolment, enrolmentTexts } from '../../../core/election/index.ts'
-import { systemRandom } from '../../../node/random.ts'
+import { systemRandom } from '../../../node/system/random.ts'
 import { usageError } from '../../office/error.ts'
-import { requireFree, writeNewFile } from '../../office/files.ts'
+import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
 import { voterNameError } from '../../office/reading/voters/names.ts'
 import { requireUuid } from '../../office/register/codes/credentials.ts'
 import { enrolmentLine } from '../../office/register/codes/enrolments-file.ts'

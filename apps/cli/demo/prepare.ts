@@ -19,15 +19,15 @@ import {
   NEWEST_VERSION,
   signTransaction,
 } from '../../../core/ledger/index.ts'
-import { systemRandom } from '../../../node/random.ts'
+import { systemRandom } from '../../../node/system/random.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
-import { writeNewFile } from '../../office/files.ts'
-import { loadPartyKey } from '../../office/offices.ts'
+import { writeNewFile } from '../../office/files/read-write.ts'
+import { loadPartyKey } from '../../office/signing/session.ts'
 import { publishRoll, signRoll } from '../../office/plans/rolls/roll-transactions.ts'
 import { attachCompanion } from '../../office/reading/drafts/translations.ts'
 import { type IssuedCredential, issueCredentials } from '../../office/register/codes/credentials.ts'
 import { readRoll } from '../../office/register/codes/roll.ts'
-import { sendAndWait } from '../../office/transact.ts'
+import { sendAndWait } from '../../office/network/transactions.ts'
 import { measureBallot, planTimes } from './plan.ts'
 import { isTransient, STEP_TIMEOUT_S, type DemoStage, seconds, withRetries } from './stage.ts'
 

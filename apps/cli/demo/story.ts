@@ -26,11 +26,11 @@ import {
   signTransaction,
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
-import { systemRandom } from '../../../node/random.ts'
+import { systemRandom } from '../../../node/system/random.ts'
 import { OfficeError } from '../../office/error.ts'
-import { loadPartyKey } from '../../office/offices.ts'
+import { loadPartyKey } from '../../office/signing/session.ts'
 import type { IssuedCredential } from '../../office/register/codes/credentials.ts'
-import { send } from '../../office/transact.ts'
+import { send } from '../../office/network/transactions.ts'
 import { pause, STEP_TIMEOUT_S, type DemoStage, seconds, withRetries } from './stage.ts'
 
 export interface DemoVoting {

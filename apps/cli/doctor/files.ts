@@ -10,9 +10,9 @@ import { type PublicHome, peerIdPath } from '../../../node/home/home.ts'
 import { checkFiles } from '../../../node/repair/check-files.ts'
 import { AcmeStore } from '../../../node/web/acme/store.ts'
 import { hostOf } from '../../../node/web/index.ts'
-import { slowProgress } from '../../office/reporter.ts'
+import { slowProgress } from '../../office/diagnostics/reporter.ts'
 import type { CommandContext } from '../context.ts'
-import { resultMakers, type DoctorResult } from './findings.ts'
+import { resultMakers, type DoctorResult } from './check-results.ts'
 import { BACKUP_AGE_MS } from './limits.ts'
 
 const BACKUP = resultMakers('backup')

@@ -2,10 +2,10 @@
 
 import { isoTime, shell } from '../../../core/base/index.ts'
 import { allTrustees, companionOf, provisionsOf } from '../../../core/ledger/index.ts'
-import { localTime } from '../../office/local-time.ts'
+import { localTime } from '../../office/format/local-time.ts'
 import { codesFolder } from '../../office/register/codes/codes-folder.ts'
 import { draftedTable, listedExchanges } from '../../office/register/rolls/exchange/view.ts'
-import { oneLine, table } from '../../office/text.ts'
+import { oneLine, table } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 import { printerAdvice } from '../roll/return-key.ts'
 import { reportDraftedPapers } from '../series/election.ts'

@@ -12,7 +12,7 @@ import {
   type Parameters,
   type Party,
 } from '../../../core/ledger/index.ts'
-import { idText, indent, pairs, table } from '../../office/text.ts'
+import { idText, indent, pairs, table } from '../../office/format/text.ts'
 
 export function genesisText(genesis: Genesis, networkId: Uint8Array): string {
   return [

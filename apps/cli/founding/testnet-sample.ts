@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { shell } from '../../../core/base/index.ts'
 import { applies, type ElectionRecord, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
-import { writeNewFile } from '../../office/files.ts'
+import { writeNewFile } from '../../office/files/read-write.ts'
 import type { Testnet } from './testnet.ts'
 
 export const SAMPLE_ID = 'MyFirstTownVote'

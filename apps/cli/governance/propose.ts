@@ -18,10 +18,10 @@ import {
   transactionId,
 } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
-import type { NetworkConnection } from '../../office/network.ts'
-import type { SigningKey } from '../../office/offices.ts'
+import type { NetworkConnection } from '../../office/network/connection.ts'
+import type { SigningKey } from '../../office/signing/session.ts'
 import { checkAge } from '../../office/plans/founding/founding.ts'
-import { versionIn } from '../../office/risks.ts'
+import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import type { CommandContext } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
 import { requireUsableAddresses } from './addresses.ts'

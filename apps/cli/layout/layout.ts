@@ -2,7 +2,7 @@
  * Lays out text for a terminal or a pipe. Every string loses its control characters here. Colour comes only
  * from a {@link Marked} value, so no string of another party can cause it.
  */
-import { oneLine, printable, table } from '../../office/text.ts'
+import { oneLine, printable, table } from '../../office/format/text.ts'
 import { drawTable, tableAt } from './tables.ts'
 import { blanksBefore, wrapLine } from './wrap.ts'
 

@@ -3,7 +3,7 @@
  * enough, the table is divided, or each row becomes a list.
  */
 import widthOf from 'fast-string-width'
-import { wordsOf } from './words.ts'
+import { wordsOf } from './line-breaks.ts'
 import { blanksBefore, fill, wrapLine } from './wrap.ts'
 
 /** A column's cells, of which the first is its heading. */
@@ -18,7 +18,7 @@ const HANG = 1
 /** Minimum width of a column whose cells wrap. */
 const WRAPPED_WIDTH_MIN = 16
 
-/** Reads the table whose heading is `lines[at]`, if `table` of `apps/office/text.ts` has written one there. */
+/** Reads the table whose heading is `lines[at]`, if `table` of `apps/office/format/text.ts` has written one there. */
 export function tableAt(lines: readonly string[], at: number): readonly TerminalColumn[] | undefined {
   const rule = lines[at + 1] ?? ''
   if (!/^ *-+(?: {2,}-+)+ *$/.test(rule)) return undefined

@@ -3,7 +3,7 @@
  * move another party's text to the place where a line of psephos begins.
  */
 import widthOf from 'fast-string-width'
-import { wordsOfLine } from './words.ts'
+import { wordsOfLine } from './line-breaks.ts'
 
 /** The further indent of the rest of a line. It is odd, unlike the indents of commands and list items. */
 const HANG = 3

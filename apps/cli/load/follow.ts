@@ -1,8 +1,8 @@
 /** Reads the blocks of a chain as they become final. */
 import { asResult, type Client, type FinalisedBlock } from '../../../client/index.ts'
 import type { PeerName } from '../../../network/index.ts'
-import { intervalAfter } from '../../../node/agreement/pace.ts'
-import { type Clock, sleep } from '../../../node/clock.ts'
+import { intervalAfter } from '../../../node/consensus/block-pacing.ts'
+import { type Clock, sleep } from '../../../node/system/time/clock.ts'
 import { OfficeError } from '../../office/error.ts'
 import { LOAD_RESPONSE_MS, LOAD_QUIET_MS } from '../limits.ts'
 

@@ -4,14 +4,14 @@ import { shell } from '../../../core/base/index.ts'
 import { electionOf } from '../../../core/ledger/index.ts'
 import { encodeVoterRequest, webAddress } from '../../../network/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { count, pairs } from '../../office/text.ts'
+import { count, pairs } from '../../office/format/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { LOAD_RESPONSE_MS } from '../limits.ts'
 import { type CrowdOptions, readyBallot, runCrowd } from './crowd.ts'
 import { SimulatedBrowser } from './device.ts'
 import { ballotsFor, type LoadRunOptions, requirePurpose } from './load.ts'
-import { PageSession, type ReadyBallot, type LoadSite } from './page-visit.ts'
+import { PageSession, type ReadyBallot, type LoadSite } from './page-session.ts'
 
 export interface LoadCrowdOptions extends LoadRunOptions {
   /** The nodes' web addresses, with commas between them. */

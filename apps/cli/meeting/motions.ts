@@ -20,9 +20,9 @@ import {
   type WithCompanion,
 } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
-import { readText } from '../../office/files.ts'
-import type { ConnectionOptions } from '../../office/network.ts'
-import type { SigningSession } from '../../office/offices.ts'
+import { readText } from '../../office/files/read-write.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
+import type { SigningSession } from '../../office/signing/session.ts'
 import { resultFields, resultText } from '../../office/output/text/result-text.ts'
 import { answerLines, quorumPreview, rulePreview, ruleText } from '../../office/plans/drafts/preview.ts'
 import {
@@ -38,7 +38,7 @@ import {
 import { motionDraft, type MotionWording } from '../../office/plans/meeting/drafts.ts'
 import { MOTIONS_BYTES_MAX } from '../../office/plans/meeting/limits.ts'
 import { motionRoll, motionRollsIn } from '../../office/plans/meeting/rolls.ts'
-import { count, oneLine, table } from '../../office/text.ts'
+import { count, oneLine, table } from '../../office/format/text.ts'
 import { requireApproval, requireUnchanged } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

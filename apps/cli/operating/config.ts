@@ -15,8 +15,8 @@ import {
 import { readHttpToken } from '../../../node/keys/keys.ts'
 import { loadRoots, readCertificate } from '../../../node/web/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
-import { readInput } from '../../office/files.ts'
-import { indent } from '../../office/text.ts'
+import { readInput } from '../../office/files/read-write.ts'
+import { indent } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 
 /** Maximum size of a settings file. A character of UTF-8 has up to four bytes. */

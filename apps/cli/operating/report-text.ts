@@ -5,10 +5,10 @@
 
 import { proposerOf } from '../../../consensus/index.ts'
 import { durationText, isoTime, listText } from '../../../core/base/index.ts'
-import type { PeerRelease } from '../../../node/health/releases.ts'
-import { type OperatorTask, URGENCIES } from '../../../node/health/tasks.ts'
-import { risksText } from '../../office/risks.ts'
-import { count, oneLine, pairs, table } from '../../office/text.ts'
+import type { PeerRelease } from '../../../node/health/peer-releases.ts'
+import { type OperatorTask, URGENCIES } from '../../../node/health/operator-tasks.ts'
+import { risksText } from '../../office/diagnostics/protocol-risks.ts'
+import { count, oneLine, pairs, table } from '../../office/format/text.ts'
 import type { MarkedText } from '../layout/layout.ts'
 import type { StatusReport } from './report.ts'
 

@@ -6,9 +6,9 @@ import * as z from 'zod'
 import type { HeightReport } from '../../../consensus/index.ts'
 import { fromJson } from '../../../core/base/index.ts'
 import type { Transport } from '../../../network/index.ts'
-import type { Diagnostics } from '../../../node/diagnostics.ts'
-import { readAtMost } from '../../office/files.ts'
-import { listOf, recordOf } from '../../office/long-lists.ts'
+import type { Diagnostics } from '../../../node/health/diagnostics.ts'
+import { readAtMost } from '../../office/files/read-write.ts'
+import { listOf, recordOf } from '../../office/files/list-schemas.ts'
 
 export type StatusReport = Diagnostics
 

@@ -3,7 +3,7 @@
  * each update as plain text.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import type { ConnectionOptions } from '../../office/network.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
 import { TOP_INTERVAL_MS } from '../limits.ts'
 import { loadTasks, withNode } from './status.ts'

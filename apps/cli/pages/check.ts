@@ -10,8 +10,8 @@ import {
 } from '../../office/output/pages/check.ts'
 import { withCheckpointsCompared } from '../../office/output/pages/checkpoints.ts'
 import { ownRelease } from '../../office/output/pages/release.ts'
-import { slowProgress } from '../../office/reporter.ts'
-import { count, idText, indent } from '../../office/text.ts'
+import { slowProgress } from '../../office/diagnostics/reporter.ts'
+import { count, idText, indent } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 
 /** Maximum length of an HTTP header's value in the output. */

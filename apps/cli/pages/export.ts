@@ -2,7 +2,7 @@
 import { resolve } from 'node:path'
 import { shell } from '../../../core/base/index.ts'
 import { type PagesExportOptions, exportPages, planExport } from '../../office/output/pages/export.ts'
-import { count } from '../../office/text.ts'
+import { count } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 
 export async function runPagesExport(

@@ -8,7 +8,7 @@ import {
   requireAllStruck,
   signStrikes,
 } from '../../office/plans/voters/strike.ts'
-import { oneLine } from '../../office/text.ts'
+import { oneLine } from '../../office/format/text.ts'
 import { requireAgreement } from '../change/signing.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -11,8 +11,8 @@ import {
   undecidedStrikes,
 } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { warn } from '../../office/message.ts'
-import type { SigningSession } from '../../office/offices.ts'
+import { warn } from '../../office/diagnostics/message.ts'
+import type { SigningSession } from '../../office/signing/session.ts'
 import { consequenceLines } from '../../office/output/text/changes.ts'
 import { rankingsText, votersAre } from '../../office/output/text/paper-text.ts'
 import {
@@ -27,7 +27,7 @@ import {
 } from '../../office/plans/voters/strike.ts'
 import { planUnstrike } from '../../office/plans/voters/unstrike.ts'
 import { statedScale } from '../../office/reading/voters/scale.ts'
-import type { VoterFileOptions } from '../../office/reading/voters/voters-in.ts'
+import type { VoterFileOptions } from '../../office/reading/voters/voters-file.ts'
 import { type AddedVoter, hasAdditions, singleRegister } from '../../office/register/codes/changes/added.ts'
 import { requireUnbrokenSeal } from '../../office/register/codes/register.ts'
 import {
@@ -44,7 +44,7 @@ import {
   scannedVoters,
 } from '../../office/register/turnout/paper-voters.ts'
 import { readScans } from '../../office/register/turnout/scans.ts'
-import { oneLine, table } from '../../office/text.ts'
+import { oneLine, table } from '../../office/format/text.ts'
 import { confirmAndSign, requireAgreement } from '../change/signing.ts'
 import { requireNameless } from '../change/voters.ts'
 import { confirmPlan } from '../confirm.ts'

@@ -1,7 +1,7 @@
 /** `psephos roll voted`: writes a list of who has voted, and whether they voted on paper. */
 
-import { warn } from '../../office/message.ts'
-import type { ConnectionOptions } from '../../office/network.ts'
+import { warn } from '../../office/diagnostics/message.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { writeCastList } from '../../office/output/mail/cast.ts'
 import { checkRegisters } from '../../office/plans/voters/strike.ts'
 import { type AttendanceOptions, writeAttendance } from '../../office/register/turnout/attendance.ts'

@@ -17,13 +17,13 @@ import {
 } from '../../../core/ledger/index.ts'
 import type { Card } from '../../../node/home/card.ts'
 import { orFail, usageError } from '../../office/error.ts'
-import { readBytesAs } from '../../office/files.ts'
+import { readBytesAs } from '../../office/files/read-write.ts'
 import { REPLY_BYTES_MAX } from '../../office/limits.ts'
 import { mismatchOf } from '../../office/plans/founding/dictation.ts'
 import { checkAge } from '../../office/plans/founding/founding.ts'
 import { decodeReply, fingerprintOfCards } from '../../office/plans/founding/reply.ts'
 import { vacancy } from '../../office/reading/drafts/vacancy.ts'
-import { versionIn } from '../../office/risks.ts'
+import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import type { PromptOptions, CommandContext } from '../context.ts'
 import { addressLines, requireUsableAddresses } from '../governance/addresses.ts'
 import { type GovernanceState, outcomeText, readGovernanceState } from '../governance/decisions.ts'
@@ -31,7 +31,7 @@ import { type DecideOptions, hasApproved, sendApproval, withValidator } from '..
 import { type MeasureIntent, isSameChange, joiningOf, scheduled } from '../governance/intent.ts'
 import { sendMotion } from '../governance/propose.ts'
 import { ADMISSION_BLOCKS_MIN } from '../limits.ts'
-import { requireAgreement, requireDictated } from './questions.ts'
+import { requireAgreement, requireDictated } from './prompts.ts'
 
 export interface AdmitOptions extends DecideOptions, PromptOptions {
   readonly home: string

@@ -4,7 +4,7 @@ import { open, readFile } from 'node:fs/promises'
 import { createInterface } from 'node:readline'
 import { logPath, pidPath } from '../../../node/home/service.ts'
 import { OfficeError } from '../../office/error.ts'
-import { replaceFile } from '../../office/files.ts'
+import { replaceFile } from '../../office/files/read-write.ts'
 import { daemonEnvironment } from '../memory.ts'
 import { asHomeOwner, otherOwner } from '../operating/owner.ts'
 

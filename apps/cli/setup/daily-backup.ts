@@ -7,7 +7,7 @@ import { usageError } from '../../office/error.ts'
 import type { CommandContext } from '../context.ts'
 import { BACKUP_FOLDER_BYTES_MAX, DAILY_BACKUPS_MAX } from '../limits.ts'
 import type { SetupChoices, ServiceKind, SetupOptions } from './options.ts'
-import { promptFor, canPrompt, type SetupPrompt } from './questions.ts'
+import { promptFor, canPrompt, type SetupPrompt } from './prompts.ts'
 import { passphrasePath } from './stored-passphrase.ts'
 import { isHidden, startBackups, stopBackups } from './systemd.ts'
 

@@ -4,7 +4,7 @@ import { unicodeJson } from '../../../core/base/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { choicesPath } from '../../../node/home/service.ts'
 import { OfficeError } from '../../office/error.ts'
-import { readInput, replaceFile } from '../../office/files.ts'
+import { readInput, replaceFile } from '../../office/files/read-write.ts'
 import type { PromptOptions } from '../context.ts'
 import { SETUP_BYTES_MAX } from '../limits.ts'
 

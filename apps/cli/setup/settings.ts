@@ -10,7 +10,7 @@ import { OfficeError, usageError } from '../../office/error.ts'
 import type { CommandContext } from '../context.ts'
 import { everywhere } from '../ports.ts'
 import type { SetupChoices, SetupOptions, TlsMode } from './options.ts'
-import { promptFor, choiceOf, type SetupPrompt } from './questions.ts'
+import { promptFor, choiceOf, type SetupPrompt } from './prompts.ts'
 
 const DEFAULT_PORT = 7000
 

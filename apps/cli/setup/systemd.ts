@@ -8,7 +8,7 @@ import * as z from 'zod'
 import { jsonOf, reasonOf, shell } from '../../../core/base/index.ts'
 import { isServiceHome, LOCAL_UNITS, SERVICE_HOMES, unitOf } from '../../../node/home/service.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
-import { replaceFile } from '../../office/files.ts'
+import { replaceFile } from '../../office/files/read-write.ts'
 import type { CommandContext } from '../context.ts'
 import { handOver } from '../operating/owner.ts'
 

@@ -7,9 +7,9 @@ import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
 import { decodeBackup, openBackup, type TrusteeBackup } from '../../../node/keys/trustee-backup.ts'
 import { monthText, splitTrusteeKeys } from '../../../node/keys/trustee-months.ts'
 import { OfficeError, ofFile, usageError } from '../../office/error.ts'
-import { readInput, writeNewFile } from '../../office/files.ts'
+import { readInput, writeNewFile } from '../../office/files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
-import { readTrust } from '../../office/network.ts'
+import { readTrust } from '../../office/network/connection.ts'
 import { giveCheckpoint, presentIdLines } from '../../office/plans/founding/checkpoint.ts'
 import {
   backupTrustee,

@@ -1,14 +1,14 @@
 /**
  * Stores the signed ballots of `psephos vote` until they are final. Each ballot is a file in the user's state
  * directory. Only that user can read the files, because they link a public credential to a user account. The
- * files contain no readable answers and no private credential. `digits.ts` keeps its encrypted files here, too.
+ * files contain no readable answers and no private credential. `return-codes.ts` keeps its encrypted files here, too.
  */
 import { readdir, readFile, unlink } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import type { BallotStore } from '../../../client/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
+import { makePrivateDirectory, replaceFile } from '../../office/files/read-write.ts'
 
 /**
  * The extension of a complete ballot file. If a command is killed, {@link replaceFile} may leave a temporary

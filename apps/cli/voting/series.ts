@@ -2,7 +2,7 @@
 import { type Client, invalidText, type OwnPaper } from '../../../client/index.ts'
 import { isUpcoming, isVoid, takesBallots } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
-import { oneLine } from '../../office/text.ts'
+import { oneLine } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 
 const DUE = 'open; no ballot yet'

@@ -6,7 +6,7 @@
 import { type CertifiedGenesis, knownValidators, type TrustRoot, validatorPages } from '../../../client/index.ts'
 import type { GenesisValidator } from '../../../core/ledger/index.ts'
 import { isWebAddress } from '../../../network/index.ts'
-import { genesisPeers } from '../../office/network.ts'
+import { genesisPeers } from '../../office/network/connection.ts'
 import type { DeskSettings } from '../store/folder.ts'
 
 export type StoredAddresses = Pick<DeskSettings, 'peers'> & Partial<Pick<DeskSettings, 'page' | 'followed'>>

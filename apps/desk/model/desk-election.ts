@@ -1,4 +1,4 @@
-/** The type of a loaded election. The steps of `situation.ts`, which loads it, import it from here. */
+/** The type of a loaded election. The steps of `load-election.ts`, which loads it, import it from here. */
 import type { ElectionProgress } from '../store/election.ts'
 import type { KnownVoter } from '../store/paper.ts'
 import type { PublishedElection } from './members.ts'

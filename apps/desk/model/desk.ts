@@ -2,7 +2,7 @@
 import type { DeskFolder, DeskSettings } from '../store/folder.ts'
 import type { Keyring } from './keyring.ts'
 import type { NetworkCache } from './network-cache.ts'
-import type { BackgroundWork } from './work.ts'
+import type { BackgroundWork } from './background-work.ts'
 
 /** A running desk at one moment. */
 export interface Desk {

@@ -3,14 +3,14 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { MAX_SPARES } from '../../../core/election/rules/index.ts'
 import { MAX_REVIEWED, MAX_VOTERS } from '../../../core/ledger/index.ts'
-import { fieldTime } from '../../office/local-time.ts'
+import { fieldTime } from '../../office/format/local-time.ts'
 import { readTime } from '../../office/reading/tables/times.ts'
 import { deletePrivate } from '../../office/register/codes/forget.ts'
 import { accessOf, bareOf, type DraftContent, isCounted, type TypedFields } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { type JsonFile, versionOf } from '../store/json-file.ts'
-import type { DeskElection } from './situation.ts'
+import type { DeskElection } from './load-election.ts'
 
 const DAY_MS = 86_400_000
 const VOTERS_PER_SPARE = 20

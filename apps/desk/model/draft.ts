@@ -13,11 +13,11 @@ import {
   MAX_STATEMENT_LENGTH,
 } from '../../../core/election/rules/index.ts'
 import { type Genesis, MAX_ELECTORATES, pollFault } from '../../../core/ledger/index.ts'
-import type { Problem } from '../../office/problem.ts'
+import type { Problem } from '../../office/diagnostics/problem.ts'
 import { contentIn } from '../../office/reading/drafts/draft-file.ts'
 import { readTrustees } from '../../office/reading/drafts/draft-trustees.ts'
 import { repeatedIn } from '../../office/reading/drafts/labels.ts'
-import { collectProblems, type DraftField } from '../../office/reading/drafts/problems.ts'
+import { collectProblems, type DraftField } from '../../office/reading/drafts/draft-field.ts'
 import { checkWithoutLetters } from '../../office/reading/drafts/provisions.ts'
 import { questionsError, trusteesError } from '../../office/reading/drafts/return-codes.ts'
 import { isVacancy } from '../../office/reading/drafts/vacancy.ts'

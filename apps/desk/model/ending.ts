@@ -4,7 +4,7 @@ import { type ElectionRecord, pollIdIn, seriesIdIn, statusOf } from '../../../co
 import { type ElectionFamily, readFamily } from '../../office/plans/changes/scope.ts'
 import { contestsOf } from '../../office/plans/ending/declaration.ts'
 import type { ValidatorDecisions } from '../../office/plans/ending/succession.ts'
-import { versionIn } from '../../office/risks.ts'
+import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import type { Desk } from './desk.ts'
 import { originalsOf, type PublishedElection } from './members.ts'
 import type { NetworkCache } from './network-cache.ts'

@@ -3,9 +3,9 @@
  * The registers stay open until the clerk locks, because a polling desk needs them all day.
  */
 import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { deriveFileKey, type SecretKind } from '../../office/encryption.ts'
-import { clearReadCaches } from '../../office/last-read.ts'
-import type { SigningKey } from '../../office/offices.ts'
+import { deriveFileKey, type SecretKind } from '../../office/files/encryption.ts'
+import { clearReadCaches } from '../../office/files/read-cache.ts'
+import type { SigningKey } from '../../office/signing/session.ts'
 import { KEYS_OPEN_MS } from '../limits.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { type DeskOffice, OFFICES, openKey } from '../store/keys.ts'

@@ -3,7 +3,7 @@
  * seconds to read. The letters contain all the voting codes, so the cache is cleared soon after its last use.
  */
 import { join } from 'node:path'
-import { createReadCache } from '../../office/last-read.ts'
+import { createReadCache } from '../../office/files/read-cache.ts'
 import { type LettersOptions, type ReadyLetters, readLetters } from '../../office/output/letters/letters.ts'
 import { credentialsIn } from '../../office/register/codes/credentials-file.ts'
 

@@ -7,8 +7,8 @@ import type { MeetingMotion, MeetingProceedings } from '../../../client/index.ts
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { administratorOf, registrarsOf } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
-import { readText } from '../../office/files.ts'
-import type { SigningKey } from '../../office/offices.ts'
+import { readText } from '../../office/files/read-write.ts'
+import type { SigningKey } from '../../office/signing/session.ts'
 import type { MotionWording } from '../../office/plans/meeting/drafts.ts'
 import { MOTIONS_BYTES_MAX } from '../../office/plans/meeting/limits.ts'
 import {
@@ -27,7 +27,7 @@ import { type DeskOffice, heldOffices } from '../store/keys.ts'
 import { findMotions } from '../store/motions.ts'
 import type { Desk } from './desk.ts'
 import type { Keyring } from './keyring.ts'
-import { loadElection } from './situation.ts'
+import { loadElection } from './load-election.ts'
 
 interface Seat {
   readonly keyring: Keyring

@@ -20,11 +20,11 @@ import {
 } from '../../../client/index.ts'
 import { type CodedError, reasonOf, toHex } from '../../../core/base/index.ts'
 import type { ElectionRecord, ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
-import { foundersOf } from '../../office/names.ts'
-import { type NetworkConnection, openClient, withClient } from '../../office/network.ts'
+import { foundersOf } from '../../office/network/party-names.ts'
+import { type NetworkConnection, openClient, withClient } from '../../office/network/connection.ts'
 import { electionsOf } from '../../office/plans/changes/scope.ts'
 import { hasOtherValidators, newerCheckpoint } from '../../office/plans/founding/checkpoint.ts'
-import type { Reporter } from '../../office/reporter.ts'
+import type { Reporter } from '../../office/diagnostics/reporter.ts'
 import {
   MEETING_FRESH_MS,
   PEERS_RETAINED_MS,

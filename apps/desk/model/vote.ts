@@ -5,9 +5,9 @@ import { ElectionFolder } from '../store/election.ts'
 import { ownCopies, pendingCopies } from './changes/copies.ts'
 import type { Desk } from './desk.ts'
 import { latestUuid, recordsOf, resolveElection } from './members.ts'
-import { type DeskElection, loadElection } from './situation.ts'
+import { type DeskElection, loadElection } from './load-election.ts'
 import { type PendingCorrection, isUnfinished } from './tasks/correction.ts'
-import { hasDigits } from './tasks/digits.ts'
+import { hasDigits } from './tasks/return-codes.ts'
 import type { DeskVote } from './tasks/vote.ts'
 
 /** Returns undefined if neither the desk nor the network has the vote. */

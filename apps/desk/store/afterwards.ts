@@ -11,7 +11,7 @@ import { ElectionFolder } from './election.ts'
 import { fileIn, type FileGroupId } from './files.ts'
 import type { DeskFolder } from './folder.ts'
 import { JsonFile } from './json-file.ts'
-import { FILE_GROUPS } from './places.ts'
+import { FILE_GROUPS } from './file-groups.ts'
 
 const RECOUNT = z.object({
   /** The state of the election when the desk fetched the record ({@link stateOf}). */

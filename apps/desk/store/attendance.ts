@@ -5,7 +5,7 @@
 
 import { rm } from 'node:fs/promises'
 import * as z from 'zod'
-import { moveDurably } from '../../../node/file-system.ts'
+import { moveDurably } from '../../../node/system/files/durable-writes.ts'
 import { exists } from '../../../node/home/home.ts'
 import { deletePrivate } from '../../office/register/codes/forget.ts'
 import { ElectionFolder, electionsIn } from './election.ts'

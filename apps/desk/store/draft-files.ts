@@ -4,7 +4,7 @@
  */
 import { extname, join, resolve } from 'node:path'
 import { present, sha256Hex } from '../../../core/base/index.ts'
-import { makePrivateDirectory, readInput, replaceFile } from '../../office/files.ts'
+import { makePrivateDirectory, readInput, replaceFile } from '../../office/files/read-write.ts'
 import { PICTURE_FILE_BYTES_MAX } from '../../office/reading/drafts/appearance/limits.ts'
 import { type DraftFiles, loadDraftFiles } from '../../office/reading/drafts/appearance/load.ts'
 import {

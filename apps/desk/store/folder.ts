@@ -17,8 +17,8 @@ import type { TrustRoot } from '../../../client/index.ts'
 import { checkpointPath, saveCheckpoint } from '../../../node/home/checkpoint.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
-import { makePrivateDirectory, readInput, replaceFile } from '../../office/files.ts'
-import { readTrust } from '../../office/network.ts'
+import { makePrivateDirectory, readInput, replaceFile } from '../../office/files/read-write.ts'
+import { readTrust } from '../../office/network/connection.ts'
 import { JsonFile } from './json-file.ts'
 
 /** The schema of `desk.json`. Parsing preserves fields that this release does not know. */

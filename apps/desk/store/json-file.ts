@@ -5,7 +5,7 @@ import type * as z from 'zod'
 import { Mutex, unicodeJson, utf8 } from '../../../core/base/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
-import { makePrivateDirectory, readInput, replaceFile } from '../../office/files.ts'
+import { makePrivateDirectory, readInput, replaceFile } from '../../office/files/read-write.ts'
 import { FORM_BYTES_MAX } from '../limits.ts'
 
 /**

@@ -2,7 +2,7 @@
 
 import { toHex } from '../../../core/base/index.ts'
 import { exists } from '../../../node/home/home.ts'
-import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
+import { makePrivateDirectory, replaceFile } from '../../office/files/read-write.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 

@@ -1,7 +1,7 @@
 /** Hashes the desk's roll files. */
 
 import { stat } from 'node:fs/promises'
-import { readText } from '../../office/files.ts'
+import { readText } from '../../office/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../office/limits.ts'
 import { formHash } from '../../office/register/codes/roll-forms.ts'
 

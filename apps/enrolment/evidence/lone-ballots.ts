@@ -14,12 +14,12 @@ import { fromJson } from '../../../core/base/index.ts'
 import { parseAnyBallot } from '../../../core/election/internal.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
-import { readInput, writeNewFile } from '../../office/files.ts'
+import { readInput, writeNewFile } from '../../office/files/read-write.ts'
 import { readEntry, TICKET } from '../entries/entry.ts'
 import { LONE_BALLOTS_BYTES_MAX } from '../limits.ts'
 import { readEntries } from './file.ts'
-import type { EntryVerifier } from './judge.ts'
-import type { VerifiedEntry } from './standing.ts'
+import type { EntryVerifier } from './entry-verifier.ts'
+import type { VerifiedEntry } from './conflicts.ts'
 
 const FILE = z.array(TICKET.refine(({ ballot = '' }) => parseAnyBallot(ballot).ok))
 

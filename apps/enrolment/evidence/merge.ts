@@ -1,7 +1,7 @@
 /**
  * Merges the evidence of all enrolment servers. Each entry contains a log-in signed by the identity provider,
  * so a server cannot invent or change an entry. A majority of the servers determines the enrolment terms and
- * the provider's keys, and settles conflicts between entries (`standing.ts`). A file whose terms differ from
+ * the provider's keys, and settles conflicts between entries (`conflicts.ts`). A file whose terms differ from
  * the majority's is left out and reported. The result depends only on the files and the list of voters.
  *
  * Remaining risks (docs/security/risks.md):
@@ -31,11 +31,11 @@ import { ProviderKeys } from '../log-in/token.ts'
 import { agreeingFiles, commonKeys, type HeadMismatch, otherTerms, termsDiffer } from './agreement.ts'
 import { type SelectionCount, countsOf, heldIn, type EvidenceSource } from './counts.ts'
 import { type EvidenceHead, readEntries, readHead } from './file.ts'
-import { EntryVerifier } from './judge.ts'
+import { EntryVerifier } from './entry-verifier.ts'
 import { ballotsOf, loneAmong } from './lone-ballots.ts'
 import { quoted, withAgreedNames } from './names.ts'
 import { capGroups } from './overfull.ts'
-import { type EntryConflict, type VerifiedEntry, resolveConflicts } from './standing.ts'
+import { type EntryConflict, type VerifiedEntry, resolveConflicts } from './conflicts.ts'
 import { chooseFiles, type EvidenceFile as File, isFinal } from './versions.ts'
 
 /** A person on a roll, with their credential or ticket. */

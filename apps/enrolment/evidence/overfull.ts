@@ -11,7 +11,7 @@ import { groupBy } from '../../../core/base/index.ts'
 import type { ExchangeTerms } from '../../../core/election/internal.ts'
 import { MAX_MIXED, MAX_VOTERS } from '../../../core/ledger/index.ts'
 import { exchangesOf, type EnrolmentTerms } from '../entries/terms.ts'
-import type { VerifiedEntry } from './standing.ts'
+import type { VerifiedEntry } from './conflicts.ts'
 
 /**
  * The entries that fit into their groups, and the entries that do not. Both lists keep the original order.

@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto'
 import type { JWK } from 'jose'
 import * as oidc from 'openid-client'
-import { fetchThroughProxy } from '../../office/outgoing.ts'
+import { fetchThroughProxy } from '../../office/network/proxy-fetch.ts'
 import { isThisMachine } from '../../office/output/mail/server.ts'
 import {
   PROVIDER_KEYS_BYTES_MAX,
@@ -15,7 +15,7 @@ import {
   QUOTE_LENGTH_MAX,
 } from '../limits.ts'
 import { authenticationOf } from './authentication.ts'
-import { ADVICE, type ProviderFailure, providerFailureOf } from './faults.ts'
+import { ADVICE, type ProviderFailure, providerFailureOf } from './provider-failures.ts'
 import type { RequestSettings } from './kinds.ts'
 import { hasPublicSignature, isUserinfoOf, TOKEN_SEPARATOR, unverifiedClaims } from './token.ts'
 

@@ -11,7 +11,7 @@ import type { IndexedVoter } from '../entries/people.ts'
 import { exchangesOf } from '../entries/terms.ts'
 import type { SelectionCount } from '../evidence/counts.ts'
 import type { Enrollee, MergedEvidence, MergedChoices, MergeWarning } from '../evidence/merge.ts'
-import { type VerifiedEntry, sharedKeys } from '../evidence/standing.ts'
+import { type VerifiedEntry, sharedKeys } from '../evidence/conflicts.ts'
 
 /** The people on an accepted roll. */
 interface Named {

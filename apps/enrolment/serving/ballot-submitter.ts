@@ -13,9 +13,9 @@ import { type Client, summariseSubmission, type HandedTicket } from '../../../cl
 import { fromHex, fromJson, unwrap } from '../../../core/base/index.ts'
 import { parseAnyBallot } from '../../../core/election/internal.ts'
 import { isUpcoming, isVoid, takesBallots } from '../../../core/ledger/index.ts'
-import type { Logger } from '../../../node/log.ts'
-import { readInput, replaceFile } from '../../office/files.ts'
-import type { EntryStore } from '../entries/book.ts'
+import type { Logger } from '../../../node/system/log/logger.ts'
+import { readInput, replaceFile } from '../../office/files/read-write.ts'
+import type { EntryStore } from '../entries/entry-store.ts'
 import { readLoneBallots } from '../evidence/lone-ballots.ts'
 import { BALLOTS_AT_ONCE, BALLOTS_IN_REQUEST, CAST_PAUSE_MS, FACTS_BYTES_MAX } from '../limits.ts'
 

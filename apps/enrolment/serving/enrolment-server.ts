@@ -20,7 +20,7 @@ import { RateLimiter, LruMap, toHex } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
 import { RequestQueue } from '../../../node/web/index.ts'
 import { ownVotes } from '../../office/reading/voters/scale.ts'
-import { type EntryStore, type StoreOutcome, entryId } from '../entries/book.ts'
+import { type EntryStore, type StoreOutcome, entryId } from '../entries/entry-store.ts'
 import { type EntryCheck, type IdentifiedEntry, readEntry } from '../entries/entry.ts'
 import { RejectedEntryError } from '../error.ts'
 import {
@@ -32,8 +32,8 @@ import {
   RETURN_LENGTH_MAX,
   WAITING_MAX,
 } from '../limits.ts'
-import { type ProviderFailureLog, tokenFailures } from '../log-in/faults.ts'
-import type { ProviderKeyCache } from '../log-in/key-watch.ts'
+import { type ProviderFailureLog, tokenFailures } from '../log-in/provider-failures.ts'
+import type { ProviderKeyCache } from '../log-in/key-cache.ts'
 import type { LogInStates } from '../log-in/log-in-state.ts'
 import { type OidcProvider, ProviderError } from '../log-in/provider.ts'
 import { TokenReferences } from '../log-in/references.ts'

@@ -17,8 +17,8 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { readInput, replaceFile } from '../../office/files.ts'
-import { nameOf } from '../../office/names.ts'
+import { readInput, replaceFile } from '../../office/files/read-write.ts'
+import { nameOf } from '../../office/network/party-names.ts'
 import { preparedExchanges } from '../entries/terms.ts'
 import { FACTS_BYTES_MAX } from '../limits.ts'
 

@@ -5,7 +5,7 @@
 import { type MailText, writeMail } from '../../office/output/mail/text.ts'
 import { MAIL_PAUSE_MS } from '../limits.ts'
 import type { ConfirmationSettings } from './mail-settings.ts'
-import type { MailerOptions } from './messenger.ts'
+import type { MailerOptions } from './confirmation-mailer.ts'
 
 /** The facts that the e-mail mentions. */
 export interface NoticeFacts {

@@ -12,7 +12,7 @@ import {
   withPlainLineEnds,
 } from '../../../core/base/index.ts'
 import { ALIASES, type CodePage, DOUBLE_BYTE_PAGES, SINGLE_BYTE_PAGES } from './code-pages.ts'
-import { ambiguousListError } from './unclear.ts'
+import { ambiguousListError } from './ambiguous-list.ts'
 
 export interface DecodedText {
   /** The text without a byte-order mark. Lines end in \n. */

@@ -7,7 +7,7 @@ import { assert, utf8 } from '../../../core/base/index.ts'
 import { ofFile, usageError } from '../error.ts'
 import type { VoterMapping } from '../reading/voters/mapping.ts'
 import { readVoterList } from '../reading/voters/voter-list.ts'
-import type { VotersFile } from '../reading/voters/voters-in.ts'
+import type { VotersFile } from '../reading/voters/voters-file.ts'
 import { checkArgument } from './arguments.ts'
 
 const FIELDS = ['name', 'id', 'email', 'weight'] as const

@@ -1,6 +1,6 @@
 /** Formats tables of figures and lists of names as text. */
 import { PLAIN_ENGLISH } from '../../../client/counting/index.ts'
-import { indent, table } from '../text.ts'
+import { indent, table } from '../format/text.ts'
 
 /** Formats a table. The first `textColumns` columns are aligned left, and the remaining columns right. */
 export function figuresTable(rows: readonly (readonly string[])[], textColumns = 1): string {

@@ -8,7 +8,7 @@ import {
   type VerdictLocale,
   type VotesTable,
 } from '../../../client/verdict/index.ts'
-import { count, indent, oneLine, pairs, table } from '../text.ts'
+import { count, indent, oneLine, pairs, table } from '../format/text.ts'
 import { partsText } from './parts-text.ts'
 
 /** Width of a bar, in characters. */

@@ -21,7 +21,7 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { type ElementChild, element } from '../parts/element.ts'
-import { bullets, linkTo, section, type ObserverLocale } from './words.ts'
+import { bullets, linkTo, section, type ObserverLocale } from './parts.ts'
 
 /** Names the status in a few words. */
 export function statusText({ texts, plans }: ObserverLocale, record: ElectionRecord): string {

@@ -49,8 +49,8 @@ import { changeSections, originParts, statusParts } from './changes.ts'
 import { type NightScreen, nightParts } from './night.ts'
 import { translationsSection } from './translations.ts'
 import { turnoutParts } from './turnout.ts'
-import { drawnLater } from './verdict/place.ts'
-import { bullets, fold, section, table, votingAddress, type ObserverLocale, ways } from './words.ts'
+import { drawnLater } from './verdict/lazy-drawer.ts'
+import { bullets, fold, section, table, votingAddress, type ObserverLocale, ways } from './parts.ts'
 
 /**
  * An election, and the network's validators, administrators and registrars. The network certifies all this

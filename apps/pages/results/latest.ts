@@ -4,7 +4,7 @@ import { element, userText } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
 import type { ListedVote } from './list.ts'
 import type { NightScreen } from './night.ts'
-import { linkTo, type ObserverLocale } from './words.ts'
+import { linkTo, type ObserverLocale } from './parts.ts'
 
 /** How long after its closing a result heads the list. Each visitor has to load and verify that result. */
 const LATEST_MS: number = 7 * 86_400_000

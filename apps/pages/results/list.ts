@@ -16,7 +16,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { element, userText } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
-import type { ObserverLocale } from './words.ts'
+import type { ObserverLocale } from './parts.ts'
 
 /** Minimum number of entries that the list must have before it shows a search field. */
 const SEARCHED_FROM = 12

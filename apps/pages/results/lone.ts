@@ -2,7 +2,7 @@
 import { type CertifiedGenesis, custodyOf, type CustodySubject } from '../../../client/index.ts'
 import { element } from '../parts/element.ts'
 import type { NightScreen } from './night.ts'
-import { fold, type ObserverLocale } from './words.ts'
+import { fold, type ObserverLocale } from './parts.ts'
 
 /** Adds the warning to a screen about these elections, or about the whole network if there are none. */
 export function withLoneWarning(

@@ -19,14 +19,14 @@ import { loadTexts as loadChangeTexts } from '../../locales/compiled/changes.ts'
 import { loadTexts as loadCustodyTexts } from '../../locales/compiled/custody.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/results.ts'
 import { localeOf } from '../../locales/index.ts'
-import { custodyLocale } from '../parts/custody-words.ts'
+import { custodyLocale } from '../parts/custody-locale.ts'
 import { button, element, inOrder } from '../parts/element.ts'
 import { createFrame, type PageScreen } from '../parts/frame.ts'
-import { connectEarly, loadSite } from '../parts/opening.ts'
-import { errorDetails, errorText, PageError } from '../parts/problem.ts'
+import { connectEarly, loadSite } from '../parts/load-site.ts'
+import { errorDetails, errorText, PageError } from '../parts/errors.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
 import type { ObserverNetwork } from './network.ts'
-import type { ObserverLocale } from './words.ts'
+import type { ObserverLocale } from './parts.ts'
 
 /** How long a page waits at least before it asks the network again for new figures and results. */
 const REFRESH_MS = 20_000

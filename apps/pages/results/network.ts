@@ -21,7 +21,7 @@ import { createPageTransport } from '../../../network/browser.ts'
 import { openSharedDatabase } from '../../../storage/browser.ts'
 import type { PageLetterhead } from '../parts/frame.ts'
 import { letterheadOf } from '../parts/letterhead.ts'
-import { clientOptions } from '../parts/opening.ts'
+import { clientOptions } from '../parts/load-site.ts'
 import { loadTranslations } from '../parts/translations.ts'
 
 /** A client of the network, and the genesis file that it trusts. */

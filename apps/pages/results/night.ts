@@ -4,8 +4,8 @@ import { closingOf, type ElectionRecord, isVoid, takesBallots } from '../../../c
 import { type ElementChild, element } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
 import type { ObservedPaper } from './verdict/drawer.ts'
-import { drawnLater } from './verdict/place.ts'
-import type { ObserverLocale } from './words.ts'
+import { drawnLater } from './verdict/lazy-drawer.ts'
+import type { ObserverLocale } from './parts.ts'
 
 export interface NightScreen extends PageScreen {
   /** The table of a vote, if `body` begins with one. A warning above it then gets only one line. */

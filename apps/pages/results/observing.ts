@@ -36,7 +36,7 @@ import type { NightScreen } from './night.ts'
 import { pollScreen } from './poll.ts'
 import { recordsScreen } from './records.ts'
 import { seriesScreen } from './series.ts'
-import type { ObserverLocale } from './words.ts'
+import type { ObserverLocale } from './parts.ts'
 
 export { voteIdOf } from './whole-vote.ts'
 export { letterheadIn, openNetwork }

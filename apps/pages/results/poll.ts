@@ -19,8 +19,8 @@ import { statusText } from './changes.ts'
 import { questionsSection } from './election.ts'
 import { type NightScreen, nightParts } from './night.ts'
 import { quorumPart, turnoutParts } from './turnout.ts'
-import { drawnLater } from './verdict/place.ts'
-import { fold, linkTo, section, table, type ObserverLocale, ways } from './words.ts'
+import { drawnLater } from './verdict/lazy-drawer.ts'
+import { fold, linkTo, section, table, type ObserverLocale, ways } from './parts.ts'
 
 /** Draws the page of a poll. */
 export function pollScreen(locale: ObserverLocale, poll: CertifiedPoll, genesis: CertifiedGenesis): NightScreen {

@@ -13,7 +13,7 @@ import {
 } from '../../../client/index.ts'
 import { element, userText } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
-import { section, table, type ObserverLocale, ways } from './words.ts'
+import { section, table, type ObserverLocale, ways } from './parts.ts'
 
 /** Draws the history of an election. */
 export function recordsScreen(locale: ObserverLocale, { read, genesis, acts, blocks, days }: ElectionRecords): PageScreen {

@@ -12,8 +12,8 @@ import { setTranslations } from '../parts/original.ts'
 import { originParts, statusParts } from './changes.ts'
 import { type NightScreen, nightParts } from './night.ts'
 import type { ObservedPaper } from './verdict/drawer.ts'
-import { drawnLater } from './verdict/place.ts'
-import { fold, linkTo, section, type ObserverLocale, ways } from './words.ts'
+import { drawnLater } from './verdict/lazy-drawer.ts'
+import { fold, linkTo, section, type ObserverLocale, ways } from './parts.ts'
 
 type Member = SeriesMember & { readonly figures: ElectionFigures }
 

@@ -3,7 +3,7 @@ import { readDescription } from '../../../client/index.ts'
 import { companionOf, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { element, inOrder } from '../parts/element.ts'
 import { allTranslations } from '../parts/original.ts'
-import { section, type ObserverLocale } from './words.ts'
+import { section, type ObserverLocale } from './parts.ts'
 
 /**
  * Lists each original text with its translation, grouped by language. Returns undefined if the election has

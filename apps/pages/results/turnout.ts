@@ -1,8 +1,8 @@
 /** Draws the turnout of an election or a poll. */
 import { type ElectionFigures, turnoutOf } from '../../../client/index.ts'
 import type { ElementChild } from '../parts/element.ts'
-import { drawnLater } from './verdict/place.ts'
-import { pairs, type ObserverLocale } from './words.ts'
+import { drawnLater } from './verdict/lazy-drawer.ts'
+import { pairs, type ObserverLocale } from './parts.ts'
 
 /**
  * Draws the turnout and the quorum as sentences, and then the numbers behind them. `isOpened` says whether

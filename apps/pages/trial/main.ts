@@ -9,7 +9,7 @@
 import { Mutex } from '../../../core/base/index.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { createFrame } from '../parts/frame.ts'
-import { PageError } from '../parts/problem.ts'
+import { PageError } from '../parts/errors.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
 import { createSession } from '../vote/flow.ts'
 import { readElection } from '../vote/reading.ts'

@@ -13,9 +13,9 @@ import type {
 import { unwrap } from '../../../core/base/index.ts'
 import { decodeBooklet, decodePicture } from '../../../core/election/files/index.ts'
 import { isShown, linesOf } from '../../../core/election/return-codes/index.ts'
-import { PageError } from '../parts/problem.ts'
+import { PageError } from '../parts/errors.ts'
 import type { OwnBallots } from '../vote/receipts.ts'
-import type { VotersClient } from '../vote/visit.ts'
+import type { VotersClient } from '../vote/session.ts'
 import type { TrialFile, TrialQuestion } from './file.ts'
 
 /**

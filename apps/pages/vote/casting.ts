@@ -10,7 +10,7 @@ import type {
   PsephosError,
   PsephosErrorCode,
 } from '../../../client/pages.ts'
-import { codeOf } from '../parts/problem.ts'
+import { codeOf } from '../parts/errors.ts'
 import { NO_CHOICE, numbersOf } from './choices.ts'
 import type { ArrivedBallot, OwnBallot } from './receipts.ts'
 import {
@@ -21,7 +21,7 @@ import {
   emptyMemory,
   type SessionMemory,
   type VoterSession,
-} from './visit.ts'
+} from './session.ts'
 
 /** How often the page tells the voter that it is still casting the ballot. */
 const PROGRESS_EVERY_MS = 10_000

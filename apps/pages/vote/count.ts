@@ -8,7 +8,7 @@ import { TEXTS as CAUSES, loadTexts as loadCauses } from '../../locales/compiled
 import { loadTexts } from '../../locales/compiled/changes.ts'
 import { isolated } from '../parts/element.ts'
 import { paragraph, reasonLine } from './screens/parts.ts'
-import type { VoterSession } from './visit.ts'
+import type { VoterSession } from './session.ts'
 
 /** Loads the texts of the count in the page's language. */
 export async function loadCount(visit: VoterSession): Promise<NonNullable<VoterSession['count']>> {

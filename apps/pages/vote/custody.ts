@@ -2,8 +2,8 @@
 import { CUSTODY_TEXTS, type CustodyLines, custodyLines } from '../../../client/custody/index.ts'
 import type { Custody } from '../../../client/pages.ts'
 import { loadTexts as loadCustodyTexts } from '../../locales/compiled/custody.ts'
-import { custodyLocale } from '../parts/custody-words.ts'
-import type { VoterSession } from './visit.ts'
+import { custodyLocale } from '../parts/custody-locale.ts'
+import type { VoterSession } from './session.ts'
 
 /**
  * Loads the texts about the trustees, and returns a function that gives those texts in the current language.

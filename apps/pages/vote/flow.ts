@@ -6,8 +6,8 @@
 
 import { takesBallots } from '../../../core/ledger/record/status.ts'
 import type { PageScreen } from '../parts/frame.ts'
-import { laterPart } from '../parts/opening.ts'
-import { codeOf } from '../parts/problem.ts'
+import { laterPart } from '../parts/load-site.ts'
+import { codeOf } from '../parts/errors.ts'
 import { writeTime } from '../parts/times.ts'
 import { castNow } from './casting.ts'
 import { firstUnfinished } from './choices.ts'
@@ -21,7 +21,7 @@ import { doneScreen } from './screens/done.ts'
 import { questionScreen } from './screens/question.ts'
 import { receiptScreen } from './screens/receipt.ts'
 import { failureScreen, listScreen, openingScreen, startScreen } from './screens/start.ts'
-import { electionOf, emptyMemory, ownBallot, type VoteStep, type VoterSession, type WantedElection } from './visit.ts'
+import { electionOf, emptyMemory, ownBallot, type VoteStep, type VoterSession, type WantedElection } from './session.ts'
 
 /** An entry in the browser's history. */
 interface HistoryState {

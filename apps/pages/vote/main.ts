@@ -1,18 +1,18 @@
 /** The entry point of the voters' page. It draws the first screen at once, while the client loads. */
 
-import type { Fetch } from '../../../network/questions.ts'
+import type { Fetch } from '../../../network/http-requests.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
-import { prefetchElection } from '../parts/early.ts'
+import { prefetchElection } from '../parts/prefetch.ts'
 import { element } from '../parts/element.ts'
 import { createFrame } from '../parts/frame.ts'
-import { clientOptions, type LoadedSite, laterPart, loadSite, ownNodeOf } from '../parts/opening.ts'
+import { clientOptions, type LoadedSite, laterPart, loadSite, ownNodeOf } from '../parts/load-site.ts'
 import { writeTime } from '../parts/times.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
 import { hasExchange, isFromLogIn, needsEnrolment } from './enrolment/needed.ts'
 import { createSession } from './flow.ts'
 import { namedElection } from './named-election.ts'
 import { openOwnBallots } from './receipts.ts'
-import type { VoterSession, VotersClient } from './visit.ts'
+import type { VoterSession, VotersClient } from './session.ts'
 
 /**
  * Takes the link from the voter's letter out of the address bar and the tab's history, because it contains

@@ -11,7 +11,7 @@ import { type ElementChild, element, userText } from '../parts/element.ts'
 import { notice } from '../parts/notices.ts'
 import type { MethodOf } from './kinds/kind.ts'
 import { lead, paragraph, reasonLine } from './screens/parts.ts'
-import { electionOf, type ChangeNotices, type VoterSession } from './visit.ts'
+import { electionOf, type ChangeNotices, type VoterSession } from './session.ts'
 
 /** Loads the texts of the notices in the page's language. */
 export async function loadNotices(visit: VoterSession, methodOf: MethodOf): Promise<ChangeNotices> {

@@ -1,11 +1,11 @@
 /** Reads what the page needs before its first screen: the election, and the fate of a ballot that was sent. */
 import type { Election, ListedElection, Question } from '../../../client/pages.ts'
 import { isBeforeCount, isUnderWay, takesBallots } from '../../../core/ledger/record/status.ts'
-import { laterPart } from '../parts/opening.ts'
-import { codeOf } from '../parts/problem.ts'
+import { laterPart } from '../parts/load-site.ts'
+import { codeOf } from '../parts/errors.ts'
 import { UNKNOWN_OWNER } from './receipts.ts'
 import { lookingScreen } from './screens/casting.ts'
-import type { VoterSession, VotersClient } from './visit.ts'
+import type { VoterSession, VotersClient } from './session.ts'
 
 /**
  * Maximum number of look-ups for a sent ballot. A ballot that has reached the network is final within a few
@@ -25,7 +25,7 @@ const loadNotices = laterPart(() => import('./notices.ts'))
 const loadCount = laterPart(() => import('./count.ts'))
 const loadKinds = laterPart(() => import('./kinds/kinds.ts'))
 const loadAppearance = laterPart(() => import('./appearance/appearance.ts'))
-const loadDigits = laterPart(() => import('./digits/digits.ts'))
+const loadDigits = laterPart(() => import('./return-codes/digits.ts'))
 const loadRules = laterPart(() => import('./rules.ts'))
 
 /** Reads an election and loads its scripts. If `uuid` names an exchange, reads the exchange's election. */

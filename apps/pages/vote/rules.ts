@@ -19,7 +19,7 @@ import { loadTexts as loadRules, TEXTS as RULES } from '../../locales/compiled/r
 import { loadTexts, TEXTS } from '../../locales/compiled/vote-rules.ts'
 import { type ElementChild, element, isolated } from '../parts/element.ts'
 import { folded, paragraph } from './screens/parts.ts'
-import { electionOf, type ShownRules, type VoterSession } from './visit.ts'
+import { electionOf, type ShownRules, type VoterSession } from './session.ts'
 
 /** Loads the texts of rules in the page's language. `seatsOf` returns the seats that a ranking states. */
 export async function openRules(visit: VoterSession, seatsOf: (question: Question) => number): Promise<ShownRules> {

@@ -4,7 +4,7 @@
  */
 import type { ListedElection } from '../../../client/pages.ts'
 import { hasCountBegun, isUnderWay } from '../../../core/ledger/record/status.ts'
-import type { VoterSession, VotersClient } from './visit.ts'
+import type { VoterSession, VotersClient } from './session.ts'
 
 /** Maximum number of other elections to search. Each election takes one or two requests to the network. */
 const SEARCHED_MAX = 20

@@ -31,7 +31,7 @@ import {
 } from '@chainsafe/ssz'
 import { assert } from '../assert.ts'
 import { fromUtf8, utf8 } from '../bytes.ts'
-import { memoize } from '../remembered.ts'
+import { memoize } from '../memoize.ts'
 import { type SszSchema, SszDecodeError } from './codec.ts'
 import { ByteListType, ListBasicType, ListCompositeType } from './lists.ts'
 

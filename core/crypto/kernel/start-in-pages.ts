@@ -11,7 +11,7 @@ export const startKernel = (): GroupArithmetic | undefined => undefined
 
 export async function loadKernel(): Promise<GroupArithmetic | undefined> {
   try {
-    const { fastestKernel } = await import('./fastest.ts')
+    const { fastestKernel } = await import('./select-build.ts')
     return fastestKernel()
   } catch {
     // The download failed. Everything works without the kernel, only more slowly.

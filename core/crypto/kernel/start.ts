@@ -4,7 +4,7 @@
  */
 import type { GroupArithmetic } from '../arithmetic.ts'
 import type { BulkSecrets, PublicWork, SecretSums } from '../plain-secrets.ts'
-import { fastestKernel } from './fastest.ts'
+import { fastestKernel } from './select-build.ts'
 import { startSecretBulk } from './secret-bulk.ts'
 import { startSecretKernel } from './secret-kernel.ts'
 import SECRETS from './secrets.json' with { type: 'json' }

@@ -11,10 +11,10 @@
  *   part of the board.
  */
 import { assert, fromUtf8, sha256Hex, sha256HexOf, toHex } from '../../base/index.ts'
-import { type ArchiveFile, nameOf } from '../archive.ts'
-import { type BoardEvent, hasPayload, parseEvent } from '../events.ts'
+import { type ArchiveFile, nameOf } from '../archive/archive.ts'
+import { type BoardEvent, hasPayload, parseEvent } from '../archive/events.ts'
 import { MAX_ARCHIVE_TEXT_BYTES } from '../limits.ts'
-import type { ByteSource } from '../tar.ts'
+import type { ByteSource } from '../archive/tar.ts'
 import type { EventType } from '../types.ts'
 import { type FileLocation, type FileTable, fileAt, readFiles } from './files.ts'
 import type { AuditCheckId, AuditFindings } from './findings.ts'

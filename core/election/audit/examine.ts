@@ -7,11 +7,11 @@ import { decodeCoordinates, encodeCoordinates } from '../../crypto/index.ts'
 import { parseAnyBallot, parseBallot } from '../formats/ballot-json.ts'
 import { parseAnyElection } from '../formats/election-json.ts'
 import { type AnyBallot, type AnyElection, type AnyQuestion, isHomomorphic } from '../question-types.ts'
-import { addBallots, emptyTally, tallyOf, tallyPoints } from '../tally.ts'
+import { addBallots, emptyTally, tallyOf, tallyPoints } from '../tally/encrypted-tally.ts'
 import type { Ballot, BallotRefusal, Election, EncryptedTally } from '../types.ts'
-import { anyBallotRejections, verifyBallots } from '../verify-ballot.ts'
+import { anyBallotRejections, verifyBallots } from '../ballots/verify-ballot.ts'
 import type { AuditCheckId } from './findings.ts'
-import { createBatchVerifier, type AuditHints } from './prove.ts'
+import { createBatchVerifier, type AuditHints } from './batch-verify.ts'
 import { type BallotWork, ballotWeight, readBallot } from './work.ts'
 
 export interface BallotFinding {
@@ -35,7 +35,7 @@ export type AuditVerifier = typeof verifyBallots
 
 /**
  * Returns a function that examines the ballots from..to-1. By default, that function first tries to verify
- * the ballots as a batch, directly from their JSON texts (`prove.ts`). `hints` speeds up that step. If the
+ * the ballots as a batch, directly from their JSON texts (`batch-verify.ts`). `hints` speeds up that step. If the
  * caller passes its own `verify`, the step is skipped.
  */
 export function createExaminer(

@@ -1,18 +1,18 @@
 /**
- * Checks that the decryption factors in each trustee's partial decryption are correct (`factor-proof.ts`).
+ * Checks that the decryption factors in each trustee's partial decryption are correct (`proofs/factor-proof.ts`).
  * This is part of check A16. An archive alone cannot prove the factors correct, so the proofs come in a
  * separate file. The report gets a note about any decryption that has no such proof.
  */
 import { equalBytes, listText, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
 import { exchangeIn } from '../exchange/exchange.ts'
-import { factorStatement, verifyStatement } from '../factor-proof.ts'
+import { factorStatement, verifyStatement } from '../proofs/factor-proof.ts'
 import type { FlatDecryption } from '../mixnet/plaintexts.ts'
 import { countOf, type FlatTally } from '../mixnet/rows.ts'
-import { ALPHA, columnOf, joined } from '../mixnet/stored.ts'
+import { ALPHA, columnOf, joined } from '../mixnet/record-list.ts'
 import { isEncodedNumbers } from '../numbers/points.ts'
 import { type AnyElection, type AnyQuestion, isNumbers } from '../question-types.ts'
-import { verificationKeys } from '../trustees.ts'
+import { verificationKeys } from '../dkg/trustee-keys.ts'
 import type { AuditFindings } from './findings.ts'
 import { decodeProofsFile, type OwnedFactorProof } from './proofs-file.ts'
 import type { AuditReport } from './report.ts'

@@ -4,9 +4,9 @@
  * other file.
  */
 import { equalBytes, fromHex, ok, type CodedError, type Result, refuse, toHex } from '../../base/index.ts'
-import { type ArchiveFile, archiveParts, nameOf } from '../archive.ts'
+import { type ArchiveFile, archiveParts, nameOf } from '../archive/archive.ts'
 import { MAX_ARCHIVE_FILES } from '../limits.ts'
-import { type ByteSource, TAR_BLOCK_BYTES } from '../tar.ts'
+import { type ByteSource, TAR_BLOCK_BYTES } from '../archive/tar.ts'
 import { type BallotRun, createRunFinder } from './ballot-run.ts'
 import { fileWithHeader, hashOf, type PlainFile, readPlainFiles } from './plain-files.ts'
 

@@ -1,6 +1,6 @@
 /**
  * Defines and writes the hints file of an archive. This file holds the accelerators of the archive's ballots
- * (`accelerator.ts`), which let an audit verify many ballots at once. The file need not be trusted: if a
+ * (`batch-verification/accelerator.ts`), which let an audit verify many ballots at once. The file need not be trusted: if a
  * ballot's accelerator is missing or wrong, the ballot is verified without it.
  *
  * The file begins with 16 bytes of text that name the format, and the hash of the election's JSON. The
@@ -8,11 +8,11 @@
  * computed because a ballot is malformed, its slot is filled with zeros.
  */
 import { concat, equalBytes, fromUtf8, utf8 } from '../../base/index.ts'
-import { accelerateBallot, acceleratorBytes } from '../accelerator.ts'
+import { accelerateBallot, acceleratorBytes } from '../batch-verification/accelerator.ts'
 import { parseBallot } from '../formats/ballot-json.ts'
 import { parseAnyElection } from '../formats/election-json.ts'
 import { type AnyElection, isHomomorphic } from '../question-types.ts'
-import type { ByteSource } from '../tar.ts'
+import type { ByteSource } from '../archive/tar.ts'
 import type { Election } from '../types.ts'
 import { type BallotWork, ballotBytes } from './work.ts'
 

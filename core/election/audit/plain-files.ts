@@ -4,10 +4,10 @@
  * every header is exactly as expected. For other archives, the audit falls back on `archiveParts`.
  */
 import { equalBytes, fromHex, fromUtf8, hexDigit } from '../../base/index.ts'
-import { archiveParts, nameOf } from '../archive.ts'
-import { archiveHeaderJson } from '../events.ts'
+import { archiveParts, nameOf } from '../archive/archive.ts'
+import { archiveHeaderJson } from '../archive/events.ts'
 import { MAX_ARCHIVE_FILE_BYTES, MAX_ARCHIVE_FILES } from '../limits.ts'
-import { type ByteSource, TAR_BLOCK_BYTES, tarFrame } from '../tar.ts'
+import { type ByteSource, TAR_BLOCK_BYTES, tarFrame } from '../archive/tar.ts'
 
 /**
  * Offsets in a tar header:

@@ -1,5 +1,5 @@
 /**
- * Reads and writes the file that proves the decryption factors correct (`factor-proof.ts`).
+ * Reads and writes the file that proves the decryption factors correct (`proofs/factor-proof.ts`).
  * docs/specification/counting.md defines its format. The file is stored next to an archive, because Belenios'
  * format has no place for these proofs.
  *
@@ -17,7 +17,7 @@ import {
   toHex,
   utf8,
 } from '../../base/index.ts'
-import { isUuid } from '../election.ts'
+import { isUuid } from '../setup/election.ts'
 import { FACTOR_PROOF_BYTES, MAX_TRUSTEES } from '../limits.ts'
 
 const FORMAT = 'psephos-factor-proofs'

@@ -4,10 +4,10 @@
  */
 import { fromUtf8, ok, type Result, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
-import { parseEvent, parseSetup } from '../events.ts'
-import { credentialsRejection } from '../roll.ts'
-import { type RollRejection, streamRoll } from '../roll-pieces.ts'
-import type { ByteSource } from '../tar.ts'
+import { parseEvent, parseSetup } from '../archive/events.ts'
+import { credentialsRejection } from '../voters/roll.ts'
+import { type RollRejection, streamRoll } from '../voters/roll-stream.ts'
+import type { ByteSource } from '../archive/tar.ts'
 import type { FileLocation } from './files.ts'
 import { readPlainFiles } from './plain-files.ts'
 
@@ -41,7 +41,7 @@ export function rollAt(archive: ByteSource, { at, length }: FileLocation): ByteS
   return { length, read: (from, bytes) => archive.read(at + from, bytes) }
 }
 
-/** Why a credential was refused, and the index of the roll's piece (`roll-pieces.ts`) that contains it. */
+/** Why a credential was refused, and the index of the roll's piece (`voters/roll-stream.ts`) that contains it. */
 export interface BadCredential {
   readonly piece: number
   readonly refused: Result<never, RollRejection>

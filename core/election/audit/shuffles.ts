@@ -13,14 +13,14 @@
  * a note.
  */
 import { listText } from '../../base/index.ts'
-import { parseOwned } from '../events.ts'
+import { parseOwned } from '../archive/events.ts'
 import { compactRows, type ListedShuffle, parseLongShuffle } from '../mixnet/read-texts.ts'
 import { type FlatTally, hasValidPoints } from '../mixnet/rows.ts'
-import type { StoredBytes } from '../mixnet/stored.ts'
+import type { StoredBytes } from '../mixnet/record-list.ts'
 import { shuffleError } from '../mixnet/verify-shuffle.ts'
 import { type AnyElection, isNumbers } from '../question-types.ts'
-import { missingDecryptions } from '../result.ts'
-import { verificationKeys } from '../trustees.ts'
+import { missingDecryptions } from '../tally/result.ts'
+import { verificationKeys } from '../dkg/trustee-keys.ts'
 import type { TrusteeKind } from '../types.ts'
 import { type AuditedBoard, type LocatedEvent, payloadOf } from './board.ts'
 import type { AuditFindings } from './findings.ts'

@@ -6,9 +6,9 @@
 import { assert } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
 import { writtenCredential } from '../formats/ballot-json.ts'
-import { compareCredentials } from '../roll.ts'
-import { readHex, streamRoll } from '../roll-pieces.ts'
-import type { ByteSource } from '../tar.ts'
+import { compareCredentials } from '../voters/roll.ts'
+import { readHex, streamRoll } from '../voters/roll-stream.ts'
+import type { ByteSource } from '../archive/tar.ts'
 import { type BallotWork, ballotBytes, ballotCount } from './work.ts'
 
 /**

@@ -1,7 +1,7 @@
 /** Lists the counting methods, and counts ballots with the method of a given name. */
 import { countInstantRunoff } from './instant-runoff.ts'
 import { countMajorityJudgment, type GradesOutcome } from './majority-judgment.ts'
-import type { RoundsOutcome } from './papers.ts'
+import type { RoundsOutcome } from './transfers.ts'
 import { countBorda, countScore, type PointsOutcome } from './points.ts'
 import { countSchulze, type PairsOutcome } from './schulze.ts'
 import { countScottishStv } from './scottish-stv.ts'

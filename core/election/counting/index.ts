@@ -16,7 +16,7 @@ export {
 export { addFractions, compareFractions, decimalText } from './fraction.ts'
 export { countMajorityJudgment, type GradeSettings, type GradesOutcome } from './majority-judgment.ts'
 export { winnersStand } from './margins.ts'
-export type { CountRound, RoundsOutcome, VoteTransfer } from './papers.ts'
+export type { CountRound, RoundsOutcome, VoteTransfer } from './transfers.ts'
 export { countBorda, countScore, type PointsOutcome, type ScoreSettings } from './points.ts'
 export { MISTAKES, type MistakeRule, preferencesOf } from './preferences.ts'
 export { countSchulze, type PairsOutcome, type DefeatStrength } from './schulze.ts'

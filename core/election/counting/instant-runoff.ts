@@ -7,7 +7,7 @@
  * ballots, so its last round can include the votes of the runner-up.
  */
 import { sortBallots } from './ballots.ts'
-import { BallotPiles, pick, type CountRound, type RoundsOutcome } from './papers.ts'
+import { BallotPiles, pick, type CountRound, type RoundsOutcome } from './transfers.ts'
 import { preferencesOf } from './preferences.ts'
 import type { StvSettings } from './stv.ts'
 import { tieOrderOf } from './ties.ts'

@@ -12,7 +12,7 @@
  * so it cannot win a seat that is left over.
  */
 import { sortBallots } from './ballots.ts'
-import { BallotPiles, pick, type CountRound, type RoundsOutcome } from './papers.ts'
+import { BallotPiles, pick, type CountRound, type RoundsOutcome } from './transfers.ts'
 import { preferencesOf, type RoundsSettings } from './preferences.ts'
 import { tieOrderOf } from './ties.ts'
 import type { NumbersBallot, BrokenTie } from './types.ts'

@@ -13,7 +13,7 @@
  */
 import { sortBallots } from './ballots.ts'
 import { lowestTerms } from './fraction.ts'
-import { BallotPiles, pick, type CountRound, type RoundsOutcome } from './papers.ts'
+import { BallotPiles, pick, type CountRound, type RoundsOutcome } from './transfers.ts'
 import { preferencesOf, type RoundsSettings } from './preferences.ts'
 import { tieOrderOf } from './ties.ts'
 import type { NumbersBallot, BrokenTie } from './types.ts'

@@ -1,8 +1,8 @@
 /** Creates the ballots that voters' devices cast in an exchange (`exchange.ts`). */
 import { assert, equalBytes, toHex } from '../../base/index.ts'
 import { decodePoint, precompute, type Random } from '../../crypto/index.ts'
-import { signAnyBallot } from '../create-ballot.ts'
-import { publicCredential } from '../credentials.ts'
+import { signAnyBallot } from '../ballots/create-ballot.ts'
+import { publicCredential } from '../voters/credentials.ts'
 import { ballotText } from '../homomorphic/proofs.ts'
 import { encryptNumbers } from '../numbers/encrypt.ts'
 import type { AnyBallot, AnyElection } from '../question-types.ts'

@@ -28,12 +28,12 @@
  */
 import { bigEndian, equalBytes } from '../../base/index.ts'
 import { encodePoint, encodePoints, IDENTITY, POINT_BYTES, type Point, sha256 } from '../../crypto/index.ts'
-import { base58Digits } from '../credentials.ts'
-import { isUuid } from '../election.ts'
+import { base58Digits } from '../voters/credentials.ts'
+import { isUuid } from '../setup/election.ts'
 import { parseJson } from '../formats/json.ts'
 import { MAX_EXTRA_LENGTH, MAX_TOTAL_WEIGHT } from '../limits.ts'
 import { type AnyQuestion, isNumbers, type NumbersQuestion } from '../question-types.ts'
-import { compareCredentials } from '../roll.ts'
+import { compareCredentials } from '../voters/roll.ts'
 
 /** The terms of an exchange, as its question states them. */
 export interface ExchangeTerms {

@@ -10,7 +10,7 @@ import {
   type SszSchema,
   SszDecodeError,
 } from '../../base/ssz/index.ts'
-import { decodeProof, type CompactEncode, encodeProof, PROOF_BYTES } from '../compact.ts'
+import { decodeProof, type CompactEncode, encodeProof, PROOF_BYTES } from './compact.ts'
 import { MAX_CHOICES, MAX_DECRYPTION_BYTES, MAX_QUESTIONS } from '../limits.ts'
 import type { PartialDecryption, Proof } from '../types.ts'
 

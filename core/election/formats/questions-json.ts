@@ -9,7 +9,7 @@
 import { type CodedError, type Result, refuse } from '../../base/index.ts'
 import { MAX_CHOICES, MAX_EXTRA_LENGTH, MAX_NUMBERS, MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../limits.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
-import { choiceCost, questionOf, questionShape, withinLimits, writtenQuestion } from '../questions.ts'
+import { choiceCost, questionOf, questionShape, withinLimits, writtenQuestion } from '../setup/questions.ts'
 import {
   arrayShape,
   decodeJson,

@@ -11,9 +11,9 @@ import {
   type Random,
   randomScalar,
 } from '../../crypto/index.ts'
-import { draftDisjunction, type BranchWitness } from '../disjunction.ts'
-import { encryptionOf, sumOfSecrets } from '../encryption.ts'
-import { choiceCount } from '../questions.ts'
+import { draftDisjunction, type BranchWitness } from '../proofs/disjunction.ts'
+import { encryptionOf, sumOfSecrets } from '../ballots/elgamal.ts'
+import { choiceCount } from '../setup/questions.ts'
 import type { EncryptedAnswer, Question } from '../types.ts'
 import { answerOf, answerStatements, firstCounted, statementTexts } from './proofs.ts'
 
@@ -32,7 +32,7 @@ export function choicesError(question: Question, answer: readonly number[]): str
 
 /**
  * Encrypts an answer. Also returns each of the answer's points divided by 8 (its "eighth"), in the order that
- * an accelerator stores them (`accelerator.ts`).
+ * an accelerator stores them (`batch-verification/accelerator.ts`).
  */
 export function encryptChoices(
   key: Point,

@@ -5,7 +5,7 @@
  * The proofs of an answer always come in the same order: a 0/1 proof for each choice, then the overall proof,
  * then the blank proof if blank votes are allowed.
  */
-import { choiceCount } from '../questions.ts'
+import { choiceCount } from '../setup/questions.ts'
 import type { EncodedCiphertext, EncryptedAnswer, Proof, Question } from '../types.ts'
 
 /**

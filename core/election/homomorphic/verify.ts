@@ -11,8 +11,8 @@ import {
   POINT_BYTES,
   type Point,
 } from '../../crypto/index.ts'
-import { pointCode, refuseBallot } from '../ballot-refusal.ts'
-import { isChallenge, pointsText } from '../disjunction.ts'
+import { pointCode, refuseBallot } from '../ballots/rejection.ts'
+import { isChallenge, pointsText } from '../proofs/disjunction.ts'
 import type { BallotRefusal, EncryptedAnswer, Question } from '../types.ts'
 import { answerStatements, firstCounted, proofsOfAnswer, statementTexts } from './proofs.ts'
 

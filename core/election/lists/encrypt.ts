@@ -16,8 +16,8 @@ import {
   randomScalar,
   type SecretSum,
 } from '../../crypto/index.ts'
-import { draftDisjunction } from '../disjunction.ts'
-import { encryptionOf, type EncryptionSecret, sumOfSecrets } from '../encryption.ts'
+import { draftDisjunction } from '../proofs/disjunction.ts'
+import { encryptionOf, type EncryptionSecret, sumOfSecrets } from '../ballots/elgamal.ts'
 import { byList } from '../formats/rows.ts'
 import type { ListsAnswer, ListsQuestion, NonzeroProof } from '../question-types.ts'
 import type { EncodedCiphertext } from '../types.ts'

@@ -14,8 +14,8 @@ import {
   type Point,
   pointsToHex,
 } from '../../crypto/index.ts'
-import { answerRejection, pointRejection } from '../ballot-refusal.ts'
-import { isChallenge, pointsText } from '../disjunction.ts'
+import { answerRejection, pointRejection } from '../ballots/rejection.ts'
+import { isChallenge, pointsText } from '../proofs/disjunction.ts'
 import type { ListsAnswer } from '../question-types.ts'
 import type { BallotRefusal } from '../types.ts'
 import { listsGroup, listsLayout, listsTexts, nonzeroText, proofsOfLists } from './proofs.ts'

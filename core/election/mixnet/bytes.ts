@@ -13,7 +13,7 @@ import { ORDER, POINT_BYTES } from '../../crypto/index.ts'
 import type { EncodedCiphertext, PartialDecryption, Proof } from '../types.ts'
 import { DECRYPTION_WORDS, HEAD_WORDS, SHUFFLE_WORDS } from './layout.ts'
 import type { Shuffle, ShuffleProof } from './shuffle.ts'
-import { WORD_BYTES } from './stored.ts'
+import { WORD_BYTES } from './record-list.ts'
 
 /** Returns the size of a shuffle of `rows` rows with `count` ciphertexts each. */
 export function shuffleBytes(rows: number, count: number): number {

@@ -54,7 +54,7 @@ import {
   setField,
   WORD_BYTES,
   wordAt,
-} from './stored.ts'
+} from './record-list.ts'
 
 /** Number of ciphertexts whose scalars are BigInt values at the same time. Longer pieces are no faster. */
 const SHUFFLED_AT_ONCE = 1024

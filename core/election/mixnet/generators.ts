@@ -13,7 +13,7 @@ import {
   type Point,
   sha256Hex,
 } from '../../crypto/index.ts'
-import { chunkIn, chunksOf, scalarWords, WORD_BYTES } from './stored.ts'
+import { chunkIn, chunksOf, scalarWords, WORD_BYTES } from './record-list.ts'
 
 export interface ShuffleGenerators {
   readonly h: Point

@@ -1,9 +1,9 @@
 /**
  * Makes and verifies partial decryptions of flat tallies, in a form that can be verified in batches:
  *
- *     for each ciphertext: factor A B response;  then the factor proof (`factor-proof.ts`)
+ *     for each ciphertext: factor A B response;  then the factor proof (`proofs/factor-proof.ts`)
  *
- * A and B are the commitments of Belenios' proof (`decryption.ts`), and its challenge c is their hash. For the
+ * A and B are the commitments of Belenios' proof (`tally/partial-decryption.ts`), and its challenge c is their hash. For the
  * trustee's public key X, that proof is valid if
  *
  *     A = response g + c X      and      B = response alpha + c factor.
@@ -27,14 +27,14 @@ import {
   sha256Hex,
   shortWeights,
 } from '../../crypto/index.ts'
-import { decryptionPrefix } from '../decryption.ts'
+import { decryptionPrefix } from '../tally/partial-decryption.ts'
 import {
   type FactorStatement,
   factorStatement,
   factorWeights,
   proveStatement,
   verifyFactorSums,
-} from '../factor-proof.ts'
+} from '../proofs/factor-proof.ts'
 import { FACTOR_PROOF_BYTES } from '../limits.ts'
 import type { Election } from '../types.ts'
 import { CHALLENGE, DECRYPTION_WORDS, FACTOR, RESPONSE } from './layout.ts'
@@ -59,7 +59,7 @@ import {
   sliceOf,
   WORD_BYTES,
   wordAt,
-} from './stored.ts'
+} from './record-list.ts'
 
 type Decrypted = Pick<Election, 'fingerprint'>
 

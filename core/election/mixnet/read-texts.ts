@@ -31,7 +31,7 @@ import {
   scalarWords,
   setField,
   WORD_BYTES,
-} from './stored.ts'
+} from './record-list.ts'
 
 type Questions = readonly AnyQuestion[]
 

@@ -23,7 +23,7 @@ import {
 } from './layout.ts'
 import type { FlatResult } from './plaintexts.ts'
 import { type FlatTally, inRowsOf } from './rows.ts'
-import { CIPHERTEXT_BYTES, chunksOf, type StoredBytes, WORD_BYTES, wordAt } from './stored.ts'
+import { CIPHERTEXT_BYTES, chunksOf, type StoredBytes, WORD_BYTES, wordAt } from './record-list.ts'
 
 type Questions = readonly AnyQuestion[]
 /** A text, a function that computes it when it is needed, or a sequence of texts. */

@@ -60,7 +60,7 @@ import {
   scalarsIn,
   scalarWords,
   WORD_BYTES,
-} from './stored.ts'
+} from './record-list.ts'
 
 /** One less than the kernel takes, because each piece also needs the c^ before it. */
 const VERIFIED_AT_ONCE: number = MAX_BULK_PAIRS - 1

@@ -14,7 +14,7 @@ import {
   randomScalar,
 } from '../../crypto/index.ts'
 import type { NumbersAnswer, NumbersQuestion } from '../question-types.ts'
-import { proveKnowledge } from '../schnorr.ts'
+import { proveKnowledge } from '../proofs/schnorr.ts'
 import { numbersText } from './verify.ts'
 
 /**

@@ -9,7 +9,7 @@
 import { concatAll } from '../../base/index.ts'
 import { decodePoints, encodePoints, POINT_BYTES } from '../../crypto/index.ts'
 import { type AnyBallot, type AnyQuestion, isNumbers, isNumbersAnswer } from '../question-types.ts'
-import { compareCredentials } from '../roll.ts'
+import { compareCredentials } from '../voters/roll.ts'
 import type { Ciphertext, EncodedCiphertext, EncryptedTally } from '../types.ts'
 
 /**

@@ -15,7 +15,7 @@ import {
   sha256Hex,
 } from '../../crypto/index.ts'
 import { jsonString } from '../formats/json.ts'
-import { questionsJson } from '../questions.ts'
+import { questionsJson } from '../setup/questions.ts'
 import type { Question } from '../types.ts'
 import { linesOf } from './lines.ts'
 

@@ -43,10 +43,10 @@ import {
   randomScalars,
   type SecretSum,
 } from '../../crypto/index.ts'
-import { ballotId } from '../ballot.ts'
+import { ballotId } from '../ballots/tracker.ts'
 import { MAX_RETURN_LINES } from '../limits.ts'
-import { choiceRandomness, type Opening } from '../opening.ts'
-import { lagrange } from '../result.ts'
+import { choiceRandomness, type Opening } from '../ballots/opening.ts'
+import { lagrange } from '../tally/result.ts'
 import type { Ballot, Election } from '../types.ts'
 import { digitsIn, linePoints } from './digits.ts'
 import {

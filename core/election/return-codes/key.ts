@@ -33,9 +33,9 @@ import {
   randomScalar,
   randomScalars,
 } from '../../crypto/index.ts'
-import { coefficientPoints, commitmentAt, polynomialAt } from '../ceremony/coefficients.ts'
-import type { CeremonyContext } from '../ceremony/types.ts'
-import { proveKnowledge, verifyKnowledge } from '../schnorr.ts'
+import { coefficientPoints, commitmentAt, polynomialAt } from '../dkg/coefficients.ts'
+import type { CeremonyContext } from '../dkg/types.ts'
+import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
 
 /** What the printer publishes. Its points are encoded, and only {@link faultOfReturnKey} checks them. */
 export interface ReturnKey {

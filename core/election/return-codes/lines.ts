@@ -5,7 +5,7 @@
  */
 import { MAX_RETURN_LINES } from '../limits.ts'
 import type { AnyQuestion } from '../question-types.ts'
-import { choiceCount } from '../questions.ts'
+import { choiceCount } from '../setup/questions.ts'
 import type { Question } from '../types.ts'
 
 export interface ReturnCodeLine {

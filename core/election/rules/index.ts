@@ -10,7 +10,7 @@ export * from './base.ts'
 export * from './companion.ts'
 export * from './limits.ts'
 export * from './money.ts'
-export * from './newer.ts'
+export * from './version-5-forms.ts'
 export { currencyOf, parseRules } from './parse.ts'
 export {
   type PaperAudience,

@@ -4,7 +4,7 @@
  * a new protocol version.
  */
 import { throwJsonError, list, object, oneOf, text, wholeNumber } from '../../base/json/index.ts'
-import { isUuid } from '../election.ts'
+import { isUuid } from '../setup/election.ts'
 import * as limits from './limits.ts'
 
 /** The changes that registrars may make, and other options that the ledger enforces. */

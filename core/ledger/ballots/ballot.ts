@@ -22,13 +22,13 @@ import {
   withRecord,
 } from '../state/election-state.ts'
 import { boardEntries, boardKey } from '../state/image.ts'
-import { hasBit } from '../state/place-set.ts'
+import { hasBit } from '../state/bit-set.ts'
 import { withRecent } from '../state/recent-ballots.ts'
 import { voterOf, weightAt } from '../state/roll.ts'
 import { type Decoded, innerBallotId } from '../transactions/decoded.ts'
 import type { ApplyResult, ApplyContext, BlockBallots, CheckedBallot, CheckContext, KindRules, StateContext } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
-import { checkFurtherBallot, periodOf } from './further.ts'
+import { checkFurtherBallot, periodOf } from './further-ballot.ts'
 
 export const BALLOT: KindRules<'ballot'> = {
   since: 1,

@@ -39,7 +39,7 @@ import { elementAt } from '../trees/vector.ts'
 import type { Block, BlockHeader, BlockRejection, Change, ExecutionInputs } from '../types.ts'
 import { blockId, checkHeader } from './block.ts'
 import { momentOf, advanceTime } from './clock.ts'
-import { checkArrangement } from './room.ts'
+import { checkArrangement } from './capacity.ts'
 import { type WholeBlock, withDecoded } from './whole-block.ts'
 
 export interface Execution {

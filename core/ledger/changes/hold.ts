@@ -18,7 +18,7 @@ import { electorateUuid } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'
 import { membershipOf, memberUuids, seriesIdIn } from '../record/series.ts'
 import { type ElectionState, type FindElection, recordsIn } from '../state/election-state.ts'
-import { resumed, waiting } from '../state/life.ts'
+import { resumed, waiting } from '../state/lifecycle.ts'
 import { withChanges, withCourse, withoutRequests } from '../state/update.ts'
 import type { ElectionRecord, Standstill } from '../types.ts'
 

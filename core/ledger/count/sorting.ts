@@ -16,7 +16,7 @@ import { isVoided } from '../record/status.ts'
 import { type ElectionState, isStruckOff, withRecord } from '../state/election-state.ts'
 import { rollEntry } from '../state/roll.ts'
 import { withChanges } from '../state/update.ts'
-import { voterAt } from '../state/voter-places.ts'
+import { voterAt } from '../state/voter-indexes.ts'
 import { valueAt } from '../trees/list-tree.ts'
 import type { ElectionRecord, BlockMoment } from '../types.ts'
 

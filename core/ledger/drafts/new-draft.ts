@@ -4,7 +4,7 @@ import { equalBytes, ok, present, refuse, memoize, toHex, utf8 } from '../../bas
 import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { ENDING_PROVISIONS, newerForms } from '../../election/rules/index.ts'
-import { newCeremony } from '../ceremony/ceremony.ts'
+import { newCeremony } from '../dkg/ceremony.ts'
 import { chainError, copyError, pollCopyError } from '../changes/copy.ts'
 import { isReadableName } from '../governance/measure-rules.ts'
 import * as limits from '../limits.ts'
@@ -24,7 +24,7 @@ import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionDraft, Genesis, Party } from '../types.ts'
 import { completedPoll } from './complete-poll.ts'
 import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
-import { quotaError } from './draft-places.ts'
+import { quotaError } from './draft-quota.ts'
 import { makerError } from './maker.ts'
 import {
   checkRegistrars,

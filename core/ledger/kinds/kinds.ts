@@ -11,7 +11,7 @@ import {
   CEREMONY_DEALING,
   CEREMONY_KEY,
   TRUSTEE_KEY,
-} from '../ceremony/ceremony-kinds.ts'
+} from '../dkg/transaction-kinds.ts'
 import { DRAFT_WITHDRAWAL, PLAN_CHANGE } from '../changes/requests.ts'
 import { PARTIAL_DECRYPTION } from '../count/decryption.ts'
 import { NEW_DRAFT } from '../drafts/new-draft.ts'

@@ -18,7 +18,7 @@ import {
 } from '../state/election-state.ts'
 import { NO_FURTHER_BALLOTS, withFurther } from '../state/further-ballots.ts'
 import { newPendingRoll, type PendingRoll, withChunk } from '../state/pending-roll.ts'
-import { EMPTY_BIT_SET, withBits } from '../state/place-set.ts'
+import { EMPTY_BIT_SET, withBits } from '../state/bit-set.ts'
 import { loadRecent } from '../state/recent-ballots.ts'
 import {
   buildRoll,
@@ -37,7 +37,7 @@ import {
   type TicketBook,
   withTickets,
 } from '../state/ticket-book.ts'
-import { votersFrom } from '../state/voter-places.ts'
+import { votersFrom } from '../state/voter-indexes.ts'
 import { EMPTY_TRIE, type IdTrie, positionOf, trieRoot, withId } from '../trees/id-trie.ts'
 import type { ElectionRecord, RollProgress } from '../types.ts'
 import { type BoardParts, damaged, type ElectionParts, unwrapOrDamaged } from './image-parts.ts'

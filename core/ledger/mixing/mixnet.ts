@@ -15,7 +15,7 @@ import {
 import { anyTallyJson, flatRow, sortRow, withNumbers } from '../../election/internal.ts'
 import { MAX_MIXED, MAX_REVIEWED, MAX_REVIEWED_BY_ALL } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
-import { mixedQuestions } from '../record/needs.ts'
+import { mixedQuestions } from '../record/preconditions.ts'
 import { allTrustees } from '../record/trustees.ts'
 import { allNumbers, withNumbersAt } from '../state/cast-numbers.ts'
 import { type ElectionState, isLeftOut, type Mixnet } from '../state/election-state.ts'

@@ -2,7 +2,7 @@
 import { concatAll, fromUtf8 } from '../../base/index.ts'
 import type { LongEntry } from '../../election/index.ts'
 import * as belenios from '../../election/internal.ts'
-import { mixedQuestions } from '../record/needs.ts'
+import { mixedQuestions } from '../record/preconditions.ts'
 import { verificationKeyOf } from '../record/trustees.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { ReviewedWork } from '../types.ts'

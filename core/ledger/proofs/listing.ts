@@ -15,7 +15,7 @@ import { lengthChunk, type ProofResult } from '../trees/merkle.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import { proveNoElection, verifyNoElections } from './absence.ts'
-import type { SummaryProof } from './answers.ts'
+import type { SummaryProof } from './queries.ts'
 import { type ElectionSummary, proveOutline, SUMMARY_FIELDS, verifyOutline } from './outline.ts'
 import { currentIndexes, recentIndexes } from './selection.ts'
 

@@ -33,7 +33,7 @@ import { isStrike, isWholeAct, needsReason, requestId } from '../record/requests
 import { hasEnded, statusOf } from '../record/status.ts'
 import { withoutSignature } from '../roll/roll-signature.ts'
 import { asLive, countingBallots, type ElectionEntry, type FindElection, recordsIn } from '../state/election-state.ts'
-import { declared } from '../state/life.ts'
+import { declared } from '../state/lifecycle.ts'
 import { vacantSeats } from '../state/offices.ts'
 import type { State } from '../state/state.ts'
 import { changesOf, requestsOf, withChanges, withEnding, withRequests } from '../state/update.ts'

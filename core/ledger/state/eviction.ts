@@ -10,7 +10,7 @@
  */
 import { copyWith } from '../../base/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
-import { mixedQuestions } from '../record/needs.ts'
+import { mixedQuestions } from '../record/preconditions.ts'
 import { hasEnded, hasResult } from '../record/status.ts'
 import { changedIndexes, elementAt, elementsOf, withElement } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'

@@ -36,7 +36,7 @@ import { type Release, rulesOf } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { recordRoot } from '../record/record.ts'
 import { hasEnded } from '../record/status.ts'
-import { type QuotaUsage, withQuotaUsed } from '../record/used-places.ts'
+import { type QuotaUsage, withQuotaUsed } from '../record/quota-usage.ts'
 import { EMPTY_TRIE, type IdTrie, positionOf, trieRoot, withId } from '../trees/id-trie.ts'
 import { appended, type ListTree, listBranch, listRoot, withValue, zeroList } from '../trees/list-tree.ts'
 import { hashPair, isUnder } from '../trees/merkle.ts'
@@ -82,7 +82,7 @@ export interface StateInternals {
    */
   readonly live: readonly number[]
   /**
-   * The total size of each administrator's elections (used-places.ts). Derived from the records, so it is
+   * The total size of each administrator's elections (quota-usage.ts). Derived from the records, so it is
    * neither stored nor part of the state root.
    */
   readonly usedPlaces: QuotaUsage

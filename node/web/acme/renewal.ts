@@ -3,17 +3,17 @@
  * counted, and never thrown: the node goes on, with the old certificate if it has one.
  */
 import { reasonOf } from '../../../core/base/index.ts'
-import { type Clock, sleep } from '../../clock.ts'
-import { type CertificateState, loadRoots } from '../certificate.ts'
+import { type Clock, sleep } from '../../system/time/clock.ts'
+import { type CertificateState, loadRoots } from '../tls-certificate.ts'
 import { CERTIFICATE_LOOK_MS, MAX_CHALLENGE_CONNECTIONS, PORT_RETRY_MS } from '../limits.ts'
 import { type WebListener, listen } from '../listener.ts'
-import type { ThreadLog, WebThreadOptions } from '../messages.ts'
+import type { ThreadLog, WebThreadOptions } from '../thread-messages.ts'
 import { PortOpener } from '../port-opener.ts'
 import { type AcmeSettings, challengeAddress, hostOf, type PagesSettings } from '../settings.ts'
 import { challengeHandler } from './challenges.ts'
 import { AcmeError } from './error.ts'
 import { MAX_HOURLY_FAILURES, REISSUE_MS, RENEWAL_INFO_MS } from './limits.ts'
-import { nextAttemptAt } from './pauses.ts'
+import { nextAttemptAt } from './backoff.ts'
 import { suggestedRenewal } from './renewal-info.ts'
 import { AcmeStore, type FailedAttempt, type IssuedCertificate, issuedFor } from './store.ts'
 

@@ -9,8 +9,8 @@ import { join } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import * as z from 'zod'
 import { fromJson } from '../../../core/base/index.ts'
-import { replaceFile } from '../../file-system.ts'
-import type { DatedCertificate } from '../certificate.ts'
+import { replaceFile } from '../../system/files/durable-writes.ts'
+import type { DatedCertificate } from '../tls-certificate.ts'
 import type { AcmeSettings } from '../settings.ts'
 import {
   MAX_DEMANDED_MS,

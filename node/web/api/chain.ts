@@ -34,7 +34,7 @@ import type {
   ListedValidator,
   ValidatorList,
 } from './chain-types.ts'
-import { ApiError, type ProvenValue, type ApiReader } from './reading.ts'
+import { ApiError, type ProvenValue, type ApiReader } from './chain-reader.ts'
 
 /** Describes the newest block's header. */
 export async function headResponse(read: ApiReader): Promise<HeaderDetails> {

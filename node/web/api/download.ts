@@ -13,9 +13,9 @@ import { encodeUuid, NetworkError } from '../../../network/index.ts'
 import type { HttpCall } from '../connections/call.ts'
 import { DATA_HEADERS } from '../headers.ts'
 import { MAX_COMPRESSED_CHUNKS } from '../limits.ts'
-import type { RpcOutcome, WebRpc } from '../questions.ts'
+import type { RpcOutcome, WebRpc } from '../rpc.ts'
 import { sendFile } from '../static.ts'
-import { unavailable } from './addresses.ts'
+import { unavailable } from './routes.ts'
 
 const limited = createSemaphore()
 

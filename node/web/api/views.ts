@@ -31,7 +31,7 @@ import { encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
 import { certificateIn } from './chain.ts'
 import type { ApiCertificate } from './chain-types.ts'
 import { courseView, plansView } from './changes.ts'
-import { ApiError, type ProvenValue } from './reading.ts'
+import { ApiError, type ProvenValue } from './chain-reader.ts'
 import type {
   ElectionDetails,
   ApiElectionList,

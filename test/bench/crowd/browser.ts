@@ -2,7 +2,7 @@
 import { createHash, X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import type { Browser } from 'playwright-core'
-import type { ReadyBallot } from '../../../apps/cli/load/page-visit.ts'
+import type { ReadyBallot } from '../../../apps/cli/load/page-session.ts'
 import { loadTexts } from '../../../apps/locales/compiled/vote.ts'
 import type { Language } from '../../../apps/locales/index.ts'
 import { letterLink } from '../../../client/index.ts'

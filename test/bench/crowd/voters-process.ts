@@ -5,7 +5,7 @@
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { SimulatedBrowser } from '../../../apps/cli/load/device.ts'
-import type { ReadyBallot, LoadSite } from '../../../apps/cli/load/page-visit.ts'
+import type { ReadyBallot, LoadSite } from '../../../apps/cli/load/page-session.ts'
 import { deviceOf } from './devices.ts'
 import { type VisitScript, wholeVisit } from './whole-visit.ts'
 

@@ -1,10 +1,10 @@
 /**
  * One imitated voter's whole visit with an empty cache: the files, the questions, and the time to read.
- * `test/browser/vote/visit.test.ts` compares its connections and requests with those of Chromium.
+ * `test/browser/vote/session-cost.test.ts` compares its connections and requests with those of Chromium.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { SimulatedBrowser } from '../../../apps/cli/load/device.ts'
-import { PageSession, type ReadyBallot, type LoadSite } from '../../../apps/cli/load/page-visit.ts'
+import { PageSession, type ReadyBallot, type LoadSite } from '../../../apps/cli/load/page-session.ts'
 import type { CrowdRequest } from './browser.ts'
 
 /** The screens that a voter reads: start, code, question, review and receipt. */

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { enrolmentLine } from '../../../apps/office/register/codes/enrolments-file.ts'
-import { writeTable } from '../../../apps/office/spreadsheet.ts'
+import { writeTable } from '../../../apps/office/files/spreadsheet.ts'
 import { createCredential, createEnrolment, createUuid } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/index.ts'
 import { measured } from '../measured.ts'

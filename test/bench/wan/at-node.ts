@@ -4,10 +4,10 @@
  */
 import { readFile } from 'node:fs/promises'
 import { decodeBallotFile, type PreparedBallots } from '../../../apps/cli/load/ballot-file.ts'
-import { type NetworkConnection, withClient } from '../../../apps/office/network.ts'
+import { type NetworkConnection, withClient } from '../../../apps/office/network/connection.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { readHome } from '../../../node/home/home.ts'
-import { hashNatively } from '../../../node/native-hasher.ts'
+import { hashNatively } from '../../../node/system/process/native-hasher.ts'
 import { progress } from '../report.ts'
 
 export interface NodeLocation {

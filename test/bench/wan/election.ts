@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { saveOfficeKey } from '../../../apps/office/keys.ts'
+import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
 import { assert } from '../../../core/base/index.ts'
 import { createUuid } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/index.ts'

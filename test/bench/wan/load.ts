@@ -3,7 +3,7 @@
  * host alone.
  */
 import { steadyClock } from '../../../apps/cli/load/load.ts'
-import { reachTargets } from '../../../apps/cli/load/offer.ts'
+import { reachTargets } from '../../../apps/cli/load/submit.ts'
 import { ballotsNeeded, type LoadSettings, type LoadOutcome, runLoad } from '../../../apps/cli/load/run.ts'
 import { progress } from '../report.ts'
 import { atNode, type NodeLocation, TELLING } from './at-node.ts'

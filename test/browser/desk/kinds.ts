@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { kindsIn } from '../../support/desk/kept-pages.ts'
+import { kindsIn } from '../../support/desk/saved-pages.ts'
 import { axeViolations } from '../vote/screen.ts'
 
 export interface SavedPage {

@@ -14,7 +14,7 @@ import { loadKey } from '../../../node/keys/keys.ts'
 import { psephosJson, requireBuild, until } from '../../e2e/processes.ts'
 import { DRAFT, draft, publish } from '../../e2e/town.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
-import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
 import {
   anIdentityProvider,
   type IdentityProvider,

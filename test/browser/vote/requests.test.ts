@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { PageSession } from '../../../apps/cli/load/page-visit.ts'
+import { PageSession } from '../../../apps/cli/load/page-session.ts'
 import { letterLink } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { networkIdOf } from '../../../core/ledger/index.ts'

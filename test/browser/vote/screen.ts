@@ -12,7 +12,7 @@ import type { CDPSession, Page } from 'playwright-core'
 import { LANGUAGES } from '../../../apps/locales/index.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { htmlErrors } from '../../support/desk/html.ts'
-import { kindsIn } from '../../support/desk/kept-pages.ts'
+import { kindsIn } from '../../support/desk/saved-pages.ts'
 
 const TREES = join(import.meta.dirname, '../trees')
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')

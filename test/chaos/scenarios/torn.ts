@@ -5,7 +5,7 @@
  */
 import { copyFile, cp, readFile, rename, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { decodeWal, FRAME_HEADER_BYTES, HEADER_BYTES } from '../../../storage/journal-format.ts'
+import { decodeWal, FRAME_HEADER_BYTES, HEADER_BYTES } from '../../../storage/wal-format.ts'
 import { walPath } from '../records.ts'
 import type { ScenarioFigures, Scenario } from '../scenario.ts'
 import { VALIDATORS, type ChaosWorld } from '../world.ts'

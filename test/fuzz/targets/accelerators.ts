@@ -41,7 +41,7 @@ function ofOneBallot(): FuzzTarget {
   const target = ofBytes(
     {
       name: 'accelerator',
-      covers: 'core/election/verify-accelerated.ts verifyAccelerated',
+      covers: 'core/election/batch-verification/verify-accelerated.ts verifyAccelerated',
       form: 'bytes',
       samples: [right],
     },

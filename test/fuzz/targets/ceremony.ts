@@ -5,7 +5,7 @@
 import { utf8 } from '../../../core/base/index.ts'
 import { CCM_NONCE_BYTES, encryptCcm, MAX_CCM_BYTES } from '../../../core/crypto/ccm/index.ts'
 import { GENERATOR, multiplySecret, pointToHex, sha256 } from '../../../core/crypto/index.ts'
-import { openMessage, shareWithin } from '../../../core/election/ceremony/share.ts'
+import { openMessage, shareWithin } from '../../../core/election/dkg/share.ts'
 import { type EncryptedShare, polynomialAt } from '../../../core/election/index.ts'
 import { seeded } from '../../support/election/builders.ts'
 import { ceremonyMembers, shareContext } from '../../support/election/ceremony.ts'
@@ -39,7 +39,7 @@ export function ceremonyMessages(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'message of a member',
-        covers: 'core/election/ceremony/share.ts openMessage',
+        covers: 'core/election/dkg/share.ts openMessage',
         samples: [signed(inChannel(secret)), signed(inChannel(''))],
       },
       (text) => openMessage(dealer.verification, recipient.encryption, sealed(text), sharedSecret),
@@ -48,7 +48,7 @@ export function ceremonyMessages(): readonly FuzzTarget[] {
       ofText(
         {
           name: 'message of a member under its signature',
-          covers: 'core/election/ceremony/share.ts openMessage',
+          covers: 'core/election/dkg/share.ts openMessage',
           samples: [inChannel(secret), inChannel('')],
         },
         (text) => openMessage(dealer.verification, recipient.encryption, sealed(signed(text)), sharedSecret),
@@ -58,7 +58,7 @@ export function ceremonyMessages(): readonly FuzzTarget[] {
       ofText(
         {
           name: 'share under its signature',
-          covers: 'core/election/ceremony/share.ts shareWithin',
+          covers: 'core/election/dkg/share.ts shareWithin',
           samples: [secret],
         },
         (text) => shareWithin(place, sealed(signed(inChannel(text))), sharedSecret),

@@ -1,8 +1,8 @@
 /** Decoders of the Belenios protocol: JSON of the board, compact forms, ceremonies. */
 
 import { decodeProofsFile } from '../../../core/election/audit/proofs-file.ts'
-import { decodeProof, encodeProof } from '../../../core/election/compact.ts'
-import { parsePartialDecryption } from '../../../core/election/decryption.ts'
+import { decodeProof, encodeProof } from '../../../core/election/formats/compact.ts'
+import { parsePartialDecryption } from '../../../core/election/tally/partial-decryption.ts'
 import {
   archiveHeaderJson,
   parseArchiveHeader,
@@ -10,11 +10,11 @@ import {
   parseOwned,
   parseSetup,
   setupJson,
-} from '../../../core/election/events.ts'
+} from '../../../core/election/archive/events.ts'
 import * as election from '../../../core/election/index.ts'
 import { ownedDecryptionJson } from '../../../core/election/index.ts'
-import { parseResult, resultJson } from '../../../core/election/result.ts'
-import { parseSizedTally, parseTally, sizedTallyJson, tallyJson } from '../../../core/election/tally.ts'
+import { parseResult, resultJson } from '../../../core/election/tally/result.ts'
+import { parseSizedTally, parseTally, sizedTallyJson, tallyJson } from '../../../core/election/tally/encrypted-tally.ts'
 import { SIX_CIPHERTEXTS } from '../../support/election/builders.ts'
 import { hexBytes, recordings, vectors } from '../recordings.ts'
 import { ofBytes, ofJson, ofText } from '../target.ts'
@@ -42,20 +42,20 @@ export function boardFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'event of the board',
-        covers: 'core/election/events.ts parseEvent',
+        covers: 'core/election/archive/events.ts parseEvent',
         samples: events.slice(0, 8),
       },
       parseEvent,
     ),
     ofText(
-      { name: 'setup', covers: 'core/election/events.ts parseSetup', samples: [setup] },
+      { name: 'setup', covers: 'core/election/archive/events.ts parseSetup', samples: [setup] },
       parseSetup,
       ({ election: e, trustees: t, credentials: c }) => setupJson(e, t, c),
     ),
     ofText(
       {
         name: 'owned payload',
-        covers: 'core/election/events.ts parseOwned',
+        covers: 'core/election/archive/events.ts parseOwned',
         samples: [ownedDecryptionJson(2, hash(4))],
       },
       parseOwned,
@@ -64,7 +64,7 @@ export function boardFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'header of an archive',
-        covers: 'core/election/events.ts parseArchiveHeader',
+        covers: 'core/election/archive/events.ts parseArchiveHeader',
         samples: [archiveHeaderJson(1_800_000_000), archiveHeaderJson(5)],
       },
       parseArchiveHeader,
@@ -72,7 +72,7 @@ export function boardFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'election',
-        covers: 'core/election/election.ts parseElection',
+        covers: 'core/election/setup/election.ts parseElection',
         samples: both.map((one) => one.election.json),
       },
       election.parseElection,
@@ -81,7 +81,7 @@ export function boardFiles(): readonly FuzzTarget[] {
     ofJson(
       {
         name: 'questions',
-        covers: 'core/election/questions.ts parseQuestions',
+        covers: 'core/election/setup/questions.ts parseQuestions',
         samples: both.map((one) => JSON.parse(election.questionsJson(one.election.questions))),
       },
       election.parseQuestions,
@@ -107,7 +107,7 @@ export function boardFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'tally in JSON',
-        covers: 'core/election/tally.ts parseTally',
+        covers: 'core/election/tally/encrypted-tally.ts parseTally',
         samples: [tallyJson(whole.tally)],
       },
       parseTally,
@@ -116,7 +116,7 @@ export function boardFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'size of a tally',
-        covers: 'core/election/tally.ts parseSizedTally',
+        covers: 'core/election/tally/encrypted-tally.ts parseSizedTally',
         samples: [sizedTallyJson(3, 3n, hash(1)), sizedTallyJson(3, 2n ** 40n, hash(1))],
       },
       parseSizedTally,
@@ -124,7 +124,7 @@ export function boardFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'partial decryption in JSON',
-        covers: 'core/election/decryption.ts parsePartialDecryption',
+        covers: 'core/election/tally/partial-decryption.ts parsePartialDecryption',
         samples: whole.decryptions.map(election.partialDecryptionJson),
       },
       parsePartialDecryption,
@@ -133,7 +133,7 @@ export function boardFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'result',
-        covers: 'core/election/result.ts parseResult',
+        covers: 'core/election/tally/result.ts parseResult',
         samples: both.map(({ result }) => resultJson(result!)),
       },
       parseResult,
@@ -142,7 +142,7 @@ export function boardFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'roll',
-        covers: 'core/election/roll.ts parsePublicCredentials',
+        covers: 'core/election/voters/roll.ts parsePublicCredentials',
         samples: [
           election.publicCredentialsJson(whole.roll, false),
           election.publicCredentialsJson(weighted.roll, true),
@@ -154,7 +154,7 @@ export function boardFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'trustees',
-        covers: 'core/election/trustees.ts parseTrustees',
+        covers: 'core/election/dkg/trustee-keys.ts parseTrustees',
         samples: [...both.map(({ trustees }) => election.trusteesJson(trustees)), thresholdTrustees()],
       },
       election.parseTrustees,
@@ -163,7 +163,7 @@ export function boardFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'credential',
-        covers: 'core/election/credentials.ts isCredential',
+        covers: 'core/election/voters/credentials.ts isCredential',
         form: 'text',
         samples: whole.voters.map(({ credential }) => credential),
       },
@@ -204,7 +204,7 @@ export function compactForms(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'tally',
-        covers: 'core/election/tally.ts decodeTally',
+        covers: 'core/election/tally/encrypted-tally.ts decodeTally',
         samples: [election.encodeTally(whole.tally)],
       },
       (input) => election.decodeTally(ciphertexts, input),
@@ -222,7 +222,7 @@ export function compactForms(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: "trustee's key",
-        covers: 'core/election/trustees.ts decodeTrusteeKey',
+        covers: 'core/election/dkg/trustee-keys.ts decodeTrusteeKey',
         samples: [election.encodeTrusteeKey(single.key)],
       },
       election.decodeTrusteeKey,
@@ -231,7 +231,7 @@ export function compactForms(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'proof',
-        covers: 'core/election/compact.ts decodeProof',
+        covers: 'core/election/formats/compact.ts decodeProof',
         form: 'bytes',
         samples: [encodeProof({ challenge: 5n, response: 7n })],
       },
@@ -241,7 +241,7 @@ export function compactForms(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'certificate of a ceremony',
-        covers: 'core/election/ceremony/certificate.ts decodeTrusteeCertificate',
+        covers: 'core/election/dkg/certificate.ts decodeTrusteeCertificate',
         form: 'bytes',
         samples: pinned('certificate'),
       },
@@ -251,7 +251,7 @@ export function compactForms(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'polynomial',
-        covers: 'core/election/ceremony/polynomial.ts decodePublicPolynomial',
+        covers: 'core/election/dkg/polynomial.ts decodePublicPolynomial',
         form: 'bytes',
         samples: pinned('polynomial'),
       },
@@ -261,7 +261,7 @@ export function compactForms(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'share',
-        covers: 'core/election/ceremony/share.ts decodeShare',
+        covers: 'core/election/dkg/share.ts decodeShare',
         form: 'bytes',
         samples: pinned('share'),
       },
@@ -271,7 +271,7 @@ export function compactForms(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'complaint',
-        covers: 'core/election/ceremony/complaint.ts decodeComplaint',
+        covers: 'core/election/dkg/complaint.ts decodeComplaint',
         form: 'bytes',
         samples: pinned('complaint'),
       },
@@ -281,7 +281,7 @@ export function compactForms(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: "member's key",
-        covers: 'core/election/ceremony/member-key.ts decodeMemberKey',
+        covers: 'core/election/dkg/member-key.ts decodeMemberKey',
         form: 'bytes',
         samples: pinned('member key'),
       },

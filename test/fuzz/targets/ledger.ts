@@ -115,7 +115,7 @@ export function chainDecoders(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'block by reference',
-        covers: 'core/ledger/blocks/referring-block.ts decodeReferring',
+        covers: 'core/ledger/blocks/compact-block.ts decodeReferring',
         samples: blocks.map(({ bytes }, index) =>
           index % 2 === 0 ? bytes : ledger.encodeReferring(unwrap(ledger.decodeWholeBlock(bytes))),
         ),
@@ -246,7 +246,7 @@ function governanceDecoders(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'proof of governance',
-        covers: 'core/ledger/proofs/answers-ssz.ts decodeGovernanceProof',
+        covers: 'core/ledger/proofs/queries-ssz.ts decodeGovernanceProof',
         samples: states.map((state) => ledger.encodeGovernanceProof(ledger.proveGovernance(state))),
       },
       ledger.decodeGovernanceProof,
@@ -349,7 +349,7 @@ function answerDecoders(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'proof about an election',
-        covers: 'core/ledger/proofs/answers-ssz.ts decodeElectionProof',
+        covers: 'core/ledger/proofs/queries-ssz.ts decodeElectionProof',
         samples: uuids.map((of) => ledger.encodeElectionProof(ledger.proveElection(state, of))),
       },
       ledger.decodeElectionProof,
@@ -358,7 +358,7 @@ function answerDecoders(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'proof of a summary',
-        covers: 'core/ledger/proofs/answers-ssz.ts decodeSummaryProof',
+        covers: 'core/ledger/proofs/queries-ssz.ts decodeSummaryProof',
         samples: uuids.map((of) => ledger.encodeSummaryProof(ledger.proveSummary(state, of))),
       },
       ledger.decodeSummaryProof,
@@ -367,7 +367,7 @@ function answerDecoders(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'proof about a ballot',
-        covers: 'core/ledger/proofs/answers-ssz.ts decodeBallotProof',
+        covers: 'core/ledger/proofs/queries-ssz.ts decodeBallotProof',
         samples: [
           { uuid, ballotId, credential },
           { uuid, ballotId: nobody, credential: nobody },
@@ -379,7 +379,7 @@ function answerDecoders(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'proof of the growth of a board',
-        covers: 'core/ledger/proofs/answers-ssz.ts decodeBoardGrowthProof',
+        covers: 'core/ledger/proofs/queries-ssz.ts decodeBoardGrowthProof',
         samples: uuids.map((of) => ledger.encodeBoardGrowthProof(ledger.proveBoardGrowth(state, of, 0))),
       },
       ledger.decodeBoardGrowthProof,
@@ -388,7 +388,7 @@ function answerDecoders(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'proof of the validators',
-        covers: 'core/ledger/proofs/answers-ssz.ts decodeValidatorsProof',
+        covers: 'core/ledger/proofs/queries-ssz.ts decodeValidatorsProof',
         samples: [ledger.encodeValidatorsProof(ledger.proveValidators(state))],
       },
       ledger.decodeValidatorsProof,

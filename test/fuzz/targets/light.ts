@@ -1,10 +1,10 @@
 /** Decoders of the light client: its messages, and the store that it opens. */
 
-import { sentLightBlock } from '../../../client/light/block.ts'
+import { sentLightBlock } from '../../../client/light/light-block.ts'
 import { checkpointFile, parseCheckpoint } from '../../../client/light/checkpoint-file.ts'
-import { lightBlocksOf } from '../../../client/light/climb.ts'
+import { lightBlocksOf } from '../../../client/light/verify-skipping.ts'
 import { forkFile, verifyForkFile } from '../../../client/light/fork-file.ts'
-import { openLightStore } from '../../../client/light/store.ts'
+import { openLightStore } from '../../../client/light/trusted-store.ts'
 import { decodeHeaderOf, encodeHeader } from '../../../core/ledger/index.ts'
 import * as network from '../../../network/index.ts'
 import { forkOf } from '../../support/light/adversaries/two-faced.ts'
@@ -74,7 +74,7 @@ export async function lightDecoders(): Promise<readonly FuzzTarget[]> {
     ),
     {
       name: 'store of a light client',
-      covers: ['client/light/store.ts openLightStore'],
+      covers: ['client/light/trusted-store.ts openLightStore'],
       form: 'bytes',
       samples: [packedEntries(await entriesOf(sample))],
       take: async (input) => {

@@ -4,7 +4,7 @@ import { readCandidates, readChoice, readGrade, readRanking } from '../../../app
 import { readKnownBallots } from '../../../apps/office/reading/ballots/known.ts'
 import { readRankings } from '../../../apps/office/reading/ballots/read.ts'
 import { readPabulib } from '../../../apps/office/reading/budgets/read.ts'
-import { readStructured } from '../../../apps/office/reading/tables/structured.ts'
+import { readStructured } from '../../../apps/office/reading/tables/yaml-or-json.ts'
 import { readTime } from '../../../apps/office/reading/tables/times.ts'
 import { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
 import { readWeights, weightIn } from '../../../apps/office/reading/voters/weights.ts'
@@ -153,7 +153,7 @@ export function peoplesLists(): readonly FuzzTarget[] {
     ),
     {
       name: 'fields that a person writes',
-      covers: ['apps/office/reading/tables/structured.ts readStructured'],
+      covers: ['apps/office/reading/tables/yaml-or-json.ts readStructured'],
       form: 'text',
       samples: ['{“name”: “Pool”}', 'name: Pool\nanswers: [Yes, 2027]\n'].map((text) =>
         new TextEncoder().encode(text),

@@ -4,9 +4,9 @@
  */
 
 import { parseEnrolmentFile } from '../../../apps/cli/credentials/enrolment-file.ts'
-import { parseNotice, parsePerson, parseReceipt, parseDeskRejection } from '../../../client/enrolment/answers.ts'
+import { parseNotice, parsePerson, parseReceipt, parseDeskRejection } from '../../../client/enrolment/responses.ts'
 import { ok, type Result, refuse } from '../../../core/base/index.ts'
-import { aNotice, aReceipt } from '../../support/enrolment/answering-desk.ts'
+import { aNotice, aReceipt } from '../../support/enrolment/scripted-server.ts'
 import { ofJson, ofText } from '../target.ts'
 import type { FuzzTarget } from '../types.ts'
 
@@ -24,7 +24,7 @@ export function logIns(): readonly FuzzTarget[] {
     ofJson(
       {
         name: 'notice of an enrolment server',
-        covers: 'client/enrolment/answers.ts parseNotice',
+        covers: 'client/enrolment/responses.ts parseNotice',
         samples: [aNotice(PLACE), aNotice(PLACE, { contact: 'the hall', desks: ['https://a.example/'] })],
       },
       (json) => found(parseNotice(json)),
@@ -32,7 +32,7 @@ export function logIns(): readonly FuzzTarget[] {
     ofJson(
       {
         name: 'receipt for an entry',
-        covers: 'client/enrolment/answers.ts parseReceipt',
+        covers: 'client/enrolment/responses.ts parseReceipt',
         samples: [receipt],
       },
       (json) => found(parseReceipt(json)),
@@ -40,7 +40,7 @@ export function logIns(): readonly FuzzTarget[] {
     ofJson(
       {
         name: 'person of an entry',
-        covers: 'client/enrolment/answers.ts parsePerson',
+        covers: 'client/enrolment/responses.ts parsePerson',
         samples: [{ person: { name: 'Ada', votes: '5', signature: 'ab'.repeat(64) } }],
       },
       (json) => found(parsePerson(json)),
@@ -48,7 +48,7 @@ export function logIns(): readonly FuzzTarget[] {
     ofJson(
       {
         name: 'refusal of an entry',
-        covers: 'client/enrolment/answers.ts parseRefusal',
+        covers: 'client/enrolment/responses.ts parseRefusal',
         samples: [{ code: 'busy', message: 'later' }],
       },
       (json) => found(parseDeskRejection(json)),

@@ -1,8 +1,8 @@
 /** Decoders of what travels: messages, frames, addresses; and what a client makes of certified answers. */
 
-import { signedHead } from '../../../client/light/block.ts'
-import { verifySequential } from '../../../client/light/way.ts'
-import { electionCheck } from '../../../client/reads.ts'
+import { signedHead } from '../../../client/light/light-block.ts'
+import { verifySequential } from '../../../client/light/verify-sequential.ts'
+import { electionCheck } from '../../../client/queries/certified-reads.ts'
 import type { TrustRoot } from '../../../client/types.ts'
 import { parseNetworkId } from '../../../client/voter.ts'
 import { ballotName, parseBallotName } from '../../../client/voting/ballot-name.ts'
@@ -228,7 +228,7 @@ export function responses(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'uuid',
-        covers: 'network/messages/questions.ts decodeUuid',
+        covers: 'network/messages/queries.ts decodeUuid',
         form: 'bytes',
         samples: [network.encodeUuid(uuid)],
       },
@@ -238,7 +238,7 @@ export function responses(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'question about elections',
-        covers: 'network/messages/questions.ts decodeElectionsRequest',
+        covers: 'network/messages/queries.ts decodeElectionsRequest',
         form: 'bytes',
         samples: [0, 4096].map((from) => network.encodeElectionsRequest({ from })),
       },
@@ -248,7 +248,7 @@ export function responses(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'question about a ballot',
-        covers: 'network/messages/questions.ts decodeBallotRequest',
+        covers: 'network/messages/queries.ts decodeBallotRequest',
         samples: [{ uuid }, { uuid, ballotId }, { uuid, ballotId, credential }].map(
           network.encodeBallotRequest,
         ),
@@ -300,7 +300,7 @@ export function responses(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'request for envelopes',
-        covers: 'network/messages/questions.ts decodeEnvelopesRequest',
+        covers: 'network/messages/queries.ts decodeEnvelopesRequest',
         samples: [{ uuid }, { uuid, credential: new Uint8Array(32) }].map(network.encodeEnvelopesRequest),
       },
       network.decodeEnvelopesRequest,
@@ -309,7 +309,7 @@ export function responses(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'question about the growth of a board',
-        covers: 'network/messages/questions.ts decodeGrowthRequest',
+        covers: 'network/messages/queries.ts decodeGrowthRequest',
         samples: [network.encodeGrowthRequest({ uuid, ballots: 3 })],
       },
       network.decodeGrowthRequest,
@@ -318,7 +318,7 @@ export function responses(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'question about the acts of an election',
-        covers: 'network/messages/questions.ts decodeActsRequest',
+        covers: 'network/messages/queries.ts decodeActsRequest',
         samples: [network.encodeActsRequest({ uuid, from: 3 })],
       },
       network.decodeActsRequest,
@@ -327,7 +327,7 @@ export function responses(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'question about ballots that a board has lost',
-        covers: 'network/messages/questions.ts decodeLeftOutRequest',
+        covers: 'network/messages/queries.ts decodeLeftOutRequest',
         samples: [network.encodeLeftOutRequest({ uuid, from: 3 })],
       },
       network.decodeLeftOutRequest,
@@ -336,7 +336,7 @@ export function responses(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'ballot that a board has lost',
-        covers: 'network/messages/questions.ts decodePlacedBallot',
+        covers: 'network/messages/queries.ts decodePlacedBallot',
         samples: [network.encodeIndexedBallot({ position: 3, transaction: Uint8Array.of(5, 1, 2) })],
       },
       network.decodeIndexedBallot,
@@ -345,7 +345,7 @@ export function responses(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'heights',
-        covers: 'network/messages/questions.ts decodeHeights',
+        covers: 'network/messages/queries.ts decodeHeights',
         form: 'bytes',
         samples: [[], [1, 2, 4000]].map(network.encodeHeights),
       },
@@ -355,7 +355,7 @@ export function responses(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'certified answer',
-        covers: 'network/messages/questions.ts decodeCertifiedAnswer',
+        covers: 'network/messages/queries.ts decodeCertifiedAnswer',
         samples: [...election, ...ballot],
       },
       network.decodeCertifiedResponse,
@@ -364,7 +364,7 @@ export function responses(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'certified answer about an election',
-        covers: 'client/reads.ts electionCheck',
+        covers: 'client/queries/certified-reads.ts electionCheck',
         samples: election.slice(0, 1),
       },
       (bytes) => {
@@ -380,7 +380,7 @@ export function responses(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'certified answer about a ballot',
-        covers: 'core/ledger/proofs/answers.ts verifyBallot',
+        covers: 'core/ledger/proofs/queries.ts verifyBallot',
         samples: ballot.slice(0, 1),
       },
       (bytes) => {
@@ -408,7 +408,7 @@ export function responses(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'code for voting on paper',
-        covers: 'core/election/paper-code.ts parsePaperCode',
+        covers: 'core/election/voters/paper-code.ts parsePaperCode',
         form: 'text',
         samples: [
           paperCodeText({
@@ -423,7 +423,7 @@ export function responses(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'typed credential',
-        covers: 'core/election/credentials.ts parseCredential',
+        covers: 'core/election/voters/credentials.ts parseCredential',
         form: 'text',
         samples: ['fCxoE-Hdmx2H-gSsbX-ug1vgc'],
       },

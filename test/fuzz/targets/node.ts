@@ -28,7 +28,7 @@ import { encodeTransaction, genesisFile } from '../../../core/ledger/index.ts'
 import { decodeForm, encodeForm, type OfferedTransaction } from '../../../network/index.ts'
 import { type BackupManifest, decodeManifest, encodeManifest } from '../../../node/backup/manifest.ts'
 import { NodeError } from '../../../node/error.ts'
-import { tasksOf } from '../../../node/health/tasks.ts'
+import { tasksOf } from '../../../node/health/operator-tasks.ts'
 import { decodeCard, decodeTrusteeCard, encodeCard, trusteeCard } from '../../../node/home/card.ts'
 import { parseSettings } from '../../../node/home/settings.ts'
 import { openKey } from '../../../node/keys/keys.ts'
@@ -192,7 +192,7 @@ export function homeFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'host of an HTTP request',
-        covers: 'node/web/listen.ts parseHttpListen',
+        covers: 'node/web/listen-address.ts parseHttpListen',
         form: 'text',
         samples: ['127.0.0.1:9700', '[::1]:9700', 'localhost:80'],
       },

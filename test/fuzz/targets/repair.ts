@@ -4,7 +4,7 @@
 import { crc32 } from 'node:zlib'
 import { concat, unwrap } from '../../../core/base/index.ts'
 import { decodeCertifiedBlock } from '../../../network/index.ts'
-import { encodeRecord } from '../../../node/agreement/journal-record.ts'
+import { encodeRecord } from '../../../node/consensus/wal-record.ts'
 import { openStoredChain } from '../../../node/chain/migration.ts'
 import { NodeError } from '../../../node/error.ts'
 import { checkChain } from '../../../node/repair/check-chain.ts'
@@ -15,7 +15,7 @@ import {
   encodeFrame,
   encodeHeader,
   FRAME_HEADER_BYTES,
-} from '../../../storage/journal-format.ts'
+} from '../../../storage/wal-format.ts'
 import { aGenesis, keyOf } from '../../support/ledger/ledger-builders.ts'
 import { aLongChain } from '../../support/ledger/made-chain.ts'
 import { packedEntries, unpackedEntries } from '../recordings.ts'
@@ -47,7 +47,7 @@ function frameOfJournal(): FuzzTarget {
   return ofBytes(
     {
       name: 'frame of a journal under its checksums',
-      covers: 'storage/journal-format.ts decodeJournal',
+      covers: 'storage/wal-format.ts decodeJournal',
       samples: [bodyOf(records()), bodyOf(records().slice(0, 1))],
     },
     (body) => {
@@ -70,9 +70,9 @@ function openedJournal(): FuzzTarget {
   return {
     name: 'journal beside a last-signed record',
     covers: [
-      'storage/journal.ts openJournal',
-      'storage/journal.ts readJournal',
-      'storage/guards.ts openGuards',
+      'storage/wal.ts openJournal',
+      'storage/wal.ts readJournal',
+      'storage/double-sign-guards.ts openGuards',
     ],
     form: 'ssz',
     samples: [encodeHeader(HEIGHT), journalOf(packed(records()))],
@@ -105,7 +105,7 @@ function impliedByJournal(): FuzzTarget {
     name: 'journal that a repair steps through',
     covers: [
       'node/repair/signed-slots.ts signedAccordingTo',
-      'node/agreement/journal-record.ts decodeRecord',
+      'node/consensus/wal-record.ts decodeRecord',
     ],
     form: 'ssz',
     samples: [packed([]), packed(records()), packed(records().slice(1))],

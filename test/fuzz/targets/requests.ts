@@ -1,6 +1,6 @@
 /** Decoders of the registrars' requests, of records with endings and causes, and of a declaration's proof. */
 import { DECLARATION_PROOF, verifyDeclarationProof } from '../../../client/index.ts'
-import { signedHead } from '../../../client/light/block.ts'
+import { signedHead } from '../../../client/light/light-block.ts'
 import { partWith } from '../../../client/voting/certified-part.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { decodeJson } from '../../../core/election/formats/json.ts'

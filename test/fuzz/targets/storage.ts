@@ -5,7 +5,7 @@ import { crc32 } from 'node:zlib'
 import type { Input } from '../../../consensus/index.ts'
 import { decodeMessage } from '../../../consensus/index.ts'
 import { concat, fromUtf8, utf8 } from '../../../core/base/index.ts'
-import { decodeRecord, encodeRecord } from '../../../node/agreement/journal-record.ts'
+import { decodeRecord, encodeRecord } from '../../../node/consensus/wal-record.ts'
 import { fromUint32, fromUint64, uint32, uint64 } from '../../../storage/buckets.ts'
 import { StorageError } from '../../../storage/errors.ts'
 import {
@@ -16,7 +16,7 @@ import {
   openGuards,
   openLevelDatabase,
 } from '../../../storage/index.ts'
-import { decodeWal, encodeFrame, encodeHeader } from '../../../storage/journal-format.ts'
+import { decodeWal, encodeFrame, encodeHeader } from '../../../storage/wal-format.ts'
 import { isDamagedTable } from '../../../storage/level-tables.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -39,14 +39,14 @@ export function walDecoders(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'journal record',
-        covers: 'node/agreement/journal-record.ts decodeRecord',
+        covers: 'node/consensus/wal-record.ts decodeRecord',
         samples: [...records, withBlock],
       },
       decodeRecord,
       encodeRecord,
     ),
     ofBytes(
-      { name: 'journal', covers: 'storage/journal-format.ts decodeJournal', samples: files },
+      { name: 'journal', covers: 'storage/wal-format.ts decodeJournal', samples: files },
       (bytes) => {
         const content = decodeWal(bytes)
         return content.ok ? content : undefined
@@ -81,7 +81,7 @@ function lastSigned(): FuzzTarget {
 function lastSignedInside(): FuzzTarget {
   return {
     name: 'last-signed record under its checksum',
-    covers: ['storage/last-signed.ts openLastSigned', 'storage/guards.ts openGuards'],
+    covers: ['storage/last-signed.ts openLastSigned', 'storage/double-sign-guards.ts openGuards'],
     form: 'json',
     samples: [utf8(JSON.stringify(RECORD))],
     take: (input) => openedBesideAJournal(withChecksum(fromUtf8(input) ?? '')),

@@ -1,9 +1,9 @@
 /** What arrives on a stream: frames with their prefixes, requests, answers chunk by chunk. */
 import { encode } from 'it-length-prefixed'
 import { concat } from '../../../core/base/index.ts'
-import type { ProtocolLimits } from '../../../network/protocols.ts'
-import { choiceOf } from '../../../network/requests/early-streams.ts'
-import { sendRequest, handleRequest } from '../../../network/requests/request-response.ts'
+import type { ProtocolLimits } from '../../../network/protocol-limits.ts'
+import { choiceOf } from '../../../network/rpc/early-streams.ts'
+import { sendRequest, handleRequest } from '../../../network/rpc/request-response.ts'
 import { NetworkError } from '../../../network/types.ts'
 import { incomingStream } from '../../support/fuzz/incoming-stream.ts'
 import { declaredLater } from '../target.ts'
@@ -32,9 +32,9 @@ export function streams(): readonly FuzzTarget[] {
     {
       name: 'answer on a stream',
       covers: [
-        'network/requests/request-response.ts ask',
-        'network/requests/answers.ts readAnswer',
-        'network/requests/early-streams.ts afterAgreement',
+        'network/rpc/request-response.ts ask',
+        'network/rpc/response-frames.ts readAnswer',
+        'network/rpc/early-streams.ts afterAgreement',
       ],
       form: 'bytes',
       samples: [[end], [chunk(20), end], [chunk(64), chunk(0), chunk(64), end]].map((frames) =>
@@ -50,7 +50,7 @@ export function streams(): readonly FuzzTarget[] {
     },
     {
       name: 'request on a stream',
-      covers: ['network/requests/request-response.ts serve'],
+      covers: ['network/rpc/request-response.ts serve'],
       form: 'bytes',
       samples: [framed(bytes(0)), framed(bytes(64))],
       take: async (input) => {

@@ -2,10 +2,10 @@
 
 import { readForm } from '../../../apps/desk/pages/forms.ts'
 import { OfficeError } from '../../../apps/office/error.ts'
-import { openHandover, sealHandover } from '../../../apps/office/handover.ts'
+import { openHandover, sealHandover } from '../../../apps/office/signing/handover.ts'
 import { openKeys } from '../../../apps/pages/vote/enrolment/keys.ts'
 import { readArrival } from '../../../apps/pages/vote/enrolment/log-in.ts'
-import { readDescription, readTranslations } from '../../../client/questions/translations.ts'
+import { readDescription, readTranslations } from '../../../client/queries/translations.ts'
 import { parseSite } from '../../../client/site.ts'
 import { parseLetterLink, parsePageAddress } from '../../../client/voting/letter-link.ts'
 import { fromUtf8, ok, refuse, utf8 } from '../../../core/base/index.ts'
@@ -76,8 +76,8 @@ export function webInputs(): readonly FuzzTarget[] {
       {
         name: 'translations of an election',
         covers: [
-          'client/questions/translations.ts readTranslations',
-          'client/questions/translations.ts readDescription',
+          'client/queries/translations.ts readTranslations',
+          'client/queries/translations.ts readDescription',
         ],
         form: 'json',
         samples: [utf8('{"de":{"The bridge":"Die Brücke"}}')],
@@ -109,7 +109,7 @@ function handoverTarget(): FuzzTarget {
   const step = { networkId: sha256('network'), election: 'bridge', step: 'roll', registrars: [key.publicKey] }
   return {
     name: 'handover file',
-    covers: ['apps/office/handover.ts openHandover'],
+    covers: ['apps/office/signing/handover.ts openHandover'],
     form: 'text',
     samples: [sealHandover({ 'roll.json': utf8('[]') }, step, key, seededRandom('handover'))],
     take: (file) => declaredLater(OfficeError, async () => void openHandover(file, step, key)),

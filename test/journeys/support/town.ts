@@ -31,7 +31,7 @@ export async function aTown(
   const town = new JourneyTown(person, `${folder}/node-1`)
   person.uses({ DIR: home, './town/node-1': home, './town/node-2': home, 'PEER PEER': town.page })
   for (const file of ['administrator.key', 'registrar-1.key', 'registrar-2.key', 'genesis.json'])
-    person.uses({ [`./town/${file}`]: `"${folder}/${file}"` })
+    person.uses({ [`town/${file}`]: `"${folder}/${file}"` })
   await person.runs(`cp -p "${folder}"/*.key "${folder}"/genesis.json .`)
   await town.hasBlock()
   return town

@@ -22,7 +22,7 @@ import { encodeNumbers } from '../../../core/election/numbers/points.ts'
 import { numbersText } from '../../../core/election/numbers/verify.ts'
 import { encodeTransaction } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
-import { systemRandom } from '../../../node/random.ts'
+import { systemRandom } from '../../../node/system/random.ts'
 import { cast, type BenchDaemons } from '../../bench/daemons.ts'
 
 /** Number of ballots whose points share one inversion. */

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createCredential, credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import { MIN_EARLY_VOTERS } from '../../../core/election/rules/limits.ts'
-import { systemRandom } from '../../../node/random.ts'
+import { systemRandom } from '../../../node/system/random.ts'
 import type { BenchDaemons } from '../../bench/daemons.ts'
 import { YES_OR_NO } from '../../bench/made-network.ts'
 import { median } from '../../bench/report.ts'

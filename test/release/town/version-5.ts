@@ -4,8 +4,8 @@
  */
 import { strict as assert } from 'node:assert'
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { openHandover } from '../../../apps/office/handover.ts'
-import { trustOf } from '../../../apps/office/network.ts'
+import { openHandover } from '../../../apps/office/signing/handover.ts'
+import { trustOf } from '../../../apps/office/network/connection.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
 import { psephos, until } from '../../e2e/processes.ts'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'

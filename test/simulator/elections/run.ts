@@ -35,7 +35,7 @@ import { TRICKS } from './tricks/index.ts'
 import type { ElectionChecker, SimulatedContest, Final, ElectionRunOutcome } from './types.ts'
 import { COUNT_MS, genesisOf, WAITING_MS } from './world/cast.ts'
 import { contestsOf, exchangesIn } from './world/contests.ts'
-import { withMemoized } from './world/remembered.ts'
+import { withMemoized } from './world/memoized.ts'
 import { electionsIn, openSite } from './world/site.ts'
 import { ElectionWorld } from './world/world.ts'
 

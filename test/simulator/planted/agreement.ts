@@ -40,7 +40,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     rule: 'R11: a block is final with a quorum of commits, not with f + 1',
     edits: [
       {
-        file: 'consensus/received.ts',
+        file: 'consensus/message-handlers.ts',
         find: 'const decided = decidedBlock(votesOf(state, round).commits, quorum(state.n))',
         replace: 'const decided = decidedBlock(votesOf(state, round).commits, quorum(state.n) - 1)',
       },
@@ -54,7 +54,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     rule: 'R12: a round change carries the prepared certificate',
     edits: [
       {
-        file: 'consensus/turn.ts',
+        file: 'consensus/step-context.ts',
         find: 'const { self, height, round, prepared } = turn.state',
         replace: 'const { self, height, round, prepared } = { ...turn.state, prepared: undefined }',
       },
@@ -68,7 +68,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     rule: 'R9: a prepared block is kept until a higher round replaces it',
     edits: [
       {
-        file: 'consensus/turn.ts',
+        file: 'consensus/step-context.ts',
         find: `    isBegun: true,
     round,
     signedKinds: new Set(),`,
@@ -115,7 +115,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     rule: 'R6: after round 0 a proposal needs its justification',
     edits: [
       {
-        file: 'consensus/received.ts',
+        file: 'consensus/message-handlers.ts',
         find: 'const flaw = proposalFlaw(message, n)',
         replace: 'const flaw = round > 0 ? undefined : proposalFlaw(message, n)',
       },
@@ -129,7 +129,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     rule: 'R14: a prepared claim needs a quorum of prepares',
     edits: [
       {
-        file: 'consensus/received.ts',
+        file: 'consensus/message-handlers.ts',
         find: 'const flaw = roundChangeFlaw(message, turn.state.n)',
         replace:
           'const flaw = message.prepares.length > 99 ? roundChangeFlaw(message, turn.state.n) : undefined',
@@ -144,7 +144,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     rule: 'R1: authors are counted once each',
     edits: [
       {
-        file: 'consensus/votes.ts',
+        file: 'consensus/vote-counting.ts',
         find: 'return new Set(votes.map((vote) => vote.validator).filter((validator) => validator < n)).size',
         replace: 'return votes.map((vote) => vote.validator).filter((validator) => validator < n).length',
       },
@@ -172,7 +172,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     rule: 'R9, R11: votes count for the block that they name',
     edits: [
       {
-        file: 'consensus/votes.ts',
+        file: 'consensus/vote-counting.ts',
         find: 'const same = byBlock.get(blockId)',
         replace: 'const same = [...byBlock.values()][0]',
       },
@@ -205,7 +205,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     rule: 'R6, R8: of one round the first proposal counts, and one block is prepared',
     edits: [
       {
-        file: 'consensus/received.ts',
+        file: 'consensus/message-handlers.ts',
         find: `  if (!counts(turn, signed)) return
   fire(turn, 'R2', 'R6')
 `,
@@ -237,7 +237,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     rule: 'R18: the same statement again is no contradiction',
     edits: [
       {
-        file: 'consensus/turn.ts',
+        file: 'consensus/step-context.ts',
         find: 'if (!isSameStatement(earlier.statement, signed.statement)) reportEvidence(',
         replace: 'reportEvidence(',
       },

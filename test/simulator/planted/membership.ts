@@ -9,7 +9,7 @@ export const MEMBERSHIP: readonly PlantedBug[] = [
     rule: 'A new set decides from the height on that was decided, not from the next',
     edits: [
       {
-        file: 'node/agreement/validator-sets.ts',
+        file: 'node/consensus/validator-sets.ts',
         find: 'const keys = validatorsAt(this.#chain.state(), height)',
         replace: 'const keys = validatorsAt(this.#chain.state(), height - 1)',
       },

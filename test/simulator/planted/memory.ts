@@ -9,7 +9,7 @@ export const MEMORY: readonly PlantedBug[] = [
     rule: 'Persist, then speak: the journal is durable before anything is signed',
     edits: [
       {
-        file: 'node/agreement/height-run.ts',
+        file: 'node/consensus/height-run.ts',
         find: "if (requests.some(({ type }) => type === 'sign' || type === 'finalise')) {",
         replace: "if (requests.some(({ type }) => type === 'finalise')) {",
       },
@@ -23,7 +23,7 @@ export const MEMORY: readonly PlantedBug[] = [
     rule: 'Persist, then speak: a sync forces the bytes to the disk',
     edits: [
       {
-        file: 'storage/journal.ts',
+        file: 'storage/wal.ts',
         find: `      await this.#file.write(frame, this.#end)
       await this.#file.sync()`,
         replace: `      await this.#file.write(frame, this.#end)`,
@@ -54,7 +54,7 @@ export const MEMORY: readonly PlantedBug[] = [
     rule: 'The last-signed record refuses a second statement, whatever the journal says',
     edits: [
       {
-        file: 'node/agreement/height-run.ts',
+        file: 'node/consensus/height-run.ts',
         find: '    await this.#dependencies.journal.append(',
         replace: `    if (input.type === 'blockBuilt') return effects
     await this.#dependencies.journal.append(`,
@@ -84,7 +84,7 @@ export const MEMORY: readonly PlantedBug[] = [
     rule: 'R21: after a crash the journal gives the state back',
     edits: [
       {
-        file: 'node/agreement/runner.ts',
+        file: 'node/consensus/runner.ts',
         find: 'run.replay(journal.records())',
         replace: 'run.replay(journal.records().slice(0, 0))',
       },
@@ -98,7 +98,7 @@ export const MEMORY: readonly PlantedBug[] = [
     rule: 'Journal: only a torn end is cut off',
     edits: [
       {
-        file: 'storage/journal-format.ts',
+        file: 'storage/wal-format.ts',
         find: `    if (frame.type === 'torn') break
 `,
         replace: `    if (frame.type === 'torn' || (frame.type === 'intact' && frame.end === bytes.length)) break
@@ -114,7 +114,7 @@ export const MEMORY: readonly PlantedBug[] = [
     rule: 'Journal: a power cut in the middle of a write is no damage',
     edits: [
       {
-        file: 'storage/journal-format.ts',
+        file: 'storage/wal-format.ts',
         find: "if (end > bytes.length) return { type: 'torn' }",
         replace: "if (end > bytes.length) return { type: 'damaged', what: 'a frame is cut off' }",
       },
@@ -128,7 +128,7 @@ export const MEMORY: readonly PlantedBug[] = [
     rule: 'A node that is catching up signs nothing',
     edits: [
       {
-        file: 'node/agreement/runner.ts',
+        file: 'node/consensus/runner.ts',
         find: '  #isAllowed = false',
         replace: '  #isAllowed = true',
       },

@@ -9,7 +9,7 @@ export const PROGRESS: readonly PlantedBug[] = [
     rule: 'R12, R13: a round that is entered has a timer, and one more when a quorum is there',
     edits: [
       {
-        file: 'consensus/turn.ts',
+        file: 'consensus/step-context.ts',
         find: `    isSupported: hasSupport(turn.state, round),
   })
   startTimer(turn)`,
@@ -46,7 +46,7 @@ export const PROGRESS: readonly PlantedBug[] = [
     rule: 'R13: what was said is said again while the height lasts',
     edits: [
       {
-        file: 'node/agreement/vote-signer.ts',
+        file: 'node/consensus/vote-signer.ts',
         find: 'this.#publish(message, this.#dependencies.clock.now())',
         replace: 'void message',
       },
@@ -60,7 +60,7 @@ export const PROGRESS: readonly PlantedBug[] = [
     rule: 'T32: of each validator so many messages of later heights are kept, and no more',
     edits: [
       {
-        file: 'node/agreement/inbox.ts',
+        file: 'node/consensus/future-messages.ts',
         find: 'if (kept.length >= MAX_INBOX_PER_VALIDATOR || bytes > MAX_INBOX_BYTES_PER_VALIDATOR) return',
         replace: 'if (bytes > MAX_INBOX_BYTES_PER_VALIDATOR) return',
       },

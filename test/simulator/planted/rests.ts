@@ -12,21 +12,21 @@ export const RESTS: readonly PlantedBug[] = [
     rule: 'R4, R7: a block is built when its height begins, and is valid at that height only',
     edits: [
       {
-        file: 'node/agreement/runner.ts',
+        file: 'node/consensus/runner.ts',
         find: '    this.#pace.begin(run.height)',
         replace: `    const { rest, proposer } = this.#dependencies
     if (rest.isResting) proposer.held = await proposer.propose()
     this.#pace.begin(run.height)`,
       },
       {
-        file: 'node/agreement/proposer.ts',
+        file: 'node/consensus/proposer.ts',
         find: '  async propose(): Promise<ExecutedBlock> {',
         replace: `  held: ExecutedBlock | undefined
   async propose(): Promise<ExecutedBlock> {
     if (this.held?.header.height === this.#dependencies.chain.height()) return this.held`,
       },
       {
-        file: 'node/agreement/height-run.ts',
+        file: 'node/consensus/height-run.ts',
         find: 'isValid: executed.ok }',
         replace: "isValid: executed.ok || executed.error.code === 'wrong-height' }",
       },
@@ -38,7 +38,7 @@ export const RESTS: readonly PlantedBug[] = [
   {
     name: 'rest-without-end',
     rule: 'a rest ends when the ledger says that a block is due',
-    edits: [{ file: 'node/rest/rest.ts', find: 'this.isResting && this.#isOver()', replace: 'false' }],
+    edits: [{ file: 'node/idle/rest-scheduler.ts', find: 'this.isResting && this.#isOver()', replace: 'false' }],
     convictedBy: ['liveness'],
     profile: 'rests',
     seeds: FIRST,

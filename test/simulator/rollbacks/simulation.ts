@@ -4,7 +4,7 @@ import type { Simulation } from '../workers.ts'
 import { CHECKERS } from './checkers.ts'
 import { type RollbackOutcome, PROFILES, runRollback } from './run.ts'
 
-const GATE = 'node/repair/start-gate.ts'
+const GATE = 'node/repair/double-sign-gate.ts'
 const FIRST = { from: 1, count: 40 }
 
 const BUGS: readonly PlantedBug[] = [
@@ -31,7 +31,7 @@ const BUGS: readonly PlantedBug[] = [
     name: 'no-relay',
     rule: 'peers relay the heights of validators that only dial out',
     edits: [
-      { file: 'node/repair/recovery.ts', find: 'hops: MAX_RELAY_HOPS', replace: 'hops: 1, nonce: validator' },
+      { file: 'node/repair/signing-recovery.ts', find: 'hops: MAX_RELAY_HOPS', replace: 'hops: 1, nonce: validator' },
     ],
     convictedBy: ['return'],
     profile: 'four-dialling-out',

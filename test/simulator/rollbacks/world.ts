@@ -16,7 +16,7 @@ import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { type Logger, type RunningNode, startNode } from '../../../node/index.ts'
 import { HomeGuards } from '../../../node/repair/restored-home.ts'
 import { type DurableFiles, memoryWal, memoryLastSigned, storedHeight } from '../../../storage/index.ts'
-import { memoizeSignatures } from '../../support/consensus/remembered-signatures.ts'
+import { memoizeSignatures } from '../../support/consensus/memoized-signatures.ts'
 import {
   aDraft,
   aGenesis,
@@ -31,7 +31,7 @@ import { createMemoryHub, type MemoryHub } from '../../support/network/memory-hu
 import { nameOf, trusteeAt, trusteeSeedAt } from '../../support/node/node-network.ts'
 import { createInlineMixer } from '../../support/trustees/inline-mixer.ts'
 import { createDice } from '../dice.ts'
-import { remembering } from '../elections/world/remembered.ts'
+import { remembering } from '../elections/world/memoized.ts'
 import { VERIFIER } from '../elections/world/verifier.ts'
 import type { Dice } from '../types.ts'
 import { never, processClock, VirtualClock } from '../world/clock.ts'

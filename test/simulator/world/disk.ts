@@ -15,7 +15,7 @@ import {
   StorageError,
 } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
-import { unpack } from '../../../storage/packing.ts'
+import { unpack } from '../../../storage/block-compression.ts'
 import type { Dice } from '../types.ts'
 import { type Moments, SimulatedFiles, systemError } from './files.ts'
 import { ProcessLife } from './life.ts'

@@ -17,7 +17,7 @@ import {
 import { type BallotArchive, createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
 import { trusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
-import { type TrusteeIdentity, performDuty } from '../../../node/trustee/acts.ts'
+import { type TrusteeIdentity, performDuty } from '../../../node/trustee/transactions.ts'
 import { dutyOf } from '../../../node/trustee/duty.ts'
 import { type Database, openChainStore } from '../../../storage/index.ts'
 import { aCertificate } from '../../support/ledger/forged-blocks.ts'

@@ -1,6 +1,6 @@
 /** A clock for tests and simulators, whose time passes only when they advance it. */
 import { assert } from '../../../core/base/index.ts'
-import type { Clock } from '../../../node/clock.ts'
+import type { Clock } from '../../../node/system/time/clock.ts'
 
 /** A clock that advances only when a test tells it to. */
 export interface ManualClock extends Clock {

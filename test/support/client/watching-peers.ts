@@ -1,5 +1,5 @@
 /** Peers on virtual time that answer `watch` with the code of a node, from a {@link TestChain}. */
-import { createReader } from '../../../client/connect.ts'
+import { createReader } from '../../../client/connection/connect.ts'
 import type { VotingReader } from '../../../client/voting/cast.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { decodeHeader } from '../../../core/ledger/index.ts'
@@ -11,9 +11,9 @@ import {
   type Transport,
   type VoterRequest,
 } from '../../../network/index.ts'
-import { type Clock, sleep } from '../../../node/clock.ts'
-import { voterResponse } from '../../../node/peers/answers.ts'
-import { type WatchDependencies, createWatchHandler } from '../../../node/peers/watch-answer.ts'
+import { type Clock, sleep } from '../../../node/system/time/clock.ts'
+import { voterResponse } from '../../../node/rpc/election-queries.ts'
+import { type WatchDependencies, createWatchHandler } from '../../../node/rpc/watch.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
 import type { TestChain } from '../ledger/ledger-builders.ts'
 import { createMemoryHub } from '../network/memory-hub.ts'

@@ -11,7 +11,7 @@ import {
   webPath,
   withHttpResponder,
 } from '../../../network/index.ts'
-import { systemClock } from '../../../node/clock.ts'
+import { systemClock } from '../../../node/system/time/clock.ts'
 import { createMemoryHub } from '../network/memory-hub.ts'
 import { type PeerLies, startPeer, type TestPeer, type PeerView } from './certified-peers.ts'
 import { aWatchedChain, type WatchedChain } from './watching-peers.ts'

@@ -8,7 +8,7 @@ import { type IncomingHttpHeaders, type OutgoingHttpHeaders, request } from 'nod
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { type DeskOptions, type RunningDesk, startDesk } from '../../../apps/desk/index.ts'
-import { saveOfficeKey } from '../../../apps/office/keys.ts'
+import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
 import { checkTransaction, genesisFile, type Transaction } from '../../../core/ledger/index.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
@@ -24,7 +24,7 @@ import {
 } from '../ledger/ledger-builders.ts'
 import { FolderWatch, type WatchedDesk } from './folder-watch.ts'
 import { htmlErrors } from './html.ts'
-import { savePage } from './kept-pages.ts'
+import { savePage } from './saved-pages.ts'
 import { ruleViolations } from './page-rules.ts'
 import { signingForm } from './signing-form.ts'
 

@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import { paperPeopleOf } from '../../../apps/desk/model/paper/people.ts'
-import type { DeskElection } from '../../../apps/desk/model/situation.ts'
+import type { DeskElection } from '../../../apps/desk/model/load-election.ts'
 import { ElectionFolder } from '../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { toHex } from '../../../core/base/index.ts'

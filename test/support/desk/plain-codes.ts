@@ -2,7 +2,7 @@
 import { createDecipheriv } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { cardFileOf } from '../../../apps/office/keys.ts'
+import { cardFileOf } from '../../../apps/office/signing/keys.ts'
 import { deriveBytes } from '../../../core/crypto/index.ts'
 import { privateKeyOf } from '../ledger/ledger-builders.ts'
 

@@ -4,7 +4,7 @@
  */
 import { unwrap } from '../../../core/base/index.ts'
 import { randomScalar } from '../../../core/crypto/index.ts'
-import { createAnyBallot, type PlainAnswer, signAnyBallot } from '../../../core/election/create-ballot.ts'
+import { createAnyBallot, type PlainAnswer, signAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
 import { anyBallotJson } from '../../../core/election/formats/ballot-json.ts'
 import { createAnyElection } from '../../../core/election/formats/election-json.ts'
 import { anyDecryptionJson, anyResultJson, anyTallyJson } from '../../../core/election/formats/tally-json.ts'
@@ -34,7 +34,7 @@ import {
   type AnyQuestion,
   isNumbers,
 } from '../../../core/election/question-types.ts'
-import { computeAnyResult } from '../../../core/election/result.ts'
+import { computeAnyResult } from '../../../core/election/tally/result.ts'
 import { aVoter, seeded } from './builders.ts'
 import { aBoard, type GrowingBoard } from './whole-election.ts'
 

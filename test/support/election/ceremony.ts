@@ -4,7 +4,7 @@
  */
 import { unwrap } from '../../../core/base/index.ts'
 import { modOrder, type Random, randomScalar } from '../../../core/crypto/index.ts'
-import { certificatesText } from '../../../core/election/ceremony/messages.ts'
+import { certificatesText } from '../../../core/election/dkg/messages.ts'
 import {
   type CeremonyContext,
   type CeremonyKeys,
@@ -24,7 +24,7 @@ import {
   thresholdParameters,
   trusteeSeedOf,
 } from '../../../core/election/index.ts'
-import { signMessage } from '../../../core/election/schnorr.ts'
+import { signMessage } from '../../../core/election/proofs/schnorr.ts'
 
 /** Everything that the members create before they send shares. Lists are in the order of the members. */
 export interface TestCeremonyMembers {

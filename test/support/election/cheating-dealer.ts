@@ -13,7 +13,7 @@ import {
   randomScalar,
 } from '../../../core/crypto/index.ts'
 import type { EncryptedShare } from '../../../core/election/index.ts'
-import { signMessage } from '../../../core/election/schnorr.ts'
+import { signMessage } from '../../../core/election/proofs/schnorr.ts'
 
 /** Encrypts any content to an encryption key, in the same way as a message. */
 export function sealedTo(recipient: Point, content: Uint8Array | string, random: Random): EncryptedShare {

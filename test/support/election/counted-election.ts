@@ -3,7 +3,7 @@
  * question states no method.
  */
 
-import type { PlainAnswer } from '../../../core/election/create-ballot.ts'
+import type { PlainAnswer } from '../../../core/election/ballots/create-ballot.ts'
 import { methodExtra, type NumbersQuestion, type StatedMethod } from '../../../core/election/internal.ts'
 import { anArchiveOfAnyType } from './any-election.ts'
 

@@ -35,7 +35,7 @@ import {
   shuffleJson,
   withNumbers,
 } from '../../../core/election/internal.ts'
-import { invert } from '../../../core/election/result.ts'
+import { invert } from '../../../core/election/tally/result.ts'
 import { aTalliedBoardOfAnyType } from './any-election.ts'
 import { seeded } from './builders.ts'
 

@@ -7,7 +7,7 @@ import {
   multiply,
   type Point,
 } from '../../../core/crypto/group.ts'
-import { chunksOf, scalarWords, wordAt } from '../../../core/election/mixnet/stored.ts'
+import { chunksOf, scalarWords, wordAt } from '../../../core/election/mixnet/record-list.ts'
 
 /** Encodes g, [2]g, [3]g and so on. */
 export function multiplesOfG(count: number): Uint8Array {

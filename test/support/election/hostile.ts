@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { toBase64, toHex, utf8 } from '../../../core/base/index.ts'
 import { GENERATOR, multiply, ORDER, sha256 } from '../../../core/crypto/index.ts'
-import { ballotPlan } from '../../../core/election/batch-plan.ts'
+import { ballotPlan } from '../../../core/election/batch-verification/batch-plan.ts'
 import {
   type Ballot,
   createElection,

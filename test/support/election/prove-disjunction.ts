@@ -8,7 +8,7 @@ import {
   pointsToHex,
   type Random,
 } from '../../../core/crypto/index.ts'
-import { draftDisjunction, type BranchWitness } from '../../../core/election/disjunction.ts'
+import { draftDisjunction, type BranchWitness } from '../../../core/election/proofs/disjunction.ts'
 import type { Proof } from '../../../core/election/index.ts'
 
 export interface Disjunction {

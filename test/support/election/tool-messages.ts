@@ -4,8 +4,8 @@
  */
 import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
 import { type Point, pointFromHex, pointToHex, type Random } from '../../../core/crypto/index.ts'
-import { certificateText, coefficientsText } from '../../../core/election/ceremony/messages.ts'
-import { sendMessage } from '../../../core/election/ceremony/share.ts'
+import { certificateText, coefficientsText } from '../../../core/election/dkg/messages.ts'
+import { sendMessage } from '../../../core/election/dkg/share.ts'
 import {
   type CeremonyContext,
   type CeremonyKeys,

@@ -5,7 +5,7 @@
  */
 import { join } from 'node:path'
 import { decodeJwt } from 'jose'
-import { EntryStore } from '../../../apps/enrolment/entries/book.ts'
+import { EntryStore } from '../../../apps/enrolment/entries/entry-store.ts'
 import { EntryCheck } from '../../../apps/enrolment/entries/entry.ts'
 import { type IndexedVoter, VoterIndex } from '../../../apps/enrolment/entries/people.ts'
 import type { EnrolmentTerms } from '../../../apps/enrolment/entries/terms.ts'
@@ -24,12 +24,12 @@ import { readVoterList, type VoterList } from '../../../apps/office/index.ts'
 import type { Entry, HandedTicket } from '../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { createCredential, credentialSecret, publicCredential } from '../../../core/election/index.ts'
-import { systemRandom } from '../../../node/random.ts'
+import { systemRandom } from '../../../node/system/random.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
 import { privateKeyOf } from '../ledger/ledger-builders.ts'
-import { anEnrolmentSigner } from './enrolment-desk.ts'
-import { SERVERS, type TestEnrolment, type TestTicket } from './merged-desks.ts'
+import { anEnrolmentSigner } from './enrolment-server.ts'
+import { SERVERS, type TestEnrolment, type TestTicket } from './merged-servers.ts'
 
 /**
  * One step of the scenario. `to` lists the honest servers that get an entry; `source` counts back from a

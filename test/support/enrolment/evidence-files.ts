@@ -12,9 +12,9 @@ import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
 import { privateKeyOf } from '../ledger/ledger-builders.ts'
-import { anEnrolmentSigner } from './enrolment-desk.ts'
+import { anEnrolmentSigner } from './enrolment-server.ts'
 import { mergeEvidence } from './merge.ts'
-import { anEnrolment, SERVERS, type ServerContents, type TestEnrolment } from './merged-desks.ts'
+import { anEnrolment, SERVERS, type ServerContents, type TestEnrolment } from './merged-servers.ts'
 
 /** A list of voters without weights. */
 export const THREE_VOTERS = 'Name;Email\nAda;ada@x.example\nBen;ben@x.example\nCy;cy@x.example\n'

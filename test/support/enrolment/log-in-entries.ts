@@ -14,7 +14,7 @@ import {
   publicCredential,
 } from '../../../core/election/index.ts'
 import { type AnyElection, anyBallotJson, createExchangeBallot } from '../../../core/election/internal.ts'
-import { systemRandom } from '../../../node/random.ts'
+import { systemRandom } from '../../../node/system/random.ts'
 
 /** An entry that still needs its log-in. */
 export interface OpenEntry {

@@ -1,6 +1,6 @@
 /**
  * A libp2p stream that delivers these bytes and then ends. It implements the part of the interface that
- * `network/requests/stream-bytes.ts` uses, and drops everything that is sent back.
+ * `network/rpc/stream-bytes.ts` uses, and drops everything that is sent back.
  */
 import { type Stream, StreamMessageEvent } from '@libp2p/interface'
 

@@ -10,8 +10,8 @@ import {
   certificatesText,
   certificateText,
   coefficientsText,
-} from '../../../core/election/ceremony/messages.ts'
-import { encodeProof } from '../../../core/election/compact.ts'
+} from '../../../core/election/dkg/messages.ts'
+import { encodeProof } from '../../../core/election/formats/compact.ts'
 import {
   type CeremonyContext,
   coefficientBytes,
@@ -20,7 +20,7 @@ import {
   encodeMemberKey,
   type TrusteeCertificate,
 } from '../../../core/election/index.ts'
-import { signMessage } from '../../../core/election/schnorr.ts'
+import { signMessage } from '../../../core/election/proofs/schnorr.ts'
 import {
   commitmentTo,
   type Transaction,

@@ -14,7 +14,7 @@ import {
   polynomialAt,
   writeArchive,
 } from '../../../core/election/index.ts'
-import { countedMs } from '../../../core/ledger/ceremony/ceremony-time.ts'
+import { countedMs } from '../../../core/ledger/dkg/deadlines.ts'
 import {
   allTrustees,
   archiveTimestamp,

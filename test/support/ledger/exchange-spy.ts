@@ -16,7 +16,7 @@ import {
   randomScalar,
 } from '../../../core/crypto/index.ts'
 import type { EncodedCiphertext } from '../../../core/election/index.ts'
-import { invert } from '../../../core/election/result.ts'
+import { invert } from '../../../core/election/tally/result.ts'
 
 /** The data of an exchange that the public and the registrars can see. */
 export interface SpyKnowledge {

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { equalBytes, present, toBigEndian, unwrap } from '../../../core/base/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'
-import { memoryScratch } from '../../../node/scratch.ts'
+import { memoryScratch } from '../../../node/system/files/scratch.ts'
 import { shareOf } from './ceremony-builders.ts'
 import {
   aChain,

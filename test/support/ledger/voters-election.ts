@@ -1,6 +1,6 @@
 /** An open election whose voters have private credentials, like real voters. */
 
-import { signedHead } from '../../../client/light/block.ts'
+import { signedHead } from '../../../client/light/light-block.ts'
 import { certifiedPart } from '../../../client/voting/certified-part.ts'
 import type { ChallengeParts } from '../../../client/voting/challenge.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'

@@ -4,7 +4,7 @@
  * derived.
  */
 
-import type { LightBlock } from '../../../client/light/block.ts'
+import type { LightBlock } from '../../../client/light/light-block.ts'
 import type { TrustRoot } from '../../../client/types.ts'
 import { quorum, statementBytes } from '../../../consensus/index.ts'
 import { toHex } from '../../../core/base/index.ts'

@@ -1,5 +1,5 @@
 /** Nodes of libp2p with our patches, on the loopback address. */
-import '../../../network/hosts/older-engines.ts'
+import '../../../network/hosts/polyfills.ts'
 import { tcp } from '@libp2p/tcp'
 import { createLibp2pNode, type Libp2pNode, type Libp2pNodeOptions } from '../../../network/hosts/libp2p-node.ts'
 import { limitedWebSockets } from '../../../network/patches/web-sockets.ts'

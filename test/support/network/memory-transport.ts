@@ -5,13 +5,13 @@
  */
 import { concat, sha256Hex, utf8 } from '../../../core/base/index.ts'
 import { type CreateDeadline, type RestartableDeadline, deadlinesBy, systemTimer } from '../../../network/deadline.ts'
-import { createValidationQueue, type ValidationQueue } from '../../../network/gossip/verdict-queue.ts'
+import { createValidationQueue, type ValidationQueue } from '../../../network/gossip/validation-queue.ts'
 import { BROKEN_FRAME_POINTS, REJECTED_MESSAGE_POINTS, SEEN_MS } from '../../../network/limits.ts'
-import { createPeerScores, type PeerScores } from '../../../network/peers/scores.ts'
-import { TOPIC_LIMITS } from '../../../network/protocols.ts'
-import { type RequestAdmission, createAdmission, refuseBusy } from '../../../network/requests/admission.ts'
-import { responseFrames, isProtocolViolation, readResponse } from '../../../network/requests/answers.ts'
-import { createFairScheduler } from '../../../network/thread.ts'
+import { createPeerScores, type PeerScores } from '../../../network/peers/peer-scoring.ts'
+import { TOPIC_LIMITS } from '../../../network/protocol-limits.ts'
+import { type RequestAdmission, createAdmission, refuseBusy } from '../../../network/rpc/admission.ts'
+import { responseFrames, isProtocolViolation, readResponse } from '../../../network/rpc/response-frames.ts'
+import { createFairScheduler } from '../../../network/fair-scheduler.ts'
 import { monotonic, protocolLimits, type TransportTuning } from '../../../network/tuning.ts'
 import {
   type GossipHandler,

@@ -1,7 +1,7 @@
 /** Both ends of the bridge between a node and its web thread, over a real channel in one thread. */
 import { MessageChannel } from 'node:worker_threads'
 import type { HttpResponder } from '../../../network/index.ts'
-import { ThreadOutbox } from '../../../node/web/outbox.ts'
+import { ThreadOutbox } from '../../../node/web/thread-outbox.ts'
 import {
   type BridgeClient,
   createBridgeServer,

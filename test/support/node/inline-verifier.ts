@@ -6,7 +6,7 @@ import {
   verifyAnyBallots,
   verifyReplacement,
 } from '../../../core/election/index.ts'
-import type { Clock } from '../../../node/clock.ts'
+import type { Clock } from '../../../node/system/time/clock.ts'
 import { MAX_VERIFIER_JOBS } from '../../../node/verifier/limits.ts'
 import type { BallotJob, BallotVerifier, VerificationPriority } from '../../../node/verifier/verifier.ts'
 

@@ -40,7 +40,7 @@ import {
 } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
-import { memoizeSignatures } from '../consensus/remembered-signatures.ts'
+import { memoizeSignatures } from '../consensus/memoized-signatures.ts'
 import {
   aBallot,
   aDraft,

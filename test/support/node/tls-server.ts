@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import type { RequestListener } from 'node:http'
 import { createServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
-import type { TlsCertificate } from '../../../node/web/certificate.ts'
+import type { TlsCertificate } from '../../../node/web/tls-certificate.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from '../programs/pebble.ts'
 
 export const LOCAL_CERTIFICATE: TlsCertificate = {

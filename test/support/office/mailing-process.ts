@@ -2,7 +2,7 @@
  * A process that sends a mailing, so that a test can kill it:
  * `tsx mailing-process.ts BOOK SERVER RECIPIENTS`, the last two as JSON.
  */
-import { MailLog } from '../../../apps/office/output/mail/book.ts'
+import { MailLog } from '../../../apps/office/output/mail/mail-log.ts'
 import type { MailRecipient } from '../../../apps/office/output/mail/recipients.ts'
 import { sendMailing } from '../../../apps/office/output/mail/send.ts'
 import type { MailServer } from '../../../apps/office/output/mail/server.ts'

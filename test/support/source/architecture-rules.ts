@@ -112,7 +112,7 @@ export const FURTHER_ENTRIES: readonly string[] = [
   POLL_ID,
   STATUS,
   'network/multiaddrs.ts',
-  'network/questions.ts',
+  'network/http-requests.ts',
   'storage/writes.ts',
 ]
 

@@ -19,7 +19,7 @@ import {
   mandatoryPrivateKey,
   trusteePublicKey,
 } from '../../../node/keys/trustee-secrets.ts'
-import { draftHash } from '../../../node/trustee/views.ts'
+import { draftHash } from '../../../node/trustee/view-hashes.ts'
 import { keyOf } from '../basics/parties.ts'
 
 /** Returns the seed of a trustee. The trustee in a validator's daemon has the validator's name. */

@@ -5,7 +5,7 @@
 
 import { strict as assert } from 'node:assert'
 import type { ElectionWithCeremony } from '../../../client/index.ts'
-import { countedMs } from '../../../core/ledger/ceremony/ceremony-time.ts'
+import { countedMs } from '../../../core/ledger/dkg/deadlines.ts'
 import {
   applies,
   type Ceremony,

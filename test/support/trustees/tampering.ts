@@ -16,7 +16,7 @@ import {
 import type { SubmitOutcome } from '../../../network/index.ts'
 import { ceremonySeed, trusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import type { TrusteeBoard } from '../../../node/trustee/board.ts'
-import { ceremonyKeyContext } from '../../../node/trustee/secrets.ts'
+import { ceremonyKeyContext } from '../../../node/trustee/dkg-secrets.ts'
 import { seedOf } from './material.ts'
 
 /** The name of the corrupted trustee, and the real board. */

@@ -1,7 +1,7 @@
 /** Commands in a network whose validators have changed. */
 import { strict as assert } from 'node:assert'
 import { existsSync, mkdirSync, renameSync } from 'node:fs'
-import { trustOf } from '../../../apps/office/network.ts'
+import { trustOf } from '../../../apps/office/network/connection.ts'
 import { changesIn, withCheckpointsCompared } from '../../../apps/office/output/pages/checkpoints.ts'
 import { presentId } from '../../../apps/office/plans/founding/checkpoint.ts'
 import { encodeInvitation } from '../../../apps/office/plans/founding/invitation.ts'

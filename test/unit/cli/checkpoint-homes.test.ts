@@ -1,7 +1,7 @@
 /** How a home gets and keeps its checkpoint, and what its present id stands for. */
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
-import { trustOf } from '../../../apps/office/network.ts'
+import { trustOf } from '../../../apps/office/network/connection.ts'
 import { giveCheckpoint, presentId } from '../../../apps/office/plans/founding/checkpoint.ts'
 import { type Checkpoint, checkpointFile, parseCheckpoint } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'

@@ -1,7 +1,7 @@
 /** Runs a command line in this process, with its streams in memory. */
 import type { PromptTerminal } from '../../../apps/cli/context.ts'
 import { runCommandLine } from '../../../apps/cli/run.ts'
-import { keepHeapSmall } from '../../../node/garbage.ts'
+import { keepHeapSmall } from '../../../node/system/process/garbage-collection.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 import { assertFields } from '../../promises/json-fields.ts'
 

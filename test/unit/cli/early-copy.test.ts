@@ -1,7 +1,7 @@
 /** Protocol version 5 does not compare the copy of a ward that gets its roll before the poll is complete. */
 import { strict as assert } from 'node:assert'
 import { hasOpenTie } from '../../../apps/desk/model/ending.ts'
-import { withClient } from '../../../apps/office/network.ts'
+import { withClient } from '../../../apps/office/network/connection.ts'
 import { verifyDeclaration } from '../../../apps/office/output/report/declaration.ts'
 import { candidatesOf } from '../../../apps/office/plans/changes/scope.ts'
 import { pollScreen } from '../../../apps/pages/results/poll.ts'

@@ -21,7 +21,7 @@ import {
   type ScriptedResponses,
   type ServerIdentity,
   startScriptedServer,
-} from '../../support/enrolment/answering-desk.ts'
+} from '../../support/enrolment/scripted-server.ts'
 import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/ledger/exchange-builders.ts'
 import { aPreparation, aRoll, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { skipWithout } from '../../support/programs/needs.ts'

@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { join } from 'node:path'
-import { genesisPeers } from '../../../apps/office/network.ts'
+import { genesisPeers } from '../../../apps/office/network/connection.ts'
 import { codesFolder } from '../../../apps/office/register/codes/codes-folder.ts'
 import type { WeightReport } from '../../../apps/office/register/codes/weight-report.ts'
 import { unwrap } from '../../../core/base/index.ts'

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { createOutput } from '../../../apps/cli/output.ts'
-import { printable, table, toJson } from '../../../apps/office/text.ts'
+import { printable, table, toJson } from '../../../apps/office/format/text.ts'
 
 function aSink() {
   let text = ''

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { unzipSync } from 'fflate'
-import { saveOfficeKey } from '../../../apps/office/keys.ts'
+import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
 import { RecipientCodes } from '../../../apps/office/output/mail/recipients.ts'
 import { returnSecretsIn, secretOf } from '../../../apps/office/register/codes/return-secret.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'

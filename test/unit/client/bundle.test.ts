@@ -144,8 +144,8 @@ describe('the library for pages', () => {
     )
     for (const text of [
       "export { verifyReceipt } from './client/voting/receipt.ts'",
-      "export { readStanding } from './client/questions/ballots.ts'",
-      "export { readResult } from './client/questions/results.ts'",
+      "export { readStanding } from './client/queries/ballots.ts'",
+      "export { readResult } from './client/queries/results.ts'",
     ]) {
       const { files } = await bundleForBrowsers({ text })
       assert.ok(!files.includes('client/voting/cast.ts'), text)

@@ -3,7 +3,7 @@
  * HTTP servers on this machine.
  */
 import { strict as assert } from 'node:assert'
-import { fetchEnrolmentStatus, handInAt, readDesk } from '../../../client/enrolment/desks.ts'
+import { fetchEnrolmentStatus, handInAt, readDesk } from '../../../client/enrolment/requests.ts'
 import {
   type DeskNotice,
   type Entry,
@@ -21,7 +21,7 @@ import {
   type ScriptedResponse,
   type ScriptedResponses,
   startScriptedServer,
-} from '../../support/enrolment/answering-desk.ts'
+} from '../../support/enrolment/scripted-server.ts'
 
 const NETWORK = 'ab'.repeat(32)
 const ELECTION = 'WnyhTPYF4WmyKH'

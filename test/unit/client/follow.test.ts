@@ -1,8 +1,8 @@
 /** The library's verdicts and iterators, on virtual time. */
 import { strict as assert } from 'node:assert'
 import { getEventListeners } from 'node:events'
-import { createReader } from '../../../client/connect.ts'
-import { followBlocks, followElection } from '../../../client/questions/follow.ts'
+import { createReader } from '../../../client/connection/connect.ts'
+import { followBlocks, followElection } from '../../../client/queries/follow.ts'
 import { aHub, aPeer, flipped, viewOf } from '../../support/client/certified-peers.ts'
 import { aVoterOf } from '../../support/client/chain-voter.ts'
 import { aClosedMayor, aFailedCount, countMayor, declareMayor } from '../../support/client/declared.ts'

@@ -1,11 +1,11 @@
 /** How long a client waits for a peer, and why the quickest answer does not decide. */
 
 import { strict as assert } from 'node:assert'
-import { createReader } from '../../../client/connect.ts'
+import { createReader } from '../../../client/connection/connect.ts'
 import { asResult, wrapReader } from '../../../client/index.ts'
-import { createPeerSet, type PeerQuery } from '../../../client/peers.ts'
-import { fetchList } from '../../../client/questions/list.ts'
-import { readElection } from '../../../client/reads.ts'
+import { createPeerSet, type PeerQuery } from '../../../client/rpc/peer-set.ts'
+import { fetchList } from '../../../client/queries/election-list.ts'
+import { readElection } from '../../../client/queries/certified-reads.ts'
 import { ok, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   buildBlock,

@@ -1,6 +1,6 @@
 /** What clients and trustees without a validator read of a count that validators reviewed. */
 import { strict as assert } from 'node:assert'
-import { ReviewedShuffles } from '../../../client/archive/reviewed.ts'
+import { ReviewedShuffles } from '../../../client/archive/reviewed-shuffles.ts'
 import { asResult } from '../../../client/index.ts'
 import { ok } from '../../../core/base/index.ts'
 import { type ElectionRecord, electionCeremony, encodeRecord, resultOf } from '../../../core/ledger/index.ts'

@@ -11,8 +11,8 @@ import {
   WATCHED_NAMES_MAX,
   WATCHES_MAX,
 } from '../../../client/limits.ts'
-import { waitFor } from '../../../client/questions/wait.ts'
-import { ElectionWatch } from '../../../client/questions/watch.ts'
+import { waitFor } from '../../../client/queries/wait.ts'
+import { ElectionWatch } from '../../../client/queries/watch.ts'
 import { followMeeting } from '../../../client/voting/meeting.ts'
 import { memberUuid, takesBallots } from '../../../core/ledger/index.ts'
 import {

@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { OfficeError } from '../../../apps/office/error.ts'
 import { scopeOf } from '../../../apps/office/plans/changes/scope.ts'
-import { requestId } from '../../../apps/office/reading/chain/standing.ts'
+import { requestId } from '../../../apps/office/reading/chain/request-status.ts'
 import {
   type ChangeRequest,
   closingOf,

@@ -6,9 +6,9 @@ import { textsFor } from '../../../apps/desk/languages.ts'
 import * as components from '../../../apps/desk/pages/frame/components.ts'
 import { documentOf } from '../../../apps/desk/pages/frame/document.ts'
 import * as fields from '../../../apps/desk/pages/frame/fields.ts'
-import { type Html, html } from '../../../apps/office/html.ts'
+import { type Html, html } from '../../../apps/office/format/html.ts'
 import { htmlErrors } from '../../support/desk/html.ts'
-import { savePage } from '../../support/desk/kept-pages.ts'
+import { savePage } from '../../support/desk/saved-pages.ts'
 
 const { attributesOf, facts, list, paragraph, stack } = components
 

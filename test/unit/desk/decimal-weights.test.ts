@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { numbersIn } from '../../../apps/desk/model/paper/typed.ts'
+import { numbersIn } from '../../../apps/desk/model/paper/double-entry.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { companionOf } from '../../../core/ledger/index.ts'
 import { atADesk, type DeskBrowser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'

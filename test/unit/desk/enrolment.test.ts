@@ -16,7 +16,7 @@ import { atADesk, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.t
 import { aDraftAtTheDesk, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { problemCodes } from '../../support/desk/signing.ts'
-import { someEvidence } from '../../support/enrolment/desk-evidence.ts'
+import { someEvidence } from '../../support/enrolment/server-evidence.ts'
 import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/ledger/exchange-builders.ts'
 import {
   aPreparation,

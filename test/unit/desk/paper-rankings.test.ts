@@ -7,7 +7,7 @@ import { lineDifferences, linesIn, pilesIn, storedLines } from '../../../apps/de
 import { type LabelledNumbers, differencesTable } from '../../../apps/desk/pages/results/totals-tables.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { PAPER_DIFFERENCES_MAX } from '../../../apps/office/limits.ts'
-import { statedTotals } from '../../../apps/office/reading/chain/paper-standing.ts'
+import { statedTotals } from '../../../apps/office/reading/chain/totals-status.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { agreedTotals } from '../../../core/ledger/index.ts'
 import { atADesk, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.ts'

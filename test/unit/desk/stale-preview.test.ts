@@ -8,7 +8,7 @@ import { atADesk, type DeskBrowser, PASSPHRASE, type DeskReply } from '../../sup
 import { aDraftAtTheDesk, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
-import { someEvidence } from '../../support/enrolment/desk-evidence.ts'
+import { someEvidence } from '../../support/enrolment/server-evidence.ts'
 import { aPreparation, aRoll, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 
 /** Sends the form of a page that is still open. */

@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { MailLog } from '../../../apps/office/output/mail/book.ts'
+import { MailLog } from '../../../apps/office/output/mail/mail-log.ts'
 import { readRecipients } from '../../../apps/office/output/mail/recipients.ts'
 import { atADesk, PASSPHRASE as passphrase, type DeskReply } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields } from '../../support/desk/desk-drafts.ts'

@@ -32,7 +32,7 @@ import {
   verifyBallot,
 } from '../../../core/election/index.ts'
 import { MAX_SEARCH_PASSES } from '../../../core/election/limits.ts'
-import { invert } from '../../../core/election/result.ts'
+import { invert } from '../../../core/election/tally/result.ts'
 import {
   anAcceleratedBallot,
   asSent,

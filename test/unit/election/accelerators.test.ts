@@ -8,7 +8,7 @@ import {
   multiply,
 } from '../../../core/crypto/index.ts'
 import { createPlainArithmetic } from '../../../core/crypto/plain-arithmetic.ts'
-import { acceleratorLayout } from '../../../core/election/accelerator.ts'
+import { acceleratorLayout } from '../../../core/election/batch-verification/accelerator.ts'
 import {
   accelerateBallot,
   acceleratorBytes,

@@ -9,7 +9,7 @@ import {
   openAudit,
 } from '../../../core/election/audit/index.ts'
 import { auditArchive } from '../../../core/election/index.ts'
-import { sourceOf } from '../../../core/election/tar.ts'
+import { sourceOf } from '../../../core/election/archive/tar.ts'
 import { pack, rehashed, unpack } from '../../support/election/archive-files.ts'
 import { aQuestion, seeded } from '../../support/election/builders.ts'
 import { aWholeElection } from '../../support/election/whole-election.ts'

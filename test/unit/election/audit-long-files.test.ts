@@ -6,7 +6,7 @@ import { auditArchive, ownedDecryptionJson, payloadHash, writeArchive } from '..
 import { joined, makeShuffle, shuffleBytes, shuffleText, wholeOf } from '../../../core/election/internal.ts'
 import { MAX_ARCHIVE_FILE_BYTES, MAX_QUESTIONS } from '../../../core/election/limits.ts'
 import { compactRows, parseLongShuffle } from '../../../core/election/mixnet/read-texts.ts'
-import { scalarWords } from '../../../core/election/mixnet/stored.ts'
+import { scalarWords } from '../../../core/election/mixnet/record-list.ts'
 import { aTalliedBoardOfAnyType } from '../../support/election/any-election.ts'
 import { seeded } from '../../support/election/builders.ts'
 import { aFlatRow } from '../../support/election/flat-rows.ts'

@@ -21,7 +21,7 @@ import {
   withLeaf,
   withoutNode,
 } from '../../support/election/archive-files.ts'
-import { memoizedVerifier } from '../../support/election/remembering-verifier.ts'
+import { memoizedVerifier } from '../../support/election/memoized-verifier.ts'
 import { archiveOf, aTalliedStage } from '../../support/ledger/ceremony-stage.ts'
 
 const official = (name: string): readonly [string, () => Promise<Uint8Array>] => [

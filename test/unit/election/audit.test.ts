@@ -22,7 +22,7 @@ import {
   writeArchive,
 } from '../../../core/election/index.ts'
 import { MAX_AUDIT_FINDINGS } from '../../../core/election/limits.ts'
-import { sourceOf } from '../../../core/election/tar.ts'
+import { sourceOf } from '../../../core/election/archive/tar.ts'
 import {
   type LooseFile,
   pack,
@@ -40,7 +40,7 @@ import {
   TORSION_POINTS,
   withTorsion,
 } from '../../support/election/builders.ts'
-import { memoizedVerifier } from '../../support/election/remembering-verifier.ts'
+import { memoizedVerifier } from '../../support/election/memoized-verifier.ts'
 import { aBoard, aWholeElection, type ElectionStage } from '../../support/election/whole-election.ts'
 
 /** Voters 0 and 1 vote twice; the first ballots of both do not count. */

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { arithmetic } from '../../../core/crypto/index.ts'
-import { ballotPlan, isRecord } from '../../../core/election/batch-plan.ts'
+import { ballotPlan, isRecord } from '../../../core/election/batch-verification/batch-plan.ts'
 import {
   createElection,
   type Election,

@@ -16,7 +16,7 @@ import {
   type RollEntry,
 } from '../../../core/election/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../../../core/election/limits.ts'
-import { STREAM_CHUNK_VOTERS } from '../../../core/election/roll-pieces.ts'
+import { STREAM_CHUNK_VOTERS } from '../../../core/election/voters/roll-stream.ts'
 import { seeded, TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
 
 const entry = (exponent: bigint, weight = 1n): RollEntry => ({

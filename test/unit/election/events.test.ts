@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../core/base/index.ts'
-import { followingEvent, hasPayload, nextEvent, parseEvent } from '../../../core/election/events.ts'
+import { followingEvent, hasPayload, nextEvent, parseEvent } from '../../../core/election/archive/events.ts'
 import type { EventType } from '../../../core/election/types.ts'
 
 const hash = new Uint8Array(32).fill(171)

@@ -12,7 +12,7 @@ import {
   type Point,
   pointsToHex,
 } from '../../../core/crypto/index.ts'
-import { decryptionPrefix } from '../../../core/election/decryption.ts'
+import { decryptionPrefix } from '../../../core/election/tally/partial-decryption.ts'
 import {
   proveFactors,
   type TrusteeKind,
@@ -47,8 +47,8 @@ import {
   tallyText,
   wholeOf,
 } from '../../../core/election/internal.ts'
-import { chunksOf, scalarWords, wordAt } from '../../../core/election/mixnet/stored.ts'
-import { invert } from '../../../core/election/result.ts'
+import { chunksOf, scalarWords, wordAt } from '../../../core/election/mixnet/record-list.ts'
+import { invert } from '../../../core/election/tally/result.ts'
 import { aTalliedBoardOfAnyType } from '../../support/election/any-election.ts'
 import { seeded, TORSION_POINTS } from '../../support/election/builders.ts'
 import { aFlatRow, MALFORMED_POINTS, withAdded, withWord } from '../../support/election/flat-rows.ts'

@@ -23,7 +23,7 @@ import {
   verifyTrusteeKey,
   verifyTrustees,
 } from '../../../core/election/index.ts'
-import { trusteesErrors } from '../../../core/election/trustees.ts'
+import { trusteesErrors } from '../../../core/election/dkg/trustee-keys.ts'
 import { unpack } from '../../support/election/archive-files.ts'
 import { replaced, seeded, TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
 import { aCeremony, type CeremonyOptions } from '../../support/election/ceremony.ts'

@@ -5,7 +5,7 @@ import type { ConfirmationSettings } from '../../../apps/enrolment/serving/mail-
 import type { Entry } from '../../../client/index.ts'
 import { StorageError } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
-import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
 import { forbiddenIn, type LoggedVoter } from '../../support/enrolment/forbidden-in-logs.ts'
 import {
   anIdentityProvider,

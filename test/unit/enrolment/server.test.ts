@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { freePorts } from '../../../apps/cli/ports.ts'
 import { ENTRY_BYTES_MAX, ENTRY_VALUES_MAX, UNFINISHED_BYTES_MAX } from '../../../apps/enrolment/limits.ts'
 import { startServer } from '../../../apps/enrolment/server.ts'
-import { anEnrolmentServer } from '../../support/enrolment/enrolment-desk.ts'
+import { anEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
 const [certificate, certificateKey] = ['local.pem', 'local.key'].map((name) =>

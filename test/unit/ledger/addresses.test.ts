@@ -29,7 +29,7 @@ import {
   withAddresses,
 } from '../../support/ledger/governance-builders.ts'
 import { aChain, aGenesis, extend, keyOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
-import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
+import { assertLastRefused, assertRefused } from '../../support/ledger/rejections.ts'
 
 const [ONE, TWO] = ['validator 1', 'validator 2']
 const at = (host: string, peer = 'One'): string[] => [`/dns4/${host}.example/tcp/7000/p2p/${peer}`]

@@ -40,7 +40,7 @@ import {
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
+import { assertLastRefused, assertRefused } from '../../support/ledger/rejections.ts'
 
 const NOTICE = 3
 

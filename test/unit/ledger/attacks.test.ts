@@ -40,7 +40,7 @@ import {
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { assertLastRefused, forgedBlock } from '../../support/ledger/refusals.ts'
+import { assertLastRefused, forgedBlock } from '../../support/ledger/rejections.ts'
 
 const YES = [[1, 0]]
 const NO = [[0, 1]]

@@ -7,7 +7,7 @@ import * as ledger from '../../../core/ledger/index.ts'
 import { MAX_DRAFT_BYTES } from '../../../core/ledger/limits.ts'
 import { annexed } from '../../../core/ledger/record/annex.ts'
 import { draftCodec } from '../../../core/ledger/record/record.ts'
-import { quotaCostOf } from '../../../core/ledger/record/used-places.ts'
+import { quotaCostOf } from '../../../core/ledger/record/quota-usage.ts'
 import { aDraftWith, COMPANION, draftBy, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
 import {
@@ -24,7 +24,7 @@ import {
   recordOf,
   restart,
 } from '../../support/ledger/ledger-builders.ts'
-import { assertRefused, executeForged } from '../../support/ledger/refusals.ts'
+import { assertRefused, executeForged } from '../../support/ledger/rejections.ts'
 
 const ATHENS = aDraftWith({ timeZone: 'Europe/Athens' })
 const TOKYO = aDraftWith({ timeZone: 'Asia/Tokyo' })

@@ -26,7 +26,7 @@ import {
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { draftBy } from '../../support/ledger/offices.ts'
-import { assertRefused } from '../../support/ledger/refusals.ts'
+import { assertRefused } from '../../support/ledger/rejections.ts'
 
 const LATER = 'ZZZZZZZZZZZZZZ'
 const HIDDEN = exchangeUuid(LATER, 0)

@@ -34,7 +34,7 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
+import { assertLastRefused, assertRefused } from '../../support/ledger/rejections.ts'
 
 const ACCUSED = 'validator 2'
 

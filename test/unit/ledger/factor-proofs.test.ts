@@ -44,7 +44,7 @@ import {
   aShuffle,
   signer,
 } from '../../support/ledger/mixing-builders.ts'
-import { assertRefused } from '../../support/ledger/refusals.ts'
+import { assertRefused } from '../../support/ledger/rejections.ts'
 
 const CHEAT = 'trustee 3'
 const VOTERS = [0, 1, 2]

@@ -31,7 +31,7 @@ import {
   seededRandom,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
+import { assertLastRefused, assertRefused } from '../../support/ledger/rejections.ts'
 
 type Cast = TransactionOf<'ballot'>
 const { uuid } = aDraft()

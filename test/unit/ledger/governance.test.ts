@@ -26,7 +26,7 @@ import {
   extend,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { assertLastRefused, assertRefused, executeForged } from '../../support/ledger/refusals.ts'
+import { assertLastRefused, assertRefused, executeForged } from '../../support/ledger/rejections.ts'
 
 const NOTICE = 4
 const FROM = 10

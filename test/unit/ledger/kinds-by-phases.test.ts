@@ -39,7 +39,7 @@ import {
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { aLifecycle, type Lifecycle, type LifecycleStation } from '../../support/ledger/lives.ts'
+import { aLifecycle, type Lifecycle, type LifecycleStation } from '../../support/ledger/lifecycles.ts'
 import { aShuffle } from '../../support/ledger/mixing-builders.ts'
 import { pointsOf } from '../../support/ledger/points.ts'
 import { aReturnKey, returnKeyBy } from '../../support/ledger/return-codes.ts'

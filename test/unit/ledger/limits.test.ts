@@ -23,10 +23,10 @@ import {
   MAX_RECORD_BYTES,
   MAX_ROLL_CHUNKS,
 } from '../../../core/ledger/limits.ts'
-import { quotaCostOf } from '../../../core/ledger/record/used-places.ts'
+import { quotaCostOf } from '../../../core/ledger/record/quota-usage.ts'
 import { withRecord } from '../../../core/ledger/state/election-state.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'
-import { NO_VOTERS } from '../../../core/ledger/state/voter-places.ts'
+import { NO_VOTERS } from '../../../core/ledger/state/voter-indexes.ts'
 import { zeroList } from '../../../core/ledger/trees/list-tree.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
 import {
@@ -45,7 +45,7 @@ import {
   keyOf,
   restart,
 } from '../../support/ledger/ledger-builders.ts'
-import { assertLastRefused } from '../../support/ledger/refusals.ts'
+import { assertLastRefused } from '../../support/ledger/rejections.ts'
 
 function codeOf(checked: ReturnType<typeof checkTransaction>): string {
   return checked.ok ? 'ok' : checked.error.code

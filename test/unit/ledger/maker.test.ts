@@ -17,7 +17,7 @@ import * as end from '../../support/ledger/endings.ts'
 import { aChange, changeOffices } from '../../support/ledger/governance-builders.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { sealedSignatureBy } from '../../support/ledger/maker.ts'
-import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
+import { assertLastRefused, assertRefused } from '../../support/ledger/rejections.ts'
 import { rollChunksBy, rollSignatureBy } from '../../support/ledger/roll-builders.ts'
 import { aNetwork, UUID } from './ending/stage.ts'
 

@@ -43,7 +43,7 @@ import {
   aShuffle,
   signer,
 } from '../../support/ledger/mixing-builders.ts'
-import { assertRefused } from '../../support/ledger/refusals.ts'
+import { assertRefused } from '../../support/ledger/rejections.ts'
 
 /** Any two of three trustees can decrypt. */
 const TWO_OF_THREE = thresholdTrustees(3, 2)

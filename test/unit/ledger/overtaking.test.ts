@@ -26,7 +26,7 @@ import {
   restart,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { assertRefused } from '../../support/ledger/refusals.ts'
+import { assertRefused } from '../../support/ledger/rejections.ts'
 
 const FAR = 2 ** 24
 const leaving = (office: Office, number: number) => aChange(office, { leaving: `${office} ${number}` })

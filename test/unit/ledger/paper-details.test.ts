@@ -19,7 +19,7 @@ import {
   restart,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { assertRefused } from '../../support/ledger/refusals.ts'
+import { assertRefused } from '../../support/ledger/rejections.ts'
 
 const { uuid } = aDraft()
 const { details: DETAILS, ...BARE } = DETAILED_TOTALS

@@ -55,7 +55,7 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
+import { assertLastRefused, assertRefused } from '../../support/ledger/rejections.ts'
 
 const YES = [[1, 0]]
 const NO = [[0, 1]]

@@ -14,7 +14,7 @@ import {
   missingPieces,
   type Transaction,
 } from '../../../core/ledger/index.ts'
-import { quotaCostOf } from '../../../core/ledger/record/used-places.ts'
+import { quotaCostOf } from '../../../core/ledger/record/quota-usage.ts'
 import { aDocument } from '../../support/ledger/appearance.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import {
@@ -32,7 +32,7 @@ import {
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { pieceBodies } from '../../support/ledger/pieces.ts'
-import { assertRefused } from '../../support/ledger/refusals.ts'
+import { assertRefused } from '../../support/ledger/rejections.ts'
 
 const { uuid } = aDraft()
 const OTHER = 'SecondDraft1234'

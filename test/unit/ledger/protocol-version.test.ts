@@ -39,7 +39,7 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { assertRefused } from '../../support/ledger/refusals.ts'
+import { assertRefused } from '../../support/ledger/rejections.ts'
 
 const FROM = 5
 

@@ -38,7 +38,7 @@ import {
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { assertRefused } from '../../support/ledger/refusals.ts'
+import { assertRefused } from '../../support/ledger/rejections.ts'
 import { rollChunksBy } from '../../support/ledger/roll-builders.ts'
 
 /** A chain with a draft, and the parts that would freeze it. */

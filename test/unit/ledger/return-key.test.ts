@@ -1,6 +1,6 @@
 /** The ledger's rules for drafts with return codes and for their key. */
 import { strict as assert } from 'node:assert'
-import { missingActs } from '../../../client/records/missing.ts'
+import { missingActs } from '../../../client/records/missing-acts.ts'
 import { fromHex } from '../../../core/base/index.ts'
 import { encodePoint, IDENTITY, ORDER } from '../../../core/crypto/index.ts'
 import { MAX_RETURN_LINES, type ReturnKey } from '../../../core/election/return-codes/index.ts'
@@ -23,7 +23,7 @@ import {
   thresholdTrustees,
 } from '../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES } from '../../support/ledger/mixing-builders.ts'
-import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
+import { assertLastRefused, assertRefused } from '../../support/ledger/rejections.ts'
 import { aDraftWithReturnCodes, aReturnKey, returnKeyBy } from '../../support/ledger/return-codes.ts'
 import { aClientOf } from '../../support/liars/scene.ts'
 

@@ -10,7 +10,7 @@ import { boardEntries, loadState, stateRoot } from '../../../core/ledger/index.t
 import { encodeRecord } from '../../../core/ledger/record/record.ts'
 import { type ElectionState, sealed, setupHead } from '../../../core/ledger/state/election-state.ts'
 import { headCodec, headKey, recordKey } from '../../../core/ledger/state/image.ts'
-import { sortingBegun } from '../../../core/ledger/state/life.ts'
+import { sortingBegun } from '../../../core/ledger/state/lifecycle.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aBallot,

@@ -22,7 +22,7 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { assertRefused } from '../../support/ledger/refusals.ts'
+import { assertRefused } from '../../support/ledger/rejections.ts'
 import * as tickets from '../../support/ledger/ticket-builders.ts'
 import {
   anExchangedElection,

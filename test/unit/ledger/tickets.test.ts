@@ -48,7 +48,7 @@ import {
   seededRandom,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
+import { assertLastRefused, assertRefused } from '../../support/ledger/rejections.ts'
 import {
   anExchangedElection,
   aTicketChain,

@@ -10,7 +10,7 @@ import {
   PROTOCOL_LIMITS,
   type Transport,
 } from '../../../network/index.ts'
-import { createAdmission } from '../../../network/requests/admission.ts'
+import { createAdmission } from '../../../network/rpc/admission.ts'
 import { libp2p } from '../../contract/transport-libp2p.ts'
 import { eventually } from '../../contract/transport-suite.ts'
 import { LINUX, skipWithout } from '../../support/programs/needs.ts'

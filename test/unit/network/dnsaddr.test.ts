@@ -1,4 +1,4 @@
-import '../../../network/hosts/older-engines.ts'
+import '../../../network/hosts/polyfills.ts'
 import { strict as assert } from 'node:assert'
 import { multiaddr } from '@multiformats/multiaddr'
 import { peerNameOf } from '../../../network/index.ts'

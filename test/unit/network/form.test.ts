@@ -1,9 +1,9 @@
 /** Requests as forms, and the way back to bare requests for nodes that know no forms. */
 import assert from 'node:assert/strict'
-import { fetchToken } from '../../../client/enrolment/desks.ts'
+import { fetchToken } from '../../../client/enrolment/requests.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import * as network from '../../../network/index.ts'
-import { startScriptedServer } from '../../support/enrolment/answering-desk.ts'
+import { startScriptedServer } from '../../support/enrolment/scripted-server.ts'
 
 const { RESPONSE_TYPE, createHttpTransport, decodeForm, encodeForm, FORM_TYPE, maxFormBytes } = network
 const REQUESTS = [

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { fieldsOf } from '../../../network/gossip/gossip-fields.ts'
 import * as limits from '../../../network/limits.ts'
 import { meterFrames, type FrameReading } from '../../../network/patches/gossip-frames.ts'
-import { createFairScheduler } from '../../../network/thread.ts'
+import { createFairScheduler } from '../../../network/fair-scheduler.ts'
 import { field } from '../../support/network/protobuf.ts'
 
 const times = (count: number, bytes: Uint8Array): Buffer => Buffer.alloc(count * bytes.length, bytes)

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { mock } from 'node:test'
 import { createHttpTransport } from '../../../network/http/transport.ts'
-import { PROTOCOL_LIMITS } from '../../../network/protocols.ts'
+import { PROTOCOL_LIMITS } from '../../../network/protocol-limits.ts'
 
 const END_FRAME = Uint8Array.of(0, 0, 0, 1, 1)
 

@@ -1,4 +1,4 @@
-import '../../../network/hosts/older-engines.ts'
+import '../../../network/hosts/polyfills.ts'
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

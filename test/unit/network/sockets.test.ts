@@ -1,5 +1,5 @@
 /** When a node ends a socket that it has accepted or dialled. All servers are local. */
-import '../../../network/hosts/older-engines.ts'
+import '../../../network/hosts/polyfills.ts'
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
@@ -8,7 +8,7 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { createNodeHost } from '../../../network/hosts/node-host.ts'
 import { createLibp2pTransport, NetworkError, peerNameOf } from '../../../network/index.ts'
 import { limitedWebSockets } from '../../../network/patches/web-sockets.ts'
-import { shareSockets } from '../../../network/peers/socket-places.ts'
+import { shareSockets } from '../../../network/peers/socket-limits.ts'
 import { LOOPBACK, localNodes } from '../../support/network/local-nodes.ts'
 
 /** More than the buffers of the operating system take. */

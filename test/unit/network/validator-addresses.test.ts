@@ -15,7 +15,7 @@ import {
 } from '../../../network/index.ts'
 import { startDaemon } from '../../../node/daemon.ts'
 import { createHome, openHome } from '../../../node/home/home.ts'
-import type { RootLogger } from '../../../node/log.ts'
+import type { RootLogger } from '../../../node/system/log/logger.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 

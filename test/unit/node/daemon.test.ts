@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { NetworkError } from '../../../network/index.ts'
 import { withoutClients } from '../../../node/daemon.ts'
 import { NodeError } from '../../../node/index.ts'
-import { nodeError } from '../../../node/lifetime.ts'
+import { nodeError } from '../../../node/system/process/lifetime.ts'
 import { StorageError } from '../../../storage/index.ts'
 
 describe('a daemon', () => {

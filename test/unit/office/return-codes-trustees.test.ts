@@ -1,6 +1,6 @@
 /** Which trustees a draft with return codes may have. */
 import { strict as assert } from 'node:assert'
-import { textOf } from '../../../apps/office/message.ts'
+import { textOf } from '../../../apps/office/diagnostics/message.ts'
 import { trusteesError } from '../../../apps/office/reading/drafts/return-codes.ts'
 import { MAX_HOSTS } from '../../../node/web/limits.ts'
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { SUMMARY_FIELDS } from '../../../core/ledger/proofs/outline.ts'
 import { DRAFT_FIELDS, RECORD_FIELDS } from '../../../core/ledger/record/record.ts'
 import { LIMIT_VALUES } from '../../../scripts/reference/limits.ts'
-import { ledgerSources, rejectionsPage } from '../../../scripts/reference/refusals.ts'
+import { ledgerSources, rejectionsPage } from '../../../scripts/reference/rejections.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
 const FOLDER = join(ROOT, 'docs/specification')

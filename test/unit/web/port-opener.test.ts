@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { PORT_RETRY_MS } from '../../../node/web/limits.ts'
-import { parseHttpListen } from '../../../node/web/listen.ts'
+import { parseHttpListen } from '../../../node/web/listen-address.ts'
 import { PortOpener } from '../../../node/web/port-opener.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 

@@ -13,16 +13,16 @@ import {
 } from '../../../core/crypto/index.ts'
 import { subsetLabels } from '../../../core/crypto/kernel/kernel-bulk.ts'
 import { drawWeights } from '../../../core/crypto/weights.ts'
-import { createComplaint } from '../../../core/election/ceremony/complaint.ts'
-import { createMemberKey } from '../../../core/election/ceremony/member-key.ts'
+import { createComplaint } from '../../../core/election/dkg/complaint.ts'
+import { createMemberKey } from '../../../core/election/dkg/member-key.ts'
 import {
   certificatesText,
   certificateText,
   coefficientsText,
-} from '../../../core/election/ceremony/messages.ts'
-import { sendMessage } from '../../../core/election/ceremony/share.ts'
-import { signAnyBallot } from '../../../core/election/create-ballot.ts'
-import { createEnrolment } from '../../../core/election/enrolment.ts'
+} from '../../../core/election/dkg/messages.ts'
+import { sendMessage } from '../../../core/election/dkg/share.ts'
+import { signAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { createEnrolment } from '../../../core/election/voters/enrolment.ts'
 import { ballotText, statementTexts } from '../../../core/election/homomorphic/proofs.ts'
 import {
   type AnyElection,
@@ -38,11 +38,11 @@ import { challengeOf, challengesOf } from '../../../core/election/mixnet/challen
 import { generators } from '../../../core/election/mixnet/generators.ts'
 import { decryptionSeed } from '../../../core/election/mixnet/proved-decryption.ts'
 import { flatRow } from '../../../core/election/mixnet/rows.ts'
-import { scalarWords, wordAt } from '../../../core/election/mixnet/stored.ts'
+import { scalarWords, wordAt } from '../../../core/election/mixnet/record-list.ts'
 import { weightsSeed } from '../../../core/election/mixnet/verify-shuffle.ts'
 import { numbersText } from '../../../core/election/numbers/verify.ts'
-import { createPaperCode } from '../../../core/election/paper-code.ts'
-import { signMessage } from '../../../core/election/schnorr.ts'
+import { createPaperCode } from '../../../core/election/voters/paper-code.ts'
+import { signMessage } from '../../../core/election/proofs/schnorr.ts'
 import {
   createTicketDecryption,
   ticketBytes,

@@ -1,19 +1,19 @@
 /** Derived secrets, commitments and identifiers. */
 
 import { LogInStates } from '../../../apps/enrolment/log-in/log-in-state.ts'
-import type { SigningKey } from '../../../apps/office/offices.ts'
+import type { SigningKey } from '../../../apps/office/signing/session.ts'
 import { uuidOfContents } from '../../../apps/office/reading/drafts/exchange-drafts.ts'
 import { fingerprintOf } from '../../../apps/office/register/codes/fixed-registers.ts'
 import type { RegisterEntry } from '../../../apps/office/register/codes/register.ts'
 import { ticketsHash } from '../../../client/enrolment/receipts.ts'
 import { GENERATOR } from '../../../core/crypto/index.ts'
-import { ceremonyKeys } from '../../../core/election/ceremony/certificate.ts'
-import { sendMessage } from '../../../core/election/ceremony/share.ts'
+import { ceremonyKeys } from '../../../core/election/dkg/certificate.ts'
+import { sendMessage } from '../../../core/election/dkg/share.ts'
 import { exchangeUuid, groupOf } from '../../../core/election/exchange/exchange.ts'
 import { credentialSecret, nextEvent, sealFingerprint } from '../../../core/election/index.ts'
-import { logInNonce } from '../../../core/election/log-in.ts'
+import { logInNonce } from '../../../core/election/voters/log-in.ts'
 import { withCompanionLine } from '../../../core/election/rules/index.ts'
-import { commitmentTo, sharesRoot } from '../../../core/ledger/ceremony/ceremony.ts'
+import { commitmentTo, sharesRoot } from '../../../core/ledger/dkg/ceremony.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { pollDrafts } from '../../../core/ledger/record/poll.ts'
 import { seriesId } from '../../../core/ledger/record/series.ts'
@@ -27,7 +27,7 @@ import {
   recordNumber,
   trusteeSigningKey,
 } from '../../../node/keys/trustee-secrets.ts'
-import { draftHash } from '../../../node/trustee/views.ts'
+import { draftHash } from '../../../node/trustee/view-hashes.ts'
 import { aQuestion } from '../../support/election/builders.ts'
 import { aDraft } from '../../support/ledger/ledger-builders.ts'
 import type { ChallengeInputs, ChallengeRow } from './inputs.ts'

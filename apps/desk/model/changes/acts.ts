@@ -22,10 +22,10 @@ import {
   scopeOf,
 } from '../../../office/plans/changes/scope.ts'
 import { voidableAmong } from '../../../office/plans/changes/voiding.ts'
-import type { AnyRequested } from '../../../office/reading/chain/standing.ts'
+import type { AnyRequested } from '../../../office/reading/chain/request-status.ts'
 import type { Desk } from '../desk.ts'
 import { recordsOf } from '../members.ts'
-import type { DeskElection } from '../situation.ts'
+import type { DeskElection } from '../load-election.ts'
 import type { ElectionSnapshot } from '../tasks/task.ts'
 import { beginsCorrection } from './reason.ts'
 

@@ -10,9 +10,9 @@ import {
   printerOf,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
-import { fieldTime } from '../../../office/local-time.ts'
-import { openSession, type SigningSession } from '../../../office/offices.ts'
-import { type ApprovedPlan, coveredBy, hashOfPlan, type ActPlan } from '../../../office/plan.ts'
+import { fieldTime } from '../../../office/format/local-time.ts'
+import { openSession, type SigningSession } from '../../../office/signing/session.ts'
+import { type ApprovedPlan, coveredBy, hashOfPlan, type ActPlan } from '../../../office/signing/plan.ts'
 import {
   type ChangePlan,
   planChange,
@@ -30,7 +30,7 @@ import { type DeskOffice, keyPath } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
 import { settleEarlierPaper } from '../paper/strike.ts'
 import { sendDraft } from '../publication.ts'
-import { type DeskElection, loadElection } from '../situation.ts'
+import { type DeskElection, loadElection } from '../load-election.ts'
 import { mayKeepLetters } from '../spares.ts'
 import { cancellationsOf } from '../tasks/correction.ts'
 import { findTask } from '../tasks/index.ts'

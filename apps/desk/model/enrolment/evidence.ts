@@ -9,7 +9,7 @@ import { readdir, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { calendarTime, fromHex, reasonOf, toHex } from '../../../../core/base/index.ts'
 import { isVoid, registrarsOf } from '../../../../core/ledger/index.ts'
-import { moveDurably } from '../../../../node/file-system.ts'
+import { moveDurably } from '../../../../node/system/files/durable-writes.ts'
 import { agreeingFiles } from '../../../enrolment/evidence/agreement.ts'
 import { exportTime, isOlder } from '../../../enrolment/evidence/completeness.ts'
 import { type EvidenceHead, fingerprintOf, readHead } from '../../../enrolment/evidence/file.ts'
@@ -18,9 +18,9 @@ import { quoted } from '../../../enrolment/evidence/names.ts'
 import { chooseFiles, isFinal } from '../../../enrolment/evidence/versions.ts'
 import { makeRolls } from '../../../enrolment/rolls/roll.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
-import { makePrivateDirectory, replaceFile } from '../../../office/files.ts'
+import { makePrivateDirectory, replaceFile } from '../../../office/files/read-write.ts'
 import { listAtScale, statedScale } from '../../../office/reading/voters/scale.ts'
-import type { Reporter } from '../../../office/reporter.ts'
+import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import {
   COUNTED,
@@ -33,12 +33,12 @@ import {
   matchingRolls,
 } from '../../store/enrolment.ts'
 import { versionOf } from '../../store/json-file.ts'
-import type { DeskElection } from '../situation.ts'
+import type { DeskElection } from '../load-election.ts'
 import { enrolledIn } from '../tasks/enrolment.ts'
 import { hasOwnKey } from '../tasks/task.ts'
 import { votersOf } from '../voters/list.ts'
 import { storeEnrolmentRegisters } from './registers.ts'
-import { evidenceStatus } from './standing.ts'
+import { evidenceStatus } from './evidence-status.ts'
 
 /** Maximum number of names in the stored description of a fault. */
 const NAMES_MAX = 1_000

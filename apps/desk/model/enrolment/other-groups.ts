@@ -11,7 +11,7 @@ import { nameKey } from '../../../office/reading/voters/names.ts'
 import { type RegisterEntry, readRegister } from '../../../office/register/codes/register.ts'
 import { storedRegisterPath } from '../../store/election.ts'
 import { type CountedEvidence, type MadeRoll, matchingRolls, registerPath } from '../../store/enrolment.ts'
-import type { DeskElection } from '../situation.ts'
+import type { DeskElection } from '../load-election.ts'
 import { hasOwnKey } from '../tasks/task.ts'
 
 /** The result of comparing a roll with the rolls of other groups. */

@@ -9,10 +9,10 @@ import {
   participationOnPapers,
   readParticipation,
 } from '../../../office/register/turnout/participation.ts'
-import type { Reporter } from '../../../office/reporter.ts'
+import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { knownRegisters } from '../spares.ts'
-import { storedRegister } from '../voters/kept-register.ts'
+import { storedRegister } from '../voters/stored-register.ts'
 import { registerOf } from './people.ts'
 
 /** Returns the registers that this desk has made or kept. Throws if one is missing. */

@@ -3,7 +3,7 @@
 import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import { planTotals } from '../../../office/plans/paper/paper-count.ts'
 import { type CountingSheet, sheetOf } from '../../../office/reading/ballots/paper-figures.ts'
-import { totalsOutcome, lastTotals } from '../../../office/reading/chain/paper-standing.ts'
+import { totalsOutcome, lastTotals } from '../../../office/reading/chain/totals-status.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { DeskFolder } from '../../store/folder.ts'
 import { type JsonFile, versionOf } from '../../store/json-file.ts'
@@ -11,7 +11,7 @@ import { type TypedTotals, typedFile } from '../../store/totals.ts'
 import { singleMember } from '../members.ts'
 import { totalsTask } from '../tasks/after.ts'
 import { isRegistrar, type ElectionSnapshot } from '../tasks/task.ts'
-import { areBlank, hasEntries, personOf, progressOf, type TotalsStep, stepOf } from './typed.ts'
+import { areBlank, hasEntries, personOf, progressOf, type TotalsStep, stepOf } from './double-entry.ts'
 
 /** This registrar's progress in typing and signing the totals of one ballot paper. */
 export interface TotalsProgress {

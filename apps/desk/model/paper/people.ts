@@ -4,7 +4,7 @@
  */
 
 import { present, toHex } from '../../../../core/base/index.ts'
-import { createReadCache } from '../../../office/last-read.ts'
+import { createReadCache } from '../../../office/files/read-cache.ts'
 import { personKey } from '../../../office/reading/voters/directory.ts'
 import type { ListedVoter } from '../../../office/reading/voters/voter-list.ts'
 import { registersIn } from '../../../office/register/codes/forget.ts'
@@ -19,7 +19,7 @@ import { countedIn, registerPath } from '../../store/enrolment.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { acceptedRegisters } from '../enrolment/registers.ts'
 import { changedRegisterOf } from '../spares.ts'
-import { storedRegister } from '../voters/kept-register.ts'
+import { storedRegister } from '../voters/stored-register.ts'
 import { acceptedList } from '../voters/list.ts'
 import { aboutOf, addressIndexes, type RegisteredVoter } from './search.ts'
 

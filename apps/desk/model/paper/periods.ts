@@ -7,7 +7,7 @@ import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { originalsOf, recordsOf } from '../members.ts'
-import type { DeskElection } from '../situation.ts'
+import type { DeskElection } from '../load-election.ts'
 import { copiesAmong, refusedIn } from './copies.ts'
 import { ticked } from './ticks.ts'
 

@@ -4,8 +4,8 @@ import { reconciliationOf } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isCopy, provisionsOf, takesStrikes } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../office/error.ts'
-import type { SigningSession } from '../../../office/offices.ts'
-import { type ApprovedPlan, type ApprovedSession, coveredBy } from '../../../office/plan.ts'
+import type { SigningSession } from '../../../office/signing/session.ts'
+import { type ApprovedPlan, type ApprovedSession, coveredBy } from '../../../office/signing/plan.ts'
 import {
   isDraftOfCopy,
   planStrikeRetraction,
@@ -20,7 +20,7 @@ import type { PaperVoter } from '../../../office/register/turnout/paper-voters.t
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type VoteMembers, originalsOf, recordsOf } from '../members.ts'
-import { type DeskElection, loadElection } from '../situation.ts'
+import { type DeskElection, loadElection } from '../load-election.ts'
 import { votersHomeOf } from '../spares.ts'
 import { boxesOf } from './boxes.ts'
 import { uncarriedTicks } from './carried.ts'

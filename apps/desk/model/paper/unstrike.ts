@@ -7,12 +7,12 @@ import {
   type MadeUnstrike,
   type Unstrike,
 } from '../../../../core/ledger/index.ts'
-import { LockedError } from '../../../office/encryption.ts'
+import { LockedError } from '../../../office/files/encryption.ts'
 import { isFailure } from '../../../office/error.ts'
-import type { SigningSession } from '../../../office/offices.ts'
-import type { ApprovedPlan } from '../../../office/plan.ts'
+import type { SigningSession } from '../../../office/signing/session.ts'
+import type { ApprovedPlan } from '../../../office/signing/plan.ts'
 import { type AnyPlan, requireInTime, signChange } from '../../../office/plans/changes/plan.ts'
-import type { AnyRequested } from '../../../office/reading/chain/standing.ts'
+import type { AnyRequested } from '../../../office/reading/chain/request-status.ts'
 import { credentialIn } from '../../../office/register/codes/voter-register.ts'
 import { takenBackKeys } from '../../../office/register/turnout/double-votes.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'

@@ -4,8 +4,8 @@ import { credentialSecret, publicCredential } from '../../../../core/election/in
 import { createAnyBallot } from '../../../../core/election/internal.ts'
 import { electionOf, type Transaction, takesBallots } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
-import { systemRandom } from '../../../../node/random.ts'
-import { readBytesAs } from '../../../office/files.ts'
+import { systemRandom } from '../../../../node/system/random.ts'
+import { readBytesAs } from '../../../office/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
 import { randomChoice } from '../../../office/random-choice.ts'
 import {
@@ -13,7 +13,7 @@ import {
   type CredentialHolder,
   readCredentials,
 } from '../../../office/register/codes/credentials-file.ts'
-import { sendAndWait } from '../../../office/transact.ts'
+import { sendAndWait } from '../../../office/network/transactions.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { replaceFile } from '../../../office/files.ts'
+import { replaceFile } from '../../../office/files/read-write.ts'
 import type { VoterMapping } from '../../../office/reading/voters/mapping.ts'
 import { questionOf } from '../../store/draft.ts'
 

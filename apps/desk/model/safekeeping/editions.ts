@@ -9,7 +9,7 @@ import {
   isVoid,
 } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
-import { readInput } from '../../../office/files.ts'
+import { readInput } from '../../../office/files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { ADDED_FILE } from '../../../office/register/codes/changes/added.ts'
 import { ElectionFolder } from '../../store/election.ts'

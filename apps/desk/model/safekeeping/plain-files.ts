@@ -1,11 +1,11 @@
 /** Gives the commands a vote's files without encryption, as a zip with a directory for each edition. */
 
 import { join } from 'node:path'
-import { readInput } from '../../../office/files.ts'
+import { readInput } from '../../../office/files/read-write.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { ADDED_FILE } from '../../../office/register/codes/changes/added.ts'
-import { type ZippedFile, zipOf } from '../../../office/zip.ts'
-import { FILE_GROUPS } from '../../store/places.ts'
+import { type ZippedFile, zipOf } from '../../../office/files/zip.ts'
+import { FILE_GROUPS } from '../../store/file-groups.ts'
 import type { Desk } from '../desk.ts'
 import type { PublishedElection } from '../members.ts'
 import { filesBelow } from './backup.ts'

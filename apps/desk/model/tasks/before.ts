@@ -14,7 +14,7 @@ import { rollsLeft } from '../../../office/plans/rolls/maker.ts'
 import type { SignedRoll } from '../members.ts'
 import { recordsOf } from '../members.ts'
 import { hasOtherMaker, isOffered, makerOf, namesMaker } from '../voters/maker.ts'
-import { hasDigits, isReturnKeyDue, printsDigits, withoutReturnKey } from './digits.ts'
+import { hasDigits, isReturnKeyDue, printsDigits, withoutReturnKey } from './return-codes.ts'
 import { ENROLMENT, logsIn, mayPublishRoll, onlyWithCodes } from './enrolment.ts'
 import {
   blocked,

@@ -18,7 +18,7 @@ import {
 import { reopenableAmong } from '../../../office/plans/ending/release.ts'
 import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
-import { hasDigits, isReturnKeyDue } from './digits.ts'
+import { hasDigits, isReturnKeyDue } from './return-codes.ts'
 import { hasTooFewBallots } from './ending.ts'
 import { blocked, done, familyIn, isRegistrar, type TaskRule, requestsIn, todo, waiting } from './task.ts'
 

@@ -18,7 +18,7 @@ import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { recordsOf } from '../members.ts'
 import { namesMaker } from '../voters/maker.ts'
 import { awaitedForResult } from './after.ts'
-import { hasDigits } from './digits.ts'
+import { hasDigits } from './return-codes.ts'
 import {
   blocked,
   done,

@@ -6,7 +6,7 @@ import {
   madeChanges,
 } from '../../../../core/ledger/index.ts'
 import { type SignatureRequest, unfinishedMove } from '../../../office/reading/chain/requests.ts'
-import { requestId } from '../../../office/reading/chain/standing.ts'
+import { requestId } from '../../../office/reading/chain/request-status.ts'
 import { recordsOf } from '../members.ts'
 import { done, isRegistrar, requestsIn, type ElectionSnapshot, signing, type TaskStatus, todo } from './task.ts'
 

@@ -7,8 +7,8 @@ import { sha256, sha256Hex } from '../../../../core/crypto/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { DOUBLE_BYTE_PAGES, SINGLE_BYTE_PAGES } from '../../../office/encodings/code-pages.ts'
 import { ofFile } from '../../../office/error.ts'
-import { makePrivateDirectory, readInput, writeNewFile } from '../../../office/files.ts'
-import { createReadCache } from '../../../office/last-read.ts'
+import { makePrivateDirectory, readInput, writeNewFile } from '../../../office/files/read-write.ts'
+import { createReadCache } from '../../../office/files/read-cache.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { readList } from '../../../office/reading/tables/read.ts'
 import type { VoterListLayout } from '../../../office/reading/voters/layout.ts'
@@ -22,7 +22,7 @@ import {
   type VoterOptions,
   type VoterListRejection,
 } from '../../../office/reading/voters/voter-list.ts'
-import { readVoters, type VotersFile } from '../../../office/reading/voters/voters-in.ts'
+import { readVoters, type VotersFile } from '../../../office/reading/voters/voters-file.ts'
 import type { ElectionFolder, ElectionProgress, OfferedList, StoredList } from '../../store/election.ts'
 import type { ListKind } from '../../store/known-columns.ts'
 

@@ -13,7 +13,7 @@ import type { OfferedList } from '../../store/election.ts'
 import type { DeskFolder } from '../../store/folder.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { type KnownColumns, knownColumnsFile, type ListKind } from '../../store/known-columns.ts'
-import type { DeskElection } from '../situation.ts'
+import type { DeskElection } from '../load-election.ts'
 import { hasList, viewList } from './list.ts'
 
 /** Returns the options that say how a file becomes cells. */

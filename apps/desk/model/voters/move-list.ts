@@ -4,7 +4,7 @@
  */
 import { deletePrivate } from '../../../office/register/codes/forget.ts'
 import type { ElectionFolder } from '../../store/election.ts'
-import { FILE_GROUPS } from '../../store/places.ts'
+import { FILE_GROUPS } from '../../store/file-groups.ts'
 import { copyVoters } from './copy-voters.ts'
 
 /** Moves the accepted list, unless `to` has one, and deletes all lists of `from`. */

@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { deletePrivate } from '../../../office/register/codes/forget.ts'
 import type { ElectionProgress } from '../../store/election.ts'
-import type { DeskElection } from '../situation.ts'
+import type { DeskElection } from '../load-election.ts'
 
 /** Replaces the offered list. Deletes the file of the rejected one, because it holds people's data. */
 export async function offerList(

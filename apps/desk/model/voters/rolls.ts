@@ -5,13 +5,13 @@
 import { custodyOf } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import { OfficeError } from '../../../office/error.ts'
-import { warn } from '../../../office/message.ts'
-import { type ApprovedSession, coveredBy, type ActPlan } from '../../../office/plan.ts'
+import { warn } from '../../../office/diagnostics/message.ts'
+import { type ApprovedSession, coveredBy, type ActPlan } from '../../../office/signing/plan.ts'
 import { custodyProblems } from '../../../office/plans/drafts/custody.ts'
 import { planRolls, type RollInput, signRolls } from '../../../office/plans/rolls/roll-signing.ts'
 import { keyPath } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
-import type { DeskElection } from '../situation.ts'
+import type { DeskElection } from '../load-election.ts'
 
 /** Plans a signature for the rolls that follow from `source`. A change of the election's terms changes the plan. */
 export async function planFrom<Source>(

@@ -3,7 +3,7 @@ import { accentsOf } from '../../../../client/drawing/index.ts'
 import { decodePicture, type Picture, pictureUrl } from '../../../../core/election/files/index.ts'
 import type { ElectionOrganiser } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, userText } from '../../../office/html.ts'
+import { type Html, html, userText } from '../../../office/format/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { type TagAttributes, paragraph } from '../frame/components.ts'
 

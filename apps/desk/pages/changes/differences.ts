@@ -8,8 +8,8 @@ import {
   type ElectionRecord,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
-import { html, userText } from '../../../office/html.ts'
-import { briefTime } from '../../../office/local-time.ts'
+import { html, userText } from '../../../office/format/html.ts'
+import { briefTime } from '../../../office/format/local-time.ts'
 import { type DraftDifference, differencesOf, TIME_PATH } from '../../../office/reading/drafts/differences.ts'
 import { type DraftLocale, loadDraftLocale, ruleOf } from '../draft/preview.ts'
 import { type PageContent, type LabelledValue, facts, heading } from '../frame/components.ts'

@@ -1,6 +1,6 @@
 /** The page that shuts down the desk. It is for people who started the desk without a terminal. */
 
-import { Html, html } from '../../../office/html.ts'
+import { Html, html } from '../../../office/format/html.ts'
 import { readAsset } from '../../assets.ts'
 import { languageOf } from '../../languages.ts'
 import { actions, linkButton, paragraph } from '../frame/components.ts'

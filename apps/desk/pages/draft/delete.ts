@@ -1,12 +1,12 @@
 /** The page that deletes an unpublished draft with all its files. It first shows what will be lost. */
 
 import { isSeriesId, memberUuid, pollIdIn } from '../../../../core/ledger/index.ts'
-import { userText } from '../../../office/html.ts'
+import { userText } from '../../../office/format/html.ts'
 import { deleteDraft, isSent } from '../../model/draft-editing.ts'
 import { sentGroups } from '../../model/groups.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { ElectionFolder } from '../../store/election.ts'
-import { FILE_GROUPS } from '../../store/places.ts'
+import { FILE_GROUPS } from '../../store/file-groups.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { actions, countedLines, facts, linkButton, paragraph } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'

@@ -1,7 +1,7 @@
 /** The links that copy an election and delete a draft. */
 import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/html.ts'
+import type { Html } from '../../../office/format/html.ts'
 import { actions, link } from '../frame/components.ts'
 import { linkTo } from '../page.ts'
 

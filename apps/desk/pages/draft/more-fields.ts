@@ -2,8 +2,8 @@
 
 import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/html.ts'
-import { machineTimeZone } from '../../../office/local-time.ts'
+import type { Html } from '../../../office/format/html.ts'
+import { machineTimeZone } from '../../../office/format/local-time.ts'
 import {
   ACCESSES,
   accessOf,

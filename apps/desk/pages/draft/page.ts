@@ -4,12 +4,12 @@
  */
 
 import { LANGUAGES } from '../../../locales/index.ts'
-import { html, userText } from '../../../office/html.ts'
+import { html, userText } from '../../../office/format/html.ts'
 import { isChangeable } from '../../../office/plans/changes/scope.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { isSent, saveDraft } from '../../model/draft-editing.ts'
-import type { DeskElection } from '../../model/situation.ts'
-import { draftContextOf, takesEndings, takesLots, takesRules } from '../../model/surroundings.ts'
+import type { DeskElection } from '../../model/load-election.ts'
+import { draftContextOf, takesEndings, takesLots, takesRules } from '../../model/draft-context.ts'
 import { acceptedList } from '../../model/voters/list.ts'
 import { offerList } from '../../model/voters/offer.ts'
 import { wardColumns } from '../../model/voters/wards.ts'
@@ -25,7 +25,7 @@ import { electionSummary } from '../elections/summary.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
 import { block, linkButton, paragraph } from '../frame/components.ts'
 import { autosaveResponse } from '../frame/downloads.ts'
-import { errorText } from '../frame/problem.ts'
+import { errorText } from '../frame/errors.ts'
 import {
   type FieldErrors,
   linkTo,
@@ -40,7 +40,7 @@ import { uploadedList } from '../voters/mapping/steps.ts'
 import { type DraftView, draftForm, draftFrom, formLocationOf } from './form.ts'
 import { focusAfter } from './order.ts'
 import { type AmendedForm, withPasted } from './paste.ts'
-import { fieldErrors, stepOf } from './problems.ts'
+import { fieldErrors, stepOf } from './field-errors.ts'
 import { printersOf } from './provision-fields.ts'
 import { STEPS, type DraftStep, stepLink, stepsHtml } from './steps.ts'
 

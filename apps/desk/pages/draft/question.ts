@@ -2,8 +2,8 @@
 
 import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/html.ts'
-import { textOf } from '../../../office/message.ts'
+import type { Html } from '../../../office/format/html.ts'
+import { textOf } from '../../../office/diagnostics/message.ts'
 import {
   answersOf,
   type BareQuestion,
@@ -31,7 +31,7 @@ import type { FieldErrors } from '../page.ts'
 import { type PaperFieldsView, paperFields } from '../series/draft.ts'
 import { answerOrder } from './order.ts'
 import { pasteFields } from './paste.ts'
-import { type FieldPosition, shownNumber } from './problems.ts'
+import { type FieldPosition, shownNumber } from './field-errors.ts'
 import {
   abstainButton,
   cannotWinField,

@@ -5,7 +5,7 @@
 import { MISTAKES } from '../../../../core/election/counting/index.ts'
 import { APPORTIONMENTS, BASES } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/html.ts'
+import type { Html } from '../../../office/format/html.ts'
 import {
   type CountedQuestion,
   fieldsIn,

@@ -1,7 +1,7 @@
 /** The form fields for a majority, a threshold or a quorum. The draft stores each of them as one phrase. */
 import { BASE_PARTS } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/html.ts'
+import type { Html } from '../../../office/format/html.ts'
 import {
   BASE_WORDS,
   PART_WORDS,

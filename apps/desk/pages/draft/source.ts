@@ -1,7 +1,7 @@
 /** Finds the content from which an election is copied: this desk's draft, or else the certified record. */
 
 import { type ElectionRecord, isCopy, isPollId, isRoster } from '../../../../core/ledger/index.ts'
-import { fieldTime } from '../../../office/local-time.ts'
+import { fieldTime } from '../../../office/format/local-time.ts'
 import type { CertifiedPapers } from '../../../office/reading/chain/papers.ts'
 import { copyWithFiles } from '../../../office/reading/drafts/appearance/copy.ts'
 import { contentFields } from '../../../office/reading/drafts/copy.ts'

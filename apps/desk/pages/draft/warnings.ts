@@ -1,7 +1,7 @@
 /** Warns about opening and closing times that a draft may have, but that are often a mistake. */
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { isKeyGapLong } from '../../../office/key-gap.ts'
-import { clockAt, isMidnight } from '../../../office/local-time.ts'
+import { isKeyGapLong } from '../../../office/diagnostics/key-gap.ts'
+import { clockAt, isMidnight } from '../../../office/format/local-time.ts'
 import { readTime } from '../../../office/reading/tables/times.ts'
 import type { DraftContent } from '../../store/draft.ts'
 

@@ -3,7 +3,7 @@
  * deadline of the page's task, the error of its last background work, and a link back to all tasks.
  */
 
-import { type DeskElection, loadElection } from '../../model/situation.ts'
+import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { linkButton, paragraph } from '../frame/components.ts'
 import { about } from '../frame/subject.ts'

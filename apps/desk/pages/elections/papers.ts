@@ -1,8 +1,8 @@
 /** Lists the current ballot papers of a vote. A row says only what sets its paper apart from the others. */
 import { type ElectionRecord, isCopy, isVoid } from '../../../../core/ledger/index.ts'
-import { html, userText } from '../../../office/html.ts'
+import { html, userText } from '../../../office/format/html.ts'
 import { recordsOf } from '../../model/members.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import type { PendingCorrection } from '../../model/tasks/correction.ts'
 import { copyOffer, correctButton } from '../changes/copy.ts'
 import { courseHtml } from '../changes/parts.ts'

@@ -17,7 +17,7 @@ import {
   takesBallots,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, userText } from '../../../office/html.ts'
+import { type Html, userText } from '../../../office/format/html.ts'
 import { withLatestCopies } from '../../model/changes/listed.ts'
 import type { ElectionListEntry } from '../../model/network-cache.ts'
 import { listWithPoll, membersOf } from '../../model/polls.ts'

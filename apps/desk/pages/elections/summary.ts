@@ -1,9 +1,9 @@
 /** Shows a published election to a registrar who is about to sign its list of voters. */
 
 import { companionOf } from '../../../../core/ledger/index.ts'
-import { userText } from '../../../office/html.ts'
-import { nameOf } from '../../../office/names.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import { userText } from '../../../office/format/html.ts'
+import { nameOf } from '../../../office/network/party-names.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
 import { publishedAppearance } from '../appearance/shown.ts'
 import { differenceRows, differencesHtml } from '../changes/differences.ts'

@@ -1,9 +1,9 @@
 /** Links tasks to their pages, and draws their deadlines there and in the list of tasks. */
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/html.ts'
+import type { Html } from '../../../office/format/html.ts'
 import { actOf } from '../../model/changes/acts.ts'
 import type { CachedRead } from '../../model/network-cache.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { deadlineOf } from '../../model/tasks/deadlines.ts'
 import { type ElectionSnapshot, type ClerkTask, type TaskId, tasksOf } from '../../model/tasks/index.ts'
 import type { VoteTask } from '../../model/tasks/vote.ts'

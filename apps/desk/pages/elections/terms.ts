@@ -14,7 +14,7 @@ import {
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, userText } from '../../../office/html.ts'
+import { type Html, html, userText } from '../../../office/format/html.ts'
 import { isShortElection } from '../../../office/plans/drafts/terms.ts'
 import type { DeskAppearance } from '../appearance/shown.ts'
 import { type DraftLocale, questionsHtml, titleHtml } from '../draft/preview.ts'

@@ -2,7 +2,7 @@
 import { declarationPage as declarationFile } from '../../../office/output/report/declaration.ts'
 import { declarationId, declaredAt } from '../../model/ending.ts'
 import { recountElection, recountSeries } from '../../model/recount.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { familyIn } from '../../model/tasks/task.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'

@@ -1,5 +1,5 @@
 /** The form in which a registrar accepts uncertain ballots that could change a verdict. */
-import { userText } from '../../../office/html.ts'
+import { userText } from '../../../office/format/html.ts'
 import { type DeclaredContest, isVoidable } from '../../../office/plans/ending/declaration.ts'
 import { actions, details, heading, lead, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'

@@ -1,7 +1,7 @@
 /** The form in which a registrar records the lots of all ties, leaves ties open, or puts them off. */
 import * as z from 'zod'
 import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
-import { html, listed, userText } from '../../../office/html.ts'
+import { html, listed, userText } from '../../../office/format/html.ts'
 import type { DeclaredContest, DrawnLots } from '../../../office/plans/ending/declaration.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, type PageContent, details, paragraph } from '../frame/components.ts'

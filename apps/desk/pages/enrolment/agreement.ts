@@ -5,10 +5,10 @@
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isVoid, registrarsOf } from '../../../../core/ledger/index.ts'
-import { readInput } from '../../../office/files.ts'
-import { type Html, html, userText } from '../../../office/html.ts'
+import { readInput } from '../../../office/files/read-write.ts'
+import { type Html, html, userText } from '../../../office/format/html.ts'
 import { ENROLMENTS_BYTES_MAX } from '../../../office/limits.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { acceptedRolls, enrolledIn } from '../../model/tasks/enrolment.ts'
 import { hasOwnKey, isOwnKey } from '../../model/tasks/task.ts'
 import { type CountedEvidence, countedIn, evidencePath, matchingRolls, rollHashes } from '../../store/enrolment.ts'

@@ -5,10 +5,10 @@
 
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { isVoid } from '../../../../core/ledger/index.ts'
-import type { Problem } from '../../../office/problem.ts'
+import type { Problem } from '../../../office/diagnostics/problem.ts'
 import { isShortExchange } from '../../../office/register/rolls/exchange/compare.ts'
 import { signExchanged } from '../../model/enrolment/signing.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { heldExchanges, livingExchanges } from '../../model/tasks/enrolment.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { planFrom } from '../../model/voters/rolls.ts'

@@ -10,7 +10,7 @@ import type { MergeWarning } from '../../../enrolment/evidence/merge.ts'
 import { LATE_ENTRY_MS } from '../../../enrolment/limits.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { OfficeError } from '../../../office/error.ts'
-import { type Html, html, listed, userText } from '../../../office/html.ts'
+import { type Html, html, listed, userText } from '../../../office/format/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import {
   importEvidence,
@@ -23,7 +23,7 @@ import {
 } from '../../model/enrolment/evidence.ts'
 import { type RollOverlap, overlapOfAll } from '../../model/enrolment/other-groups.ts'
 import { signAll } from '../../model/enrolment/signing.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { enrolledIn } from '../../model/tasks/enrolment.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
 import type { ElectionFolder } from '../../store/election.ts'

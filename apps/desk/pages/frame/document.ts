@@ -2,7 +2,7 @@
 
 import { joinSentences, sortNotices } from '../../../../client/format/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, userText } from '../../../office/html.ts'
+import { type Html, html, userText } from '../../../office/format/html.ts'
 import { languageOf } from '../../languages.ts'
 import type { HeldOffice } from '../../store/keys.ts'
 import { type ScreenNotice, linkTo, type DeskScreen } from '../page.ts'

@@ -2,9 +2,9 @@
 
 import { registrarsOf } from '../../../../core/ledger/index.ts'
 import { isFailure } from '../../../office/error.ts'
-import { type HandoverStep, openHandover, type HandoverFiles, sealHandover } from '../../../office/handover.ts'
-import type { Html } from '../../../office/html.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import { type HandoverStep, openHandover, type HandoverFiles, sealHandover } from '../../../office/signing/handover.ts'
+import type { Html } from '../../../office/format/html.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { isOwnKey } from '../../model/tasks/task.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { DownloadResponse, FieldErrors, DeskPageRequest } from '../page.ts'
@@ -12,7 +12,7 @@ import { actions, paragraph } from './components.ts'
 import { savedFile } from './downloads.ts'
 import { button, electionForm } from './fields.ts'
 import { formatOf } from './format.ts'
-import { errorText } from './problem.ts'
+import { errorText } from './errors.ts'
 import { unlocked, unlockField } from './unlock.ts'
 
 type OrErrors<T> = Promise<T | { readonly errors: FieldErrors }>

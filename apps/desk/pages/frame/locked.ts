@@ -1,6 +1,6 @@
 /** Asks for the passphrase when a page needs encrypted codes or registers, and then repeats the request. */
 import { randomUUID } from 'node:crypto'
-import { ifLocked } from '../../../office/encryption.ts'
+import { ifLocked } from '../../../office/files/encryption.ts'
 import type { Keyring } from '../../model/keyring.ts'
 import { heldKey } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'

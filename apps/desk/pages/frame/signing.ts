@@ -3,11 +3,11 @@
  * back, the caller plans again, and the desk signs only if the hash is still the same.
  */
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import { type HtmlPart, userText } from '../../../office/html.ts'
-import { textOf } from '../../../office/message.ts'
-import { openSession } from '../../../office/offices.ts'
-import { type ApprovedPlan, type ApprovedSession, approve, hashOfPlan, type ActPlan } from '../../../office/plan.ts'
-import { mergeProblems } from '../../../office/problem.ts'
+import { type HtmlPart, userText } from '../../../office/format/html.ts'
+import { textOf } from '../../../office/diagnostics/message.ts'
+import { openSession } from '../../../office/signing/session.ts'
+import { type ApprovedPlan, type ApprovedSession, approve, hashOfPlan, type ActPlan } from '../../../office/signing/plan.ts'
+import { mergeProblems } from '../../../office/diagnostics/problem.ts'
 import type { SignatureProgress } from '../../../office/reading/chain/signatures.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { heldKey, isRemoved, keyPath } from '../../store/keys.ts'

@@ -1,8 +1,8 @@
 /** Ties a page to its election: the frame names the election, and all times are in its zone. */
 
-import { machineTimeZone } from '../../../office/local-time.ts'
+import { machineTimeZone } from '../../../office/format/local-time.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
-import { electionZone } from '../../model/situation.ts'
+import { electionZone } from '../../model/load-election.ts'
 import type { DeskPageRequest, PageResponse, PageSubject } from '../page.ts'
 
 /** Draws a page about `subject`. `draw` gets a request whose texts have the subject's zone. */

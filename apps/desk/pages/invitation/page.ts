@@ -3,14 +3,14 @@ import { asResult, type TrustRoot, validatorPages } from '../../../../client/ind
 import { webAddress } from '../../../../network/index.ts'
 import { requireGenesis } from '../../../../node/home/home.ts'
 import { SITE_TIMEOUT_MS } from '../../../office/limits.ts'
-import { genesisPeers, withClient } from '../../../office/network.ts'
+import { genesisPeers, withClient } from '../../../office/network/connection.ts'
 import { dictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
 import {
   decodeInvitation,
   type Invitation,
   invitationPeers,
 } from '../../../office/plans/founding/invitation.ts'
-import { readSite } from '../../../office/site.ts'
+import { readSite } from '../../../office/network/site.ts'
 import type { DeskSettings } from '../../store/folder.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, paragraph } from '../frame/components.ts'

@@ -4,9 +4,9 @@
  */
 import { type Card, decodeCard } from '../../../../node/home/card.ts'
 import { MAX_CARD_BYTES } from '../../../../node/home/limits.ts'
-import { readBytesAs } from '../../../office/files.ts'
-import { html } from '../../../office/html.ts'
-import { cardFileOf } from '../../../office/keys.ts'
+import { readBytesAs } from '../../../office/files/read-write.ts'
+import { html } from '../../../office/format/html.ts'
+import { cardFileOf } from '../../../office/signing/keys.ts'
 import { encodeReply, fingerprintOfCards } from '../../../office/plans/founding/reply.ts'
 import { hasVacancy } from '../../../office/reading/drafts/vacancy.ts'
 import { type HeldOffice, heldOffices, keyPath, nameInNetwork, OFFICES } from '../../store/keys.ts'

@@ -6,8 +6,8 @@ import { isPartyName } from '../../../../node/home/card.ts'
 import { MAX_CARD_BYTES, MAX_NAME_LENGTH } from '../../../../node/home/limits.ts'
 import { openKey } from '../../../../node/keys/keys.ts'
 import { passphraseError, normalisePassphrase } from '../../../../node/keys/keystore.ts'
-import type { Html } from '../../../office/html.ts'
-import { cardFileOf } from '../../../office/keys.ts'
+import type { Html } from '../../../office/format/html.ts'
+import { cardFileOf } from '../../../office/signing/keys.ts'
 import {
   createKey,
   type DeskOffice,
@@ -23,7 +23,7 @@ import { actions, heading, linkButton, paragraph, remark, section, stack } from 
 import { savedFile } from '../frame/downloads.ts'
 import { button, field, fileForm, hidden, postForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
-import { codeOf } from '../frame/problem.ts'
+import { codeOf } from '../frame/errors.ts'
 import {
   type FieldErrors,
   linkTo,

@@ -3,7 +3,7 @@
  * sees which of them failed. If the mailing is risky, the clerk must first accept a warning.
  */
 
-import { type Html, html, userText } from '../../../office/html.ts'
+import { type Html, html, userText } from '../../../office/format/html.ts'
 import type { MailRecipient } from '../../../office/output/mail/recipients.ts'
 import { waitingAmong } from '../../../office/output/mail/send.ts'
 import { mailTextErrors, type Mailing, type MailText } from '../../../office/output/mail/text.ts'
@@ -17,7 +17,7 @@ import {
   mailingOf,
   needsWarning,
 } from '../../model/mail.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { mailFile } from '../../store/mail.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'

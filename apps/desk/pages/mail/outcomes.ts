@@ -1,10 +1,10 @@
 /** Shows the states of a mailing's e-mails, and lets the clerk correct a state or send an e-mail again. */
 
-import { type Html, html, userText } from '../../../office/html.ts'
-import { classifyReply } from '../../../office/output/mail/answers.ts'
+import { type Html, html, userText } from '../../../office/format/html.ts'
+import { classifyReply } from '../../../office/output/mail/smtp-errors.ts'
 import type { MailRecipient } from '../../../office/output/mail/recipients.ts'
 import type { MailState } from '../../../office/output/mail/record.ts'
-import { failedAddresses, innocentAddresses } from '../../../office/output/mail/returned.ts'
+import { failedAddresses, innocentAddresses } from '../../../office/output/mail/bounces.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
 import { addressesIn, addressKey } from '../../../office/reading/voters/addresses/mail-addresses.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'

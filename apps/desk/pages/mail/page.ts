@@ -1,10 +1,10 @@
 /** The overview of an election's e-mails: the voters without an address, and the state of each mailing. */
 
-import { type Html, html, userText } from '../../../office/html.ts'
-import { textOf } from '../../../office/message.ts'
+import { type Html, html, userText } from '../../../office/format/html.ts'
+import { textOf } from '../../../office/diagnostics/message.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
 import { checksMaker, type ElectionMail, loadMail, mailingsOf } from '../../model/mail.ts'
-import { hasDigits } from '../../model/tasks/digits.ts'
+import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { mailLogOf } from '../../store/mail.ts'
 import { electionPage } from '../elections/election-page.ts'
 import {

@@ -1,7 +1,7 @@
 /** Parts that the pages about e-mails share. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/html.ts'
+import type { Html } from '../../../office/format/html.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
 import type { ElectionMail } from '../../model/mail.ts'
 import type { SubmittedForm } from '../forms.ts'

@@ -5,8 +5,8 @@
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { OfficeError } from '../../../office/error.ts'
-import type { Html } from '../../../office/html.ts'
-import { classifyReply } from '../../../office/output/mail/answers.ts'
+import type { Html } from '../../../office/format/html.ts'
+import { classifyReply } from '../../../office/output/mail/smtp-errors.ts'
 import { isTenant } from '../../../office/output/mail/grants.ts'
 import { MAILS_PER_MINUTE_MAX } from '../../../office/output/mail/limits.ts'
 import { exposesToken, MailConnection, type MailServer } from '../../../office/output/mail/server.ts'

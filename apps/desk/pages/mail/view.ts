@@ -1,7 +1,7 @@
 /** Words the e-mails of a mailing. */
 import { parsePageAddress } from '../../../../client/index.ts'
 import { closingOf, openingOf, provisionsOf } from '../../../../core/ledger/index.ts'
-import { announcedEnd } from '../../../office/local-time.ts'
+import { announcedEnd } from '../../../office/format/local-time.ts'
 import { timeWriter } from '../../../office/output/letters/language.ts'
 import { phrasesIn } from '../../../office/output/letters/texts.ts'
 import { COMPLAINT_DAYS } from '../../../office/output/mail/limits.ts'

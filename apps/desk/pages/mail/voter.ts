@@ -3,12 +3,12 @@
  * new address.
  */
 
-import { userText } from '../../../office/html.ts'
+import { userText } from '../../../office/format/html.ts'
 import type { MailRecipient } from '../../../office/output/mail/recipients.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
 import { addressIn } from '../../../office/reading/voters/addresses/mail-addresses.ts'
 import { type ElectionMail, isReady, loadMail, mailingOf } from '../../model/mail.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { mailLogOf } from '../../store/mail.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'

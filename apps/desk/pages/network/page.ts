@@ -5,11 +5,11 @@
 
 import { floorOf, parsePageAddress } from '../../../../client/index.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
-import { type Html, html } from '../../../office/html.ts'
-import { knownPeers } from '../../../office/network.ts'
+import { type Html, html } from '../../../office/format/html.ts'
+import { knownPeers } from '../../../office/network/connection.ts'
 import { dictatedTrust, hasOtherValidators, presentId } from '../../../office/plans/founding/checkpoint.ts'
-import { readSite } from '../../../office/site.ts'
-import { idText } from '../../../office/text.ts'
+import { readSite } from '../../../office/network/site.ts'
+import { idText } from '../../../office/format/text.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   type TagAttributes,
@@ -24,7 +24,7 @@ import {
 } from '../frame/components.ts'
 import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { codeOf } from '../frame/problem.ts'
+import { codeOf } from '../frame/errors.ts'
 import type { FieldErrors, DeskPage, DeskPageRequest, PageResponse, DeskScreen } from '../page.ts'
 import { entranceForm } from '../practice/entrance.ts'
 import { checkpointForm, renewCheckpoint } from './checkpoint.ts'

@@ -5,14 +5,14 @@
  */
 import { hasCountBegun } from '../../../../core/ledger/index.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
-import { type Html, html, pageHead, userText } from '../../../office/html.ts'
+import { type Html, html, pageHead, userText } from '../../../office/format/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { BASE_STYLE } from '../../../office/output/report/style.ts'
 import { readList } from '../../../office/reading/tables/read.ts'
 import { saveAttendance } from '../../../office/register/turnout/attendance.ts'
 import { participationIn } from '../../model/paper/boxes.ts'
 import { registerOf } from '../../model/paper/people.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { contestDay } from '../../store/afterwards.ts'
 import {

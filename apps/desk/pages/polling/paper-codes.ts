@@ -1,6 +1,6 @@
 /**
  * The page for scanning codes from voters' phones. A voter shows such a code to give up their credential and
- * vote on paper instead (`core/election/paper-code.ts`). The scanner types the code into the input field, and
+ * vote on paper instead (`core/election/voters/paper-code.ts`). The scanner types the code into the input field, and
  * the desk ticks the voter off.
  *
  * A voter can make a code for every polling station, and other desks learn that a code was used only when the
@@ -15,7 +15,7 @@
 import { votesText } from '../../../../client/format/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { firstCredential } from '../../../../core/ledger/index.ts'
-import { html, userText } from '../../../office/html.ts'
+import { html, userText } from '../../../office/format/html.ts'
 import { statedScale } from '../../../office/reading/voters/scale.ts'
 import { isValidCode } from '../../../office/register/codes/validity.ts'
 import { readPaperCode } from '../../../office/register/turnout/paper-codes.ts'
@@ -23,7 +23,7 @@ import { ownerOfCode } from '../../model/paper/checked.ts'
 import { paperPeopleOf } from '../../model/paper/people.ts'
 import { isStrikeable, takesCodes } from '../../model/paper/strike.ts'
 import { ticked } from '../../model/paper/ticks.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'

@@ -3,8 +3,8 @@
  * voter, and which are unclear. If a correction has ruled out paper ballots, it asks when the voters voted.
  */
 
-import { type Html, type HtmlPart, userText } from '../../../office/html.ts'
-import { type TranslatableMessage, textOf } from '../../../office/message.ts'
+import { type Html, type HtmlPart, userText } from '../../../office/format/html.ts'
+import { type TranslatableMessage, textOf } from '../../../office/diagnostics/message.ts'
 import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
 import { labelOf } from '../../../office/register/codes/compare.ts'
 import { type UnmatchedReason, matchPaperList, readingWarnings } from '../../../office/register/turnout/paper-list.ts'
@@ -14,7 +14,7 @@ import type { DeskElectorate } from '../../model/paper/people.ts'
 import { isOpenElsewhere, periodsOf, startsIn, withList } from '../../model/paper/periods.ts'
 import type { RegisteredVoter } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { rememberColumns } from '../../model/voters/mapping.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'

@@ -15,7 +15,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { isFailure } from '../../../office/error.ts'
-import { type Html, html, listed, userText } from '../../../office/html.ts'
+import { type Html, html, listed, userText } from '../../../office/format/html.ts'
 import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
 import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
@@ -34,7 +34,7 @@ import {
   waitingIn,
   withoutSource,
 } from '../../model/paper/ticks.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { logsIn } from '../../model/tasks/enrolment.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'

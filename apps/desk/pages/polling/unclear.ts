@@ -1,6 +1,6 @@
 /** Lets the clerk find the voter for each unclear name of an imported list. */
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, userText } from '../../../office/html.ts'
+import { type Html, userText } from '../../../office/format/html.ts'
 import type { PaperFile } from '../../store/paper.ts'
 import { heading, list, stack } from '../frame/components.ts'
 import { electionForm, hidden, rowButton } from '../frame/fields.ts'

@@ -13,12 +13,12 @@ import {
   openingOf,
   statusOf,
 } from '../../../../core/ledger/index.ts'
-import { type Html, html } from '../../../office/html.ts'
+import { type Html, html } from '../../../office/format/html.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { registerOf } from '../../model/paper/people.ts'
-import type { DeskElection } from '../../model/situation.ts'
-import { isReturnKeyDue } from '../../model/tasks/digits.ts'
+import type { DeskElection } from '../../model/load-election.ts'
+import { isReturnKeyDue } from '../../model/tasks/return-codes.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { facts, link, paragraph, stack } from '../frame/components.ts'

@@ -1,10 +1,10 @@
 /** The page of the real desk that begins, continues or deletes the practice. */
-import type { Html } from '../../../office/html.ts'
+import type { Html } from '../../../office/format/html.ts'
 import { PRACTICE } from '../../model/practice/practice.ts'
 import { electionsIn } from '../../store/election.ts'
 import { actions, heading, paragraph } from '../frame/components.ts'
 import { button, postForm } from '../frame/fields.ts'
-import { errorHtml } from '../frame/problem.ts'
+import { errorHtml } from '../frame/errors.ts'
 import type { DeskPage, DeskPageRequest } from '../page.ts'
 import { beginSample, OVERVIEW } from './overview.ts'
 

@@ -3,7 +3,7 @@
  * clerk saves the part for the operator as a file.
  */
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html } from '../../../office/html.ts'
+import { type Html, html } from '../../../office/format/html.ts'
 import { languageOf } from '../../languages.ts'
 import { actions, heading, linkButton, list, paragraph, sheet, stack } from '../frame/components.ts'
 import { linkTo, type DeskPage } from '../page.ts'

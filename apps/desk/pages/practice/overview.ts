@@ -10,7 +10,7 @@ import {
   statusOf,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
-import { type Html, userText } from '../../../office/html.ts'
+import { type Html, userText } from '../../../office/format/html.ts'
 import { NEIGHBOURS_MAX } from '../../model/practice/limits.ts'
 import { codeHolders, neighboursVote } from '../../model/practice/neighbours.ts'
 import { closeAndCount, holdSample } from '../../model/practice/sample.ts'

@@ -2,10 +2,10 @@
 
 import { shell } from '../../../../core/base/index.ts'
 import { monthOf, monthText } from '../../../../node/keys/trustee-months.ts'
-import { type Html, html } from '../../../office/html.ts'
+import { type Html, html } from '../../../office/format/html.ts'
 import { recordsOf } from '../../model/members.ts'
-import type { DeskElection } from '../../model/situation.ts'
-import { hasDigits } from '../../model/tasks/digits.ts'
+import type { DeskElection } from '../../model/load-election.ts'
+import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { heading, paragraph, stack, table } from '../frame/components.ts'
 import type { DeskPageRequest } from '../page.ts'
 

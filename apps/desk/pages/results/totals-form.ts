@@ -5,9 +5,9 @@ import { votesText } from '../../../../client/format/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, listed, userText } from '../../../office/html.ts'
+import { type Html, html, listed, userText } from '../../../office/format/html.ts'
 import { PAPER_ERRORS_MAX } from '../../../office/limits.ts'
-import { textOf } from '../../../office/message.ts'
+import { textOf } from '../../../office/diagnostics/message.ts'
 import {
   ballotParts,
   ballotsIn,
@@ -16,7 +16,7 @@ import {
   type TotalsRow,
   rowScale,
 } from '../../../office/reading/ballots/paper-figures.ts'
-import { totalsWarnings, isRefused } from '../../../office/reading/chain/paper-standing.ts'
+import { totalsWarnings, isRefused } from '../../../office/reading/chain/totals-status.ts'
 import { type TotalsProgress, formVersions } from '../../model/paper/counting.ts'
 import {
   numberIn,
@@ -28,7 +28,7 @@ import {
   takeOnce,
   takesFiles,
   totalsOf,
-} from '../../model/paper/typed.ts'
+} from '../../model/paper/double-entry.ts'
 import {
   boxesOf,
   hasSingleDigits,
@@ -36,7 +36,7 @@ import {
   lineDifferences,
   linesIn,
 } from '../../model/paper/typed-lines.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import type { TotalsFields } from '../../store/totals.ts'
 import {
   actions,

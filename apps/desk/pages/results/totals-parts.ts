@@ -2,8 +2,8 @@
 
 import { registrarsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, listed, userText } from '../../../office/html.ts'
-import { textOf } from '../../../office/message.ts'
+import { type Html, html, listed, userText } from '../../../office/format/html.ts'
+import { textOf } from '../../../office/diagnostics/message.ts'
 import { reopeningProblems } from '../../../office/plans/ending/release.ts'
 import {
   type JointTotalsPlan,
@@ -13,11 +13,11 @@ import {
   type TotalsPlan,
 } from '../../../office/plans/paper/paper-count.ts'
 import { ballotsIn } from '../../../office/reading/ballots/paper-figures.ts'
-import { totalsOutcome, lastTotals } from '../../../office/reading/chain/paper-standing.ts'
+import { totalsOutcome, lastTotals } from '../../../office/reading/chain/totals-status.ts'
 import type { TotalsProgress } from '../../model/paper/counting.ts'
-import { rankedOf, totalsOf } from '../../model/paper/typed.ts'
+import { rankedOf, totalsOf } from '../../model/paper/double-entry.ts'
 import { pilesIn } from '../../model/paper/typed-lines.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { familyIn } from '../../model/tasks/task.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'

@@ -3,7 +3,7 @@
 import { votesText } from '../../../../client/format/index.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, listed, type HtmlPart, userText } from '../../../office/html.ts'
+import { type Html, html, listed, type HtmlPart, userText } from '../../../office/format/html.ts'
 import { PAPER_DIFFERENCES_MAX } from '../../../office/limits.ts'
 import {
   type CountingSheet,

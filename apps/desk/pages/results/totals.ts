@@ -6,7 +6,7 @@
 import { Mutex } from '../../../../core/base/index.ts'
 import { agreedTotals, statusOf } from '../../../../core/ledger/index.ts'
 import { readPaperRankings } from '../../../office/reading/ballots/paper-files.ts'
-import { lastTotals } from '../../../office/reading/chain/paper-standing.ts'
+import { lastTotals } from '../../../office/reading/chain/totals-status.ts'
 import { type TotalsProgress, countingsOf, formVersions, papersToType } from '../../model/paper/counting.ts'
 import { hasNoPaper } from '../../model/paper/strike.ts'
 import {
@@ -21,9 +21,9 @@ import {
   takeOnce,
   takesFiles,
   withDraft,
-} from '../../model/paper/typed.ts'
+} from '../../model/paper/double-entry.ts'
 import { linesOf } from '../../model/paper/typed-lines.ts'
-import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
+import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { versionOf } from '../../store/json-file.ts'
 import type { BroughtFile, TotalsFields } from '../../store/totals.ts'

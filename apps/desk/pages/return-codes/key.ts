@@ -5,7 +5,7 @@
 import { isVoid } from '../../../../core/ledger/index.ts'
 import { planReturnKeys, signReturnKeys } from '../../../office/plans/rolls/return-key.ts'
 import { testTrustees } from '../../../office/plans/rolls/trustees-test.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'

@@ -1,6 +1,6 @@
 /** The page on which a desk takes a vote's files back, from a backup or from another registrar. */
 
-import type { Html } from '../../../office/html.ts'
+import type { Html } from '../../../office/format/html.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { recoverTicks } from '../../model/paper/recovered.ts'
 import { takeRegisters } from '../../model/safekeeping/registers.ts'
@@ -9,7 +9,7 @@ import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, details, paragraph, withLink } from '../frame/components.ts'
 import { button, checkbox, electionFileForm, field } from '../frame/fields.ts'
-import { codeOf } from '../frame/problem.ts'
+import { codeOf } from '../frame/errors.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
 import {
   type FieldErrors,

@@ -4,7 +4,7 @@
  */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, typed, userText } from '../../../office/html.ts'
+import { type Html, html, typed, userText } from '../../../office/format/html.ts'
 import { FEW_VALUES_MAX } from '../../../office/limits.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import { valueKey } from '../../../office/reading/voters/values.ts'

@@ -1,7 +1,7 @@
 /** The page that recounts all ballot papers or motions of a series, and offers their one report. */
 
 import { recountSeries, storedSeriesReport } from '../../model/recount.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { electionPage, type FormOutcome } from '../elections/election-page.ts'
 import { actions, linkButton, NEW_TAB, paragraph } from '../frame/components.ts'

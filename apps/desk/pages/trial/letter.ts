@@ -5,7 +5,7 @@
 
 import type { Question } from '../../../../core/election/index.ts'
 import { orFail } from '../../../office/error.ts'
-import { announcedEnd } from '../../../office/local-time.ts'
+import { announcedEnd } from '../../../office/format/local-time.ts'
 import { letterDate, readLanguage, timeWriter } from '../../../office/output/letters/language.ts'
 import { templateIn } from '../../../office/output/letters/letters.ts'
 import { loadOrganiser, ORGANISER } from '../../../office/output/letters/organiser.ts'

@@ -6,7 +6,7 @@
 import { fileAmong } from '../../../../core/election/files/index.ts'
 import { pollIdIn } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html } from '../../../office/html.ts'
+import { type Html, html } from '../../../office/format/html.ts'
 import type { TrialFile } from '../../../pages/index.ts'
 import { languageOf } from '../../languages.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'

@@ -4,11 +4,11 @@
  */
 
 import { companionOf } from '../../../../core/ledger/index.ts'
-import type { ApprovedSession } from '../../../office/plan.ts'
+import type { ApprovedSession } from '../../../office/signing/plan.ts'
 import { replacementProblems } from '../../../office/plans/rolls/maker.ts'
 import { ownRecord } from '../../model/members.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { othersRolls, hasCodesElsewhere, mayMakeCodes, type ClerkTask, tasksOf } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
 import { hasCodesFor, planCodes, publishCodes, publishedRolls } from '../../model/voters/codes.ts'

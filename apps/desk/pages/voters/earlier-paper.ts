@@ -1,10 +1,10 @@
 /** Asks whether the paper ballots of a copy's original still count, before a registrar signs the roll. */
 
-import type { ActPlan } from '../../../office/plan.ts'
+import type { ActPlan } from '../../../office/signing/plan.ts'
 import { earlierPaperVoters } from '../../../office/plans/ending/release.ts'
 import { originalsOf, ownRecord } from '../../model/members.ts'
 import { settleEarlierPaper } from '../../model/paper/strike.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, paragraph } from '../frame/components.ts'
 import { button, hiddenFields, postForm } from '../frame/fields.ts'

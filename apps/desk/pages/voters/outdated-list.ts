@@ -5,11 +5,11 @@
 
 import { provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/html.ts'
+import type { Html } from '../../../office/format/html.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import { haveSameVotes } from '../../../office/reading/voters/scale.ts'
 import type { ListedVoter, VoterList } from '../../../office/reading/voters/voter-list.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { viewList } from '../../model/voters/list.ts'
 import { keepsOldAddresses, matchesOf } from '../../model/voters/newer-addresses.ts'
 import { block, facts, largePanel, link, paragraph } from '../frame/components.ts'

@@ -1,4 +1,4 @@
-import type { HandoverFiles } from '../../../office/handover.ts'
+import type { HandoverFiles } from '../../../office/signing/handover.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'
 import type { SubmittedForm } from '../forms.ts'

@@ -1,6 +1,6 @@
 /** Draws the search for a voter by name, for letters, e-mails and changes. */
 
-import type { Html } from '../../../office/html.ts'
+import type { Html } from '../../../office/format/html.ts'
 import type { ListedPerson } from '../../../office/reading/voters/directory.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import { actions, type PageContent, list, paragraph, stack } from '../frame/components.ts'

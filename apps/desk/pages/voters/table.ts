@@ -4,11 +4,11 @@
  */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, listed, type HtmlPart, userText } from '../../../office/html.ts'
+import { type Html, html, listed, type HtmlPart, userText } from '../../../office/format/html.ts'
 import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
 import { TABLE_ROWS_MAX } from '../../limits.ts'
 import { looksLikeCode, searchWords } from '../../model/paper/search.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { hasList, viewList } from '../../model/voters/list.ts'
 import { electionPage } from '../elections/election-page.ts'
 import {

@@ -1,7 +1,7 @@
 /** Keeps the roles of the address columns of `credentials.csv` in the mapping beside that file. */
 import { join } from 'node:path'
 import { utf8 } from '../../../../core/base/index.ts'
-import { replaceFile } from '../../../../node/file-system.ts'
+import { replaceFile } from '../../../../node/system/files/durable-writes.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { loadMapping } from '../../reading/tables/mapping-file.ts'
 import { headingsOf } from '../../reading/voters/addresses/address.ts'

@@ -8,7 +8,7 @@ import * as limits from '../../limits.ts'
 import { readTime } from '../../reading/drafts/draft-file.ts'
 import { isYes, paperPlaceOf } from '../../reading/drafts/provisions.ts'
 import { wholeIn } from '../../reading/drafts/shares.ts'
-import { loadShown } from '../../reading/tables/shown.ts'
+import { loadShown } from '../../reading/tables/election-json.ts'
 import { ORGANISER, type WrittenOrganiser } from './organiser.ts'
 import { SHEETS, type ReturnCodeSheets } from './sheets.ts'
 

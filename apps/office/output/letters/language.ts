@@ -2,7 +2,7 @@
 
 import * as z from 'zod'
 import { OfficeError } from '../../error.ts'
-import { canShowTimesIn, clockTime, localFormat } from '../../local-time.ts'
+import { canShowTimesIn, clockTime, localFormat } from '../../format/local-time.ts'
 import { type LetterRules, templatesWith } from './texts.ts'
 
 /** Modern scripts that are written from right to left (ISO 15924). */

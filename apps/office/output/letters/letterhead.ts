@@ -4,7 +4,7 @@
  */
 import { accentsOf } from '../../../../client/drawing/index.ts'
 import { type Picture, pictureUrl } from '../../../../core/election/files/index.ts'
-import { type Html, html, userText } from '../../html.ts'
+import { type Html, html, userText } from '../../format/html.ts'
 
 export interface PrintedLetterhead {
   readonly name?: string | undefined

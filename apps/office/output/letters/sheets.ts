@@ -10,7 +10,7 @@ import { credentialSecret, placeOnRoll, publicCredential } from '../../../../cor
 import { digitsOf, returnLinesError } from '../../../../core/election/return-codes/index.ts'
 import { companionOf, type ElectionRecord, isVoid, provisionsOf } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
-import type { SigningKey } from '../../offices.ts'
+import type { SigningKey } from '../../signing/session.ts'
 import { TRANSLATIONS_FIELD } from '../../reading/drafts/translations.ts'
 import {
   belongsTo,

@@ -13,8 +13,8 @@ import {
   seatOf,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
-import { requireFree } from '../../files.ts'
-import { someOf, warn } from '../../message.ts'
+import { requireFree } from '../../files/read-write.ts'
+import { someOf, warn } from '../../diagnostics/message.ts'
 import { fetchPapers } from '../../reading/chain/papers.ts'
 import { headingsOf } from '../../reading/voters/addresses/address.ts'
 import { addressIn } from '../../reading/voters/addresses/mail-addresses.ts'
@@ -22,9 +22,9 @@ import { finderOf, labelOf } from '../../register/codes/compare.ts'
 import type { AttendanceOptions } from '../../register/turnout/attendance.ts'
 import { type Participant, readParticipation } from '../../register/turnout/participation.ts'
 import { readPeople } from '../../register/turnout/registered-list.ts'
-import type { Reporter } from '../../reporter.ts'
-import { writeTable } from '../../spreadsheet.ts'
-import { tableFormatOf } from '../../table-format.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
+import { writeTable } from '../../files/spreadsheet.ts'
+import { tableFormatOf } from '../../files/table-format.ts'
 import type { MailRecipient } from './recipients.ts'
 
 /** Whether a registrar has a seat in these elections, and not the one from which their roll was published. */

@@ -8,7 +8,7 @@
 import { importPKCS8, SignJWT } from 'jose'
 import * as z from 'zod'
 import { OfficeError } from '../../error.ts'
-import { isThisMachine } from './this-machine.ts'
+import { isThisMachine } from './loopback.ts'
 
 /** A request for a token. */
 export interface OAuthGrant {

@@ -42,5 +42,5 @@ export const REFUSED_IN_A_ROW_MAX = 10
 export const LOST_IN_A_ROW_MAX = 3
 /** Maximum stored length of a server's reason for a refusal. */
 export const REASON_LENGTH_MAX = 300
-/** Maximum size of an election's e-mail log (`book.ts`): ten lines for each of 100,000 voters. */
+/** Maximum size of an election's e-mail log (`mail-log.ts`): ten lines for each of 100,000 voters. */
 export const MAIL_LOG_BYTES_MAX: number = 256 * 1024 * 1024

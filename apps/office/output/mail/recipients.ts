@@ -9,10 +9,10 @@ import { present, toHex } from '../../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { OfficeError } from '../../error.ts'
-import { readBytesAs } from '../../files.ts'
-import { createReadCache } from '../../last-read.ts'
+import { readBytesAs } from '../../files/read-write.ts'
+import { createReadCache } from '../../files/read-cache.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
-import { textOf } from '../../message.ts'
+import { textOf } from '../../diagnostics/message.ts'
 import { addressIn } from '../../reading/voters/addresses/mail-addresses.ts'
 import type { ListedPerson } from '../../reading/voters/directory.ts'
 import {
@@ -25,7 +25,7 @@ import { type RegisterEntry, readRegister } from '../../register/codes/register.
 import { returnSecretsIn } from '../../register/codes/return-secret.ts'
 
 export interface MailRecipient extends ListedPerson {
-  /** The public credential in hexadecimal, which identifies the voter in the e-mail log (`book.ts`). */
+  /** The public credential in hexadecimal, which identifies the voter in the e-mail log (`mail-log.ts`). */
   readonly voter: string
   /** The voter's e-mail address; undefined if the list has no valid one. */
   readonly address?: string

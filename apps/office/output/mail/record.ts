@@ -1,5 +1,5 @@
 /**
- * Computes the state of an election's e-mails from the entries in the e-mail log, or "book" (`book.ts`). The
+ * Computes the state of an election's e-mails from the entries in the e-mail log, or "book" (`mail-log.ts`). The
  * desk cannot know whether an e-mail was delivered. It only knows that the e-mail was handed to the office's
  * mail server.
  */

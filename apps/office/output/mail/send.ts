@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { OfficeError } from '../../error.ts'
-import type { MailLog } from './book.ts'
+import type { MailLog } from './mail-log.ts'
 import { LOST_IN_A_ROW_MAX, REFUSED_IN_A_ROW_MAX } from './limits.ts'
 import { MailPacer } from './pacer.ts'
 import type { MailRecipient } from './recipients.ts'

@@ -1,7 +1,7 @@
 /** Gets and renews the OAuth access token with which a desk signs in to the mail server (RFC 6749, 5). */
 import * as z from 'zod'
 import { OfficeError } from '../../error.ts'
-import { fetchThroughProxy } from '../../outgoing.ts'
+import { fetchThroughProxy } from '../../network/proxy-fetch.ts'
 import { type OAuthGrant, grantOf, type OAuth } from './grants.ts'
 import { CONNECT_TIMEOUT_MS, TOKEN_RESPONSE_BYTES_MAX, TOKEN_MARGIN_MS } from './limits.ts'
 import { redact } from './redact.ts'

@@ -13,10 +13,10 @@ import {
   type SiteOptions,
 } from '../../../../node/web/index.ts'
 import { OfficeError, usageError } from '../../error.ts'
-import { readInput, replaceFile, unwritable } from '../../files.ts'
+import { readInput, replaceFile, unwritable } from '../../files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../../limits.ts'
-import { trustOf } from '../../network.ts'
-import type { Reporter } from '../../reporter.ts'
+import { trustOf } from '../../network/connection.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
 import { MANIFEST_FILE, releasedFiles } from './release.ts'
 import { MARK, serverFiles } from './server-files.ts'
 

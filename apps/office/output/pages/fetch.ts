@@ -8,7 +8,7 @@ import * as https from 'node:https'
 import { pipeline, type Transform } from 'node:stream'
 import zlib from 'node:zlib'
 import { OfficeError } from '../../error.ts'
-import { readAtMost } from '../../files.ts'
+import { readAtMost } from '../../files/read-write.ts'
 import { PAGE_FILE_TIMEOUT_MS } from '../../limits.ts'
 import { browserHeaders } from './browser-headers.ts'
 

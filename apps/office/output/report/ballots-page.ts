@@ -7,11 +7,11 @@
 import { COUNT_TEXTS, mistakesOf } from '../../../../client/counting/index.ts'
 import { optionArgs, shell } from '../../../../core/base/index.ts'
 import type { CountingMethod, MistakeRule } from '../../../../core/election/counting/index.ts'
-import { type Html, html, listed, pageHead, userText } from '../../html.ts'
+import { type Html, html, listed, pageHead, userText } from '../../format/html.ts'
 import type { FileRankings } from '../../reading/ballots/rankings.ts'
-import { count } from '../../text.ts'
+import { count } from '../../format/text.ts'
 import { BASE_STYLE } from './style.ts'
-import { ENGLISH } from './words.ts'
+import { ENGLISH } from './locale.ts'
 
 /** The content of the printed ballots of one question. */
 export interface BallotsContent extends Pick<FileRankings, 'answers' | 'ballots' | 'grades'> {

@@ -8,9 +8,9 @@ import {
 } from '../../../../client/changes/index.ts'
 import type { ElectionRecords } from '../../../../client/index.ts'
 import { applies, closingOf, longestRestMs, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
-import { type Html, html, listed } from '../../html.ts'
+import { type Html, html, listed } from '../../format/html.ts'
 import { lineHtml } from './custody.ts'
-import type { ReportLocale } from './words.ts'
+import type { ReportLocale } from './locale.ts'
 
 /** Returns nothing visible for a short election without provisions, changes and standstills. */
 export function changesHtml({ read: { record }, genesis }: ElectionRecords, locale: ReportLocale): Html {

@@ -5,8 +5,8 @@ import {
   isNotYet,
   isPending,
 } from '../../../../core/election/audit/index.ts'
-import { type Html, html } from '../../html.ts'
-import { inEnglish, type ReportLocale } from './words.ts'
+import { type Html, html } from '../../format/html.ts'
+import { inEnglish, type ReportLocale } from './locale.ts'
 
 export function checksSection(audit: AuditReport, locale: ReportLocale): Html {
   const t = locale.texts.checks

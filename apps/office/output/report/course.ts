@@ -14,11 +14,11 @@ import {
   trusteeViews,
 } from '../../../../client/index.ts'
 import { allTrustees, faultCause } from '../../../../core/ledger/index.ts'
-import { type Html, html, userText } from '../../html.ts'
-import { clockTime } from '../../local-time.ts'
+import { type Html, html, userText } from '../../format/html.ts'
+import { clockTime } from '../../format/local-time.ts'
 import { daysText } from '../text/records-text.ts'
 import { custodyHtml, lineHtml } from './custody.ts'
-import { type ReportLocale, zoneOf } from './words.ts'
+import { type ReportLocale, zoneOf } from './locale.ts'
 
 export function trusteesSection({ read, genesis }: ElectionRecords, locale: ReportLocale): Html {
   const t = locale.texts.key

@@ -1,7 +1,7 @@
 /** Says who can decrypt an election's ballots, as HTML for reports and for the clerk's desk. */
 import { type CustodyLocale, custodyLines, ENGLISH_CUSTODY } from '../../../../client/custody/index.ts'
 import type { Custody } from '../../../../client/index.ts'
-import { type Html, html, userText, visible } from '../../html.ts'
+import { type Html, html, userText, visible } from '../../format/html.ts'
 
 /** Formats who can decrypt: first the warnings in bold, then the other sentences. */
 export function custodyHtml(custody: Custody, locale: CustodyLocale = ENGLISH_CUSTODY): Html {

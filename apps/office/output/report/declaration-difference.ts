@@ -7,8 +7,8 @@
  *   former rules, and a verifier that lacks the new rules refuses a genuine time.
  * - A forger can replace a very new character of Unicode with U+FFFD, as an older Node.js did.
  */
-import { clockAt, fieldTime, momentsOf } from '../../local-time.ts'
-import { oneLine } from '../../text.ts'
+import { clockAt, fieldTime, momentsOf } from '../../format/local-time.ts'
+import { oneLine } from '../../format/text.ts'
 
 /** Describes the first place in which the text of a file differs from the proved one; undefined if none does. */
 export function describeDifference(file: string, drawn: string, timeZone: string): string | undefined {

@@ -6,7 +6,7 @@ import { arrivingParts } from '../../../../core/election/index.ts'
 import { archiveTimestamp, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
 import { withFile } from '../../reading/archives/file-source.ts'
-import { oneLine } from '../../text.ts'
+import { oneLine } from '../../format/text.ts'
 import { archiveFacts } from './archive.ts'
 
 export interface DeclaredArchive {

@@ -1,6 +1,6 @@
 /** Writes drawings as HTML, for reports and for the clerk's desk. */
 import { type Drawing, drawProse } from '../../../../client/drawing/index.ts'
-import { type Html, html, userText } from '../../html.ts'
+import { type Html, html, userText } from '../../format/html.ts'
 import { lineHtml } from './custody.ts'
 
 /** Writes a drawing. Escapes all texts and all values of attributes. */

@@ -6,11 +6,11 @@
 import { type ElectionRecords, hasPaperBallots, recordFigures } from '../../../../client/index.ts'
 import { decodeCertificate } from '../../../../consensus/index.ts'
 import { shell, toHex } from '../../../../core/base/index.ts'
-import { type Html, html, listed, userText } from '../../html.ts'
-import { clockTime } from '../../local-time.ts'
+import { type Html, html, listed, userText } from '../../format/html.ts'
+import { clockTime } from '../../format/local-time.ts'
 import { officeText } from './course.ts'
 import { pair, type ReportContent } from './figures.ts'
-import { type ReportLocale, zoneOf } from './words.ts'
+import { type ReportLocale, zoneOf } from './locale.ts'
 
 type Texts = ReportLocale['texts']['evidence']
 

@@ -11,9 +11,9 @@ import type { AuditReport } from '../../../../core/election/audit/index.ts'
 import type { Picture } from '../../../../core/election/files/index.ts'
 import type { Companion, ElectionOrganiser, Provisions } from '../../../../core/election/rules/index.ts'
 import { companionOf, madeChanges, provisionsOf, statusOf } from '../../../../core/ledger/index.ts'
-import { type Html, html } from '../../html.ts'
+import { type Html, html } from '../../format/html.ts'
 import type { ArchiveFacts } from './archive.ts'
-import type { ReportLocale } from './words.ts'
+import type { ReportLocale } from './locale.ts'
 
 export interface ReportContent {
   /**

@@ -4,9 +4,9 @@ import { drawOverview } from '../../../../client/drawing/index.ts'
 import { type ElectionFigures, recordFigures } from '../../../../client/index.ts'
 import { decide, type OverviewPaper, overviewRows } from '../../../../client/verdict/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import type { Html } from '../../html.ts'
+import type { Html } from '../../format/html.ts'
 import { drawingHtml } from './drawing.ts'
-import type { ReportLocale } from './words.ts'
+import type { ReportLocale } from './locale.ts'
 
 export function overviewHtml(papers: readonly OverviewPaper[], { verdicts }: Pick<ReportLocale, 'verdicts'>): Html {
   const rows = papers.flatMap((paper) => overviewRows(paper, verdicts))

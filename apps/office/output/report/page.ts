@@ -12,8 +12,8 @@ import { type Picture, pictureUrl } from '../../../../core/election/files/index.
 import { type ByteSource, isUuid } from '../../../../core/election/index.ts'
 import type { Companion, ElectionOrganiser } from '../../../../core/election/rules/index.ts'
 import { LANGUAGES, type Language } from '../../../locales/index.ts'
-import { writeNewFile } from '../../files.ts'
-import { type Html, html, pageHead, userText } from '../../html.ts'
+import { writeNewFile } from '../../files/read-write.ts'
+import { type Html, html, pageHead, userText } from '../../format/html.ts'
 import { archiveFacts } from './archive.ts'
 import { checksSection, outcomeText, auditErrorHtml } from './checks.ts'
 import { courseSection, trusteesSection } from './course.ts'
@@ -24,7 +24,7 @@ import { overviewHtml } from './overview.ts'
 import { resultSections } from './result.ts'
 import { networkAndTime, rulesSection, statusHtml } from './rules.ts'
 import { styleOf } from './style.ts'
-import { ENGLISH, loadReportLocale, type ReportLocale } from './words.ts'
+import { ENGLISH, loadReportLocale, type ReportLocale } from './locale.ts'
 
 export function reportPage(content: ReportContent, locale: ReportLocale = ENGLISH): string {
   const { texts } = locale

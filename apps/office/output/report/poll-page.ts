@@ -6,7 +6,7 @@
 import { addFigures, custodyOf, type ElectionFigures, gapInSum } from '../../../../client/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
 import { assert, shell } from '../../../../core/base/index.ts'
-import { type Html, html, userText } from '../../html.ts'
+import { type Html, html, userText } from '../../format/html.ts'
 import { changesHtml } from './changes.ts'
 import { outcomeText, auditErrorHtml } from './checks.ts'
 import { custodyHtml, lineHtml } from './custody.ts'
@@ -16,7 +16,7 @@ import { overviewHtml } from './overview.ts'
 import { reportFile } from './page.ts'
 import { resultSections } from './result.ts'
 import { finalityHtml, statusHtml } from './rules.ts'
-import { isolated, type ReportLocale } from './words.ts'
+import { isolated, type ReportLocale } from './locale.ts'
 
 export interface PollContent {
   readonly id: string

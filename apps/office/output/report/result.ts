@@ -16,11 +16,11 @@ import {
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import { rangeValues } from '../../../locales/index.ts'
-import { type Html, html, userText } from '../../html.ts'
+import { type Html, html, userText } from '../../format/html.ts'
 import { ruleText } from '../../plans/drafts/preview.ts'
 import { drawingHtml } from './drawing.ts'
 import { type BallotExceptions, pair } from './figures.ts'
-import { ENGLISH, type ReportLocale } from './words.ts'
+import { ENGLISH, type ReportLocale } from './locale.ts'
 
 /** Renders the questions and the turnout. Until there is a result, a question shows its rule and answers. */
 export function resultSections(

@@ -26,12 +26,12 @@ import {
   registrarsOf,
   statusOf,
 } from '../../../../core/ledger/index.ts'
-import { type Html, html, listed, type HtmlPart, userText } from '../../html.ts'
-import { namesOf } from '../../names.ts'
+import { type Html, html, listed, type HtmlPart, userText } from '../../format/html.ts'
+import { namesOf } from '../../network/party-names.ts'
 import { changesHtml } from './changes.ts'
 import { lineHtml } from './custody.ts'
 import { pair, provisionsIn, type ReportContent } from './figures.ts'
-import { isolated, timeText, type ReportLocale } from './words.ts'
+import { isolated, timeText, type ReportLocale } from './locale.ts'
 
 export function rulesSection(content: ReportContent, { uuid }: ElectionFigures, locale: ReportLocale): Html {
   const { chain, board } = content

@@ -2,7 +2,7 @@
 
 import { shell } from '../../../../core/base/index.ts'
 import { isRoster } from '../../../../core/ledger/index.ts'
-import { type Html, html, userText } from '../../html.ts'
+import { type Html, html, userText } from '../../format/html.ts'
 import type { WholeSeries } from '../../reading/chain/series.ts'
 import { changesHtml } from './changes.ts'
 import { lineHtml } from './custody.ts'
@@ -12,7 +12,7 @@ import { overviewHtml, overviewPaper } from './overview.ts'
 import { reportFile } from './page.ts'
 import { keyHoldersHtml, partSection } from './poll-page.ts'
 import { networkAndTime } from './rules.ts'
-import { isolated, type ReportLocale } from './words.ts'
+import { isolated, type ReportLocale } from './locale.ts'
 
 type Member = ReportContent & Required<Pick<ReportContent, 'chain'>>
 

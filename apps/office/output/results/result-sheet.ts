@@ -2,7 +2,7 @@
 import type { CountPart } from '../../../../client/counting/index.ts'
 import type { ElectionFigures } from '../../../../client/index.ts'
 import type { QuestionView, ResultView, VotesTable } from '../../../../client/verdict/index.ts'
-import type { CoverSheet, SheetRow } from '../../spreadsheet.ts'
+import type { CoverSheet, SheetRow } from '../../files/spreadsheet.ts'
 
 const GAP: SheetRow = { cells: [] }
 

@@ -10,10 +10,10 @@ import {
   seriesIdIn,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
-import { ENGLISH_CHANGES } from '../../english.ts'
+import { ENGLISH_CHANGES } from '../../format/english.ts'
 import type { RequestStatus } from '../../library/api.ts'
-import { localTime } from '../../local-time.ts'
-import { nameOf } from '../../names.ts'
+import { localTime } from '../../format/local-time.ts'
+import { nameOf } from '../../network/party-names.ts'
 import { lapseLine } from '../../plans/changes/plan.ts'
 import {
   type AnyRequested,
@@ -23,8 +23,8 @@ import {
   idOf,
   lapsesAt,
   registrarNames,
-} from '../../reading/chain/standing.ts'
-import { count, oneLine, toIntegers } from '../../text.ts'
+} from '../../reading/chain/request-status.ts'
+import { count, oneLine, toIntegers } from '../../format/text.ts'
 
 type Names = Pick<CertifiedGenesis, 'nameOf'>
 

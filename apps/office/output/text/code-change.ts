@@ -1,7 +1,7 @@
 /** Tells a registrar how a voter's change stands, and which letter to hand out. */
 
 import { provisionsOf } from '../../../../core/ledger/index.ts'
-import type { TranslatableMessage } from '../../message.ts'
+import type { TranslatableMessage } from '../../diagnostics/message.ts'
 import type { AnyPlan } from '../../plans/changes/plan.ts'
 import { labelOf } from '../../register/codes/compare.ts'
 import type { VoterChangeRow } from '../../register/codes/voter-register.ts'

@@ -9,9 +9,9 @@ import {
   openingOf,
   openRequests,
 } from '../../../../core/ledger/index.ts'
-import { ENGLISH_CHANGES } from '../../english.ts'
-import { localTime } from '../../local-time.ts'
-import { oneLine } from '../../text.ts'
+import { ENGLISH_CHANGES } from '../../format/english.ts'
+import { localTime } from '../../format/local-time.ts'
+import { oneLine } from '../../format/text.ts'
 
 export function openingText(record: ElectionRecord): string {
   return record.course?.awaitsOpening ? 'when the registrars open it' : localTime(openingOf(record))

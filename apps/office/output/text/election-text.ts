@@ -45,9 +45,9 @@ import {
   registrarsOf,
   statusOf,
 } from '../../../../core/ledger/index.ts'
-import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../english.ts'
-import { localTime, machineTimeZone } from '../../local-time.ts'
-import { namesOf } from '../../names.ts'
+import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../format/english.ts'
+import { localTime, machineTimeZone } from '../../format/local-time.ts'
+import { namesOf } from '../../network/party-names.ts'
 import {
   answerLines,
   provisionsPreview,
@@ -56,7 +56,7 @@ import {
   ruleText,
   tieLines,
 } from '../../plans/drafts/preview.ts'
-import { statusText } from '../../reading/chain/standing.ts'
+import { statusText } from '../../reading/chain/request-status.ts'
 import { statedScale } from '../../reading/voters/scale.ts'
 import {
   exchangesTable,
@@ -64,7 +64,7 @@ import {
   exchangeView,
   exchangeStatusView,
 } from '../../register/rolls/exchange/view.ts'
-import { count, indent, oneLine, pairs, table, toIntegers } from '../../text.ts'
+import { count, indent, oneLine, pairs, table, toIntegers } from '../../format/text.ts'
 import { changedFields, changedLines, openingText } from './course.ts'
 import { paperText, paperView } from './paper-text.ts'
 import { requestsJson, requestsText } from './requests.ts'

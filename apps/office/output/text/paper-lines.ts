@@ -12,7 +12,7 @@ import {
   type RowLabels,
   rowScale,
 } from '../../reading/ballots/paper-figures.ts'
-import { oneLine } from '../../text.ts'
+import { oneLine } from '../../format/text.ts'
 
 const WORDS: RowLabels = {
   ballots: 'paper ballots',

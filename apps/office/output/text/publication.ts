@@ -7,7 +7,7 @@ import { differenceLines } from '../../reading/drafts/differences.ts'
 import { exchangePreview, exchangeWarnings, sizesPreview } from '../../reading/drafts/exchange-drafts.ts'
 import type { ExchangePlan } from '../../reading/drafts/exchange-plan.ts'
 import { audienceOf, audienceText } from '../../register/rolls/series/allot.ts'
-import { oneLine } from '../../text.ts'
+import { oneLine } from '../../format/text.ts'
 
 /** Returns the lines that an administrator reads before signing. */
 export function planLines(plan: PublicationPlan, timeZone: string): readonly string[] {

@@ -2,11 +2,11 @@
 import { changeText } from '../../../../client/changes/index.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../../../../client/index.ts'
 import { isoTime, present } from '../../../../core/base/index.ts'
-import { ENGLISH_CHANGES } from '../../english.ts'
-import { localTime } from '../../local-time.ts'
-import { namesOf } from '../../names.ts'
+import { ENGLISH_CHANGES } from '../../format/english.ts'
+import { localTime } from '../../format/local-time.ts'
+import { namesOf } from '../../network/party-names.ts'
 import { requestsOf, type SignatureRequest } from '../../reading/chain/requests.ts'
-import { count, oneLine } from '../../text.ts'
+import { count, oneLine } from '../../format/text.ts'
 
 const ACTS = {
   roll: 'The roll',

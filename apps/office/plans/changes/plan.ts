@@ -27,9 +27,9 @@ import {
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../error.ts'
-import type { SigningSession } from '../../offices.ts'
-import type { ApprovedPlan, ActPlan } from '../../plan.ts'
-import type { Problem } from '../../problem.ts'
+import type { SigningSession } from '../../signing/session.ts'
+import type { ApprovedPlan, ActPlan } from '../../signing/plan.ts'
+import type { Problem } from '../../diagnostics/problem.ts'
 import {
   type AnyRequested,
   type AnyStatus,
@@ -40,7 +40,7 @@ import {
   outcomeOf,
   pendingIn,
   type RequestedChange,
-} from '../../reading/chain/standing.ts'
+} from '../../reading/chain/request-status.ts'
 import {
   checkedReason,
   electionName,

@@ -17,7 +17,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../error.ts'
 import { PROMPT_REQUEST_MS, REQUEST_MS } from '../../limits.ts'
-import type { SigningKey } from '../../offices.ts'
+import type { SigningKey } from '../../signing/session.ts'
 import {
   type AnyStatus,
   awaitedBy,
@@ -27,8 +27,8 @@ import {
   type RequestedChange,
   retractorsOf,
   waitingActs,
-} from '../../reading/chain/standing.ts'
-import { oneLine } from '../../text.ts'
+} from '../../reading/chain/request-status.ts'
+import { oneLine } from '../../format/text.ts'
 
 /** An act that a registrar wants in one election. */
 export interface ProposedChange<A extends WholeAct = PlanChange> {

@@ -2,9 +2,9 @@
 import { equalBytes } from '../../../../core/base/index.ts'
 import { applies, type ElectionRecord, isDraft, isNamedMaker, seatOf } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
-import type { SigningSession } from '../../offices.ts'
-import type { ApprovedPlan, ActPlan } from '../../plan.ts'
-import { sendAndWait } from '../../transact.ts'
+import type { SigningSession } from '../../signing/session.ts'
+import type { ApprovedPlan, ActPlan } from '../../signing/plan.ts'
+import { sendAndWait } from '../../network/transactions.ts'
 import { electionName, rejectionError, type RequestSigner } from './requests.ts'
 import { signedAtOnce } from './send.ts'
 

@@ -27,7 +27,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError } from '../../error.ts'
 import { PROMPT_REQUEST_MS } from '../../limits.ts'
-import type { SigningSession } from '../../offices.ts'
+import type { SigningSession } from '../../signing/session.ts'
 import {
   type AnyRequested,
   agreementOn,
@@ -38,8 +38,8 @@ import {
   pendingOf,
   type RequestedChange,
   retractorsOf,
-} from '../../reading/chain/standing.ts'
-import { send } from '../../transact.ts'
+} from '../../reading/chain/request-status.ts'
+import { send } from '../../network/transactions.ts'
 import { rejectionError } from './requests.ts'
 
 type Author = Pick<SigningSession, 'trust' | 'key'>

@@ -1,9 +1,9 @@
 /** Tells a person at a terminal who can decrypt an election's ballots. */
 import { custodyLines } from '../../../../client/custody/index.ts'
 import { asResult, type Client, type Custody } from '../../../../client/index.ts'
-import type { Problem } from '../../problem.ts'
-import type { Reporter } from '../../reporter.ts'
-import { oneLine } from '../../text.ts'
+import type { Problem } from '../../diagnostics/problem.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
+import { oneLine } from '../../format/text.ts'
 
 /** Returns the sentences that say who can decrypt, with the warnings first. */
 export function custodyText(custody: Custody): readonly string[] {

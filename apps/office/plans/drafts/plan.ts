@@ -13,11 +13,11 @@ import {
   provisionsOf,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
-import { runtimeWarnings } from '../../../../node/runtime.ts'
-import { isMidnight, isUtc, machineTimeZone } from '../../local-time.ts'
-import { nameOf } from '../../names.ts'
-import type { ActPlan } from '../../plan.ts'
-import { type Problem, problemLine } from '../../problem.ts'
+import { runtimeWarnings } from '../../../../node/system/process/runtime-warnings.ts'
+import { isMidnight, isUtc, machineTimeZone } from '../../format/local-time.ts'
+import { nameOf } from '../../network/party-names.ts'
+import type { ActPlan } from '../../signing/plan.ts'
+import { type Problem, problemLine } from '../../diagnostics/problem.ts'
 import { changesMaker, correctionRejection } from '../../reading/drafts/copy.ts'
 import { type DraftFileContext, readDraft, timeZoneOf } from '../../reading/drafts/draft-file.ts'
 import { checkEligible, checkQuorumUnit } from '../../reading/drafts/eligible.ts'
@@ -39,7 +39,7 @@ import { identifiedDrafts, isPollFile, readPollDraft } from '../../reading/draft
 import { checkSpares } from '../../reading/drafts/provisions.ts'
 import { isSoonForReturnKey } from '../../reading/drafts/return-codes.ts'
 import { DESCRIBED } from '../../reading/drafts/translations.ts'
-import { risksText } from '../../risks.ts'
+import { risksText } from '../../diagnostics/protocol-risks.ts'
 import { custodyProblems } from './custody.ts'
 import { rulesIn } from './preview.ts'
 

@@ -28,15 +28,15 @@ import {
   pollIdIn,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
-import { ENGLISH_CHANGES } from '../../english.ts'
-import { localTimeText } from '../../local-time.ts'
+import { ENGLISH_CHANGES } from '../../format/english.ts'
+import { localTimeText } from '../../format/local-time.ts'
 import {
   bookletIn,
   organiserLines,
   profileLines,
   questionNotes,
 } from '../../reading/drafts/appearance/text.ts'
-import { durationText, oneLine } from '../../text.ts'
+import { durationText, oneLine } from '../../format/text.ts'
 
 /** Returns the rules in a draft's companion, if it has any. */
 export function rulesIn(draft: AccompaniedDraft): ElectionRules | undefined {

@@ -12,9 +12,9 @@ import {
   transactionId,
 } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError } from '../../error.ts'
-import type { NetworkConnection } from '../../network.ts'
-import type { SigningSession } from '../../offices.ts'
-import { send } from '../../transact.ts'
+import type { NetworkConnection } from '../../network/connection.ts'
+import type { SigningSession } from '../../signing/session.ts'
+import { send } from '../../network/transactions.ts'
 import { sendFiles } from './send-files.ts'
 
 type SignedDraft = TransactionOf<'draft'>

@@ -14,9 +14,9 @@ import {
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
-import { readText, replaceFile } from '../../files.ts'
+import { readText, replaceFile } from '../../files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../limits.ts'
-import type { SigningSession } from '../../offices.ts'
+import type { SigningSession } from '../../signing/session.ts'
 import { canNote } from '../../register/codes/fixed-registers.ts'
 import { struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
 import { earlierPaperVoters, readOriginals } from './release.ts'

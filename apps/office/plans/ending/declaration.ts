@@ -20,13 +20,13 @@ import {
   resultFigures,
   statusOf,
 } from '../../../../core/ledger/index.ts'
-import { ENGLISH_VERDICTS } from '../../english.ts'
+import { ENGLISH_VERDICTS } from '../../format/english.ts'
 import { OfficeError, usageError } from '../../error.ts'
-import { quotedList } from '../../message.ts'
-import type { Problem } from '../../problem.ts'
+import { quotedList } from '../../diagnostics/message.ts'
+import type { Problem } from '../../diagnostics/problem.ts'
 import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
-import { obstacleTo, waitingActs } from '../../reading/chain/standing.ts'
-import { oneLine } from '../../text.ts'
+import { obstacleTo, waitingActs } from '../../reading/chain/request-status.ts'
+import { oneLine } from '../../format/text.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
 import { electionName, planRequests, rejectionError, type RequestSigner } from '../changes/requests.ts'
 import type { ElectionFamily } from '../changes/scope.ts'

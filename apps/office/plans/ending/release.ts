@@ -15,10 +15,10 @@ import {
   unfinishedStrikes,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
-import { quotedList } from '../../message.ts'
-import type { Problem } from '../../problem.ts'
-import { obstacleTo, waitingActs } from '../../reading/chain/standing.ts'
-import { oneLine } from '../../text.ts'
+import { quotedList } from '../../diagnostics/message.ts'
+import type { Problem } from '../../diagnostics/problem.ts'
+import { obstacleTo, waitingActs } from '../../reading/chain/request-status.ts'
+import { oneLine } from '../../format/text.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
 import { planRequests, type RequestSigner } from '../changes/requests.ts'
 

@@ -24,9 +24,9 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
 import { PROMPT_REQUEST_MS } from '../../limits.ts'
-import type { NetworkConnection } from '../../network.ts'
-import type { Problem } from '../../problem.ts'
-import { versionIn } from '../../risks.ts'
+import type { NetworkConnection } from '../../network/connection.ts'
+import type { Problem } from '../../diagnostics/problem.ts'
+import { versionIn } from '../../diagnostics/protocol-risks.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
 import { checkedReason, newRequest, planRequests, rejectionError, type RequestSigner } from '../changes/requests.ts'
 

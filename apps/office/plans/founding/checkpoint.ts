@@ -23,8 +23,8 @@ import { type Genesis, validatorsRoot } from '../../../../core/ledger/index.ts'
 import { NodeError } from '../../../../node/error.ts'
 import { checkpointPath, saveCheckpoint, trustIn } from '../../../../node/home/checkpoint.ts'
 import { SITE_TIMEOUT_MS } from '../../limits.ts'
-import { type NetworkConnection, withClient } from '../../network.ts'
-import { idText, indent } from '../../text.ts'
+import { type NetworkConnection, withClient } from '../../network/connection.ts'
+import { idText, indent } from '../../format/text.ts'
 import { digitsOf, type DictationMismatch, mismatchOf } from './dictation.ts'
 
 /** Number of digits by which a present id is recognised. */

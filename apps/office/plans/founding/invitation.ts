@@ -18,7 +18,7 @@ import { parseGenesis } from '../../../../core/ledger/index.ts'
 import { isWebAddress, webAddress } from '../../../../network/index.ts'
 import { MAX_ADDRESS_LENGTH } from '../../../../node/home/limits.ts'
 import { INVITATION_BYTES_MAX, INVITATION_PEERS_MAX } from '../../limits.ts'
-import { genesisPeers } from '../../network.ts'
+import { genesisPeers } from '../../network/connection.ts'
 
 export interface Invitation {
   /** The genesis file, byte for byte. */

@@ -14,9 +14,9 @@ import {
   isVoid,
 } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError } from '../../error.ts'
-import type { SigningSession } from '../../offices.ts'
-import type { ApprovedPlan, ActPlan } from '../../plan.ts'
-import { awaitedBy, type ChangeStatus, outcomeOf, waitingRequests } from '../../reading/chain/standing.ts'
+import type { SigningSession } from '../../signing/session.ts'
+import type { ApprovedPlan, ActPlan } from '../../signing/plan.ts'
+import { awaitedBy, type ChangeStatus, outcomeOf, waitingRequests } from '../../reading/chain/request-status.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
 import { checkedReason, newRequest, registrarIndex } from '../changes/requests.ts'
 import { signRequests } from '../changes/send.ts'

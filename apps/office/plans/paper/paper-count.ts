@@ -12,9 +12,9 @@ import {
   signTransaction,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
-import type { SigningSession } from '../../offices.ts'
-import type { ApprovedPlan, ActPlan } from '../../plan.ts'
-import { type Problem, problemLine } from '../../problem.ts'
+import type { SigningSession } from '../../signing/session.ts'
+import type { ApprovedPlan, ActPlan } from '../../signing/plan.ts'
+import { type Problem, problemLine } from '../../diagnostics/problem.ts'
 import {
   totalsWarnings,
   totalsOutcome,
@@ -22,10 +22,10 @@ import {
   revealsVotes,
   type StatedTotals,
   statedTotals,
-} from '../../reading/chain/paper-standing.ts'
+} from '../../reading/chain/totals-status.ts'
 import { type SignatureProgress, signaturesOf } from '../../reading/chain/signatures.ts'
-import { type AnyRequested, idOf, waitingActs } from '../../reading/chain/standing.ts'
-import { sendAndWait } from '../../transact.ts'
+import { type AnyRequested, idOf, waitingActs } from '../../reading/chain/request-status.ts'
+import { sendAndWait } from '../../network/transactions.ts'
 import { planRequests } from '../changes/requests.ts'
 import { signRequests, timeAfter } from '../changes/send.ts'
 import { byElectorate } from '../drafts/plan.ts'

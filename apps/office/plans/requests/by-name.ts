@@ -18,8 +18,8 @@ import {
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
 import { usageError } from '../../error.ts'
-import { machineTimeZone } from '../../local-time.ts'
-import type { SigningSession } from '../../offices.ts'
+import { machineTimeZone } from '../../format/local-time.ts'
+import type { SigningSession } from '../../signing/session.ts'
 import { readTime } from '../../reading/tables/times.ts'
 import { nameKey } from '../../reading/voters/names.ts'
 import { type AnyPlan, type ChangePlan, planChange, planRetraction, requestsCalled } from '../changes/plan.ts'

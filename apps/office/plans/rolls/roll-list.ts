@@ -8,7 +8,7 @@ import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index
 import { OfficeError, usageError } from '../../error.ts'
 import { atScale } from '../../reading/voters/scale.ts'
 import type { VoterList } from '../../reading/voters/voter-list.ts'
-import type { VotersFile } from '../../reading/voters/voters-in.ts'
+import type { VotersFile } from '../../reading/voters/voters-file.ts'
 import { correctedList, type OldFiles, originalRegister } from '../../register/codes/changes/copy.ts'
 import {
   type ComparedPeople,
@@ -34,8 +34,8 @@ import {
   type RollSigner,
   splitRegisters,
 } from '../../register/rolls/exchange/groups.ts'
-import type { ProblemCollector } from '../../register/rolls/findings.ts'
-import type { Reporter } from '../../reporter.ts'
+import type { ProblemCollector } from '../../register/rolls/problem-collector.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
 import { checkRegisters } from '../voters/strike.ts'
 import { withFingerprint } from './maker.ts'
 

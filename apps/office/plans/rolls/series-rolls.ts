@@ -8,10 +8,10 @@ import { personKey } from '../../reading/voters/directory.ts'
 import { labelOf, PeopleDiffer } from '../../register/codes/compare.ts'
 import { readRoll } from '../../register/codes/roll.ts'
 import { requireSameSpares } from '../../register/codes/signed-roll.ts'
-import type { ProblemCollector } from '../../register/rolls/findings.ts'
+import type { ProblemCollector } from '../../register/rolls/problem-collector.ts'
 import { audienceOf, audienceText, requireAllotment } from '../../register/rolls/series/allot.ts'
 import { type RollPaths, withRegisters } from '../../register/rolls/series/registers.ts'
-import { oneLine } from '../../text.ts'
+import { oneLine } from '../../format/text.ts'
 import { type RollComparison, compareWithList, type ListInput } from './roll-list.ts'
 
 type PaperRoll = RollComparison & { readonly record: ElectionRecord; readonly terms: readonly string[] }

@@ -8,11 +8,11 @@ import type { CertifiedElection, Client, TrustRoot } from '../../../../client/in
 import { allTrustees } from '../../../../core/ledger/index.ts'
 import { interrupted, isFailure } from '../../error.ts'
 import { PAGE_TEST_TIMEOUT_MS } from '../../limits.ts'
-import { warn } from '../../message.ts'
-import { type NetworkConnection, withClient } from '../../network.ts'
-import type { Reporter } from '../../reporter.ts'
-import { readSite } from '../../site.ts'
-import { oneLine } from '../../text.ts'
+import { warn } from '../../diagnostics/message.ts'
+import { type NetworkConnection, withClient } from '../../network/connection.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
+import { readSite } from '../../network/site.ts'
+import { oneLine } from '../../format/text.ts'
 
 /** The trustees of one election that did not answer, and how many must answer a voter. */
 interface Silent {

@@ -4,7 +4,7 @@ import { electionCeremony, elections, protocolVersionAt } from '../../../../core
 import { openStoredChain } from '../../../../node/chain/migration.ts'
 import { checkedState } from '../../../../node/repair/check-chain.ts'
 import type { Database } from '../../../../storage/index.ts'
-import { type Reporter, slowProgress } from '../../reporter.ts'
+import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
 
 export interface ChainView {
   /** The height, time and protocol version of a finalised block. */

@@ -8,7 +8,7 @@
  * behind, and so may lack some of this trustee's elections. The trustee therefore keeps reading each of its
  * elections until a certified answer shows that the election is over.
  *
- * Reads are queued separately for each administrator (`reads.ts`), and the queues take turns. This way, an
+ * Reads are queued separately for each administrator (`read-queues.ts`), and the queues take turns. This way, an
  * administrator with many or large drafts cannot hold up another administrator's elections.
  */
 
@@ -35,7 +35,7 @@ import {
   statusOf,
   type WithStatus,
 } from '../../../../core/ledger/index.ts'
-import type { Clock } from '../../../../node/clock.ts'
+import type { Clock } from '../../../../node/system/time/clock.ts'
 import { NodeError } from '../../../../node/error.ts'
 import type { OpenBatch, TrusteeBoard } from '../../../../node/trustee/board.ts'
 import {
@@ -46,8 +46,8 @@ import {
   MAX_TRANSACTION_REQUESTS,
   WHOLE_LIST_PASSES,
 } from '../../../../node/trustee/limits.ts'
-import { roundRobin } from '../../../../node/trustee/turns.ts'
-import { type QueuedRead, ReadQueues } from './reads.ts'
+import { roundRobin } from '../../../../node/trustee/round-robin.ts'
+import { type QueuedRead, ReadQueues } from './read-queues.ts'
 
 interface Dependencies {
   readonly client: Pick<

@@ -21,7 +21,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { type MonthKey, monthOf, monthText } from '../../../../node/keys/trustee-months.ts'
 import { trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
-import { attemptSecrets, type SecretHolder, hasPublished } from '../../../../node/trustee/secrets.ts'
+import { attemptSecrets, type SecretHolder, hasPublished } from '../../../../node/trustee/dkg-secrets.ts'
 import type { ChainView } from './chain-view.ts'
 
 /**

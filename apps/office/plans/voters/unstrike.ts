@@ -10,8 +10,8 @@ import {
   type Unstrike,
   unstrikeAct,
 } from '../../../../core/ledger/index.ts'
-import { ImpossibleError } from '../../impossible.ts'
-import type { NetworkConnection } from '../../network.ts'
+import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
+import type { NetworkConnection } from '../../network/connection.ts'
 import { quotedNames } from '../../register/codes/compare.ts'
 import type { RegisterElection } from '../../register/codes/voter-register.ts'
 import { struckKeys } from '../../register/turnout/double-votes.ts'

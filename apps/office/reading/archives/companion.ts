@@ -4,8 +4,8 @@ import type { CheckedCompanion } from '../../../../client/index.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 import { MAX_COMPANION_BYTES } from '../../../../core/election/rules/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import { readInput } from '../../files.ts'
-import { pathBeside, writeBeside } from './beside.ts'
+import { readInput } from '../../files/read-write.ts'
+import { pathBeside, writeBeside } from './sidecar-files.ts'
 
 /** Returns the path for the companion of an archive: `election.companion` beside `election.bel`. */
 export function companionPath(archive: string): string {

@@ -2,7 +2,7 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { type ByteSource, readingAhead } from '../../../../core/election/audit/index.ts'
 import { OfficeError } from '../../error.ts'
-import { unreadable } from '../../files.ts'
+import { unreadable } from '../../files/read-write.ts'
 
 /** How many bytes to read ahead. */
 const AHEAD_BYTES: number = 1024 * 1024

@@ -3,8 +3,8 @@
  * archive.
  */
 import { existsSync } from 'node:fs'
-import { readInput } from '../../files.ts'
-import { pathBeside, writeBeside } from './beside.ts'
+import { readInput } from '../../files/read-write.ts'
+import { pathBeside, writeBeside } from './sidecar-files.ts'
 
 /**
  * Maximum size of a file of factor proofs. The audit has a stricter limit of its own, but the audit's code is

@@ -20,7 +20,7 @@ import type { CountingMethod } from '../../../../core/election/counting/index.ts
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { drawResult } from '../../terminal/result-drawing.ts'
-import { toInteger } from '../../text.ts'
+import { toInteger } from '../../format/text.ts'
 
 /** The numbers of ballots and the winners of a question with rankings or grades. */
 interface CountSummary {
@@ -73,7 +73,7 @@ export async function auditedResult(
     return { ...outcomeJson(outcome), ...(decided.kind === 'numbers' && countSummary(decided)) }
   })
   // Only a record has the time of a declaration, so an audit of an archive need not load the time zones.
-  const words = record === undefined ? ENGLISH_VERDICTS : (await import('../../english.ts')).ENGLISH_VERDICTS
+  const words = record === undefined ? ENGLISH_VERDICTS : (await import('../../format/english.ts')).ENGLISH_VERDICTS
   return { companion, fields: { results, ...decisionField(decision) }, text: drawResult(shown, words) }
 }
 

@@ -18,7 +18,7 @@ import {
   parseAnyElection,
   statedMethod,
 } from '../../../../core/election/internal.ts'
-import { oneLine } from '../../text.ts'
+import { oneLine } from '../../format/text.ts'
 import { KINDS } from './kinds.ts'
 import { rowsOf } from './plain-lists.ts'
 import type { FileRankings, RankingsRejection } from './rankings.ts'

@@ -12,7 +12,7 @@
  */
 
 import { listText } from '../../terminal/figures.ts'
-import { count } from '../../text.ts'
+import { count } from '../../format/text.ts'
 import {
   ballotsOf,
   checkSize,

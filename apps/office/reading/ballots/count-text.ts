@@ -3,7 +3,7 @@
 import { countView, explainCount, mistakesOf, PLAIN_ENGLISH } from '../../../../client/counting/index.ts'
 import type { NumbersBallot, CountSettings, CountingMethod } from '../../../../core/election/counting/index.ts'
 import { partsText } from '../../terminal/parts-text.ts'
-import { count, oneLine } from '../../text.ts'
+import { count, oneLine } from '../../format/text.ts'
 import { memoizeCells } from './cells.ts'
 import { type FileCount, sizeOf } from './count-file.ts'
 import { LISTED_MAX } from './rankings.ts'

@@ -1,7 +1,7 @@
 /** Reads ballots that name their answers, from the first place to the last. */
 
 import { listText } from '../../terminal/figures.ts'
-import { count } from '../../text.ts'
+import { count } from '../../format/text.ts'
 import { isDitto } from '../tables/table.ts'
 import { optionText } from './advice.ts'
 import { isEmptyPlace, isInvalidWord, isOvervote, placeIn, memoizeCells, wordKey } from './cells.ts'

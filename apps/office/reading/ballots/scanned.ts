@@ -7,7 +7,7 @@
 
 import { mistakesOf } from '../../../../client/counting/index.ts'
 import type { NumbersBallot, CountingMethod, MistakeRule } from '../../../../core/election/counting/index.ts'
-import { count } from '../../text.ts'
+import { count } from '../../format/text.ts'
 import { ballotOf, type RankGroup, type FileRankings } from './rankings.ts'
 
 export interface IrregularMarkOptions {

@@ -6,7 +6,7 @@
  * All other columns and lines are named as left out.
  */
 
-import { count } from '../../text.ts'
+import { count } from '../../format/text.ts'
 import { kindOf } from '../tables/headings.ts'
 import { endRows } from '../tables/mapping.ts'
 import { commentedRows, extraCells, type TableRow, type TableSheet, unclearText } from '../tables/table.ts'

@@ -1,9 +1,9 @@
 /** Refuses a poll whose electorates got different questions, because its votes cannot be added up. */
 import { type CertifiedPoll, withOtherQuestions } from '../../../../client/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import { ImpossibleError } from '../../impossible.ts'
-import type { TranslatableMessage } from '../../message.ts'
-import { oneLine } from '../../text.ts'
+import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
+import type { TranslatableMessage } from '../../diagnostics/message.ts'
+import { oneLine } from '../../format/text.ts'
 
 /** Says that the poll has no sum because of these electorates. */
 export function otherQuestionsMessage(names: readonly string[]): TranslatableMessage {

@@ -28,10 +28,10 @@ import {
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError, ofFile } from '../../error.ts'
-import { oneLine } from '../../text.ts'
+import { oneLine } from '../../format/text.ts'
 import { repeatedIn } from '../drafts/labels.ts'
 import { isYes } from '../drafts/provisions.ts'
-import { loadShown } from '../tables/shown.ts'
+import { loadShown } from '../tables/election-json.ts'
 
 /** What a registrar must know of a series to make its codes. */
 export interface PapersPlan {

@@ -8,9 +8,9 @@ import {
   pollIdIn,
 } from '../../../../core/ledger/index.ts'
 import { orFail } from '../../error.ts'
-import { type TranslatableMessage, warn } from '../../message.ts'
-import type { Reporter } from '../../reporter.ts'
-import { oneLine } from '../../text.ts'
+import { type TranslatableMessage, warn } from '../../diagnostics/message.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
+import { oneLine } from '../../format/text.ts'
 import { otherQuestionsMessage } from './other-questions.ts'
 
 /**

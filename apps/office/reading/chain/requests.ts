@@ -37,7 +37,7 @@ import {
   votersOnPaper,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
-import { totalsOutcome, totalsStatus, statedTotals } from './paper-standing.ts'
+import { totalsOutcome, totalsStatus, statedTotals } from './totals-status.ts'
 import { type SignatureProgress, signaturesOf, signaturesUnder } from './signatures.ts'
 import {
   type AnyStatus,
@@ -48,7 +48,7 @@ import {
   requestId,
   waitingActs,
   waitingRequests,
-} from './standing.ts'
+} from './request-status.ts'
 
 /** A `motion` is the roll, opening, closing or cancellation of a meeting's motion. */
 export type SignatureRequestKind =

@@ -1,7 +1,7 @@
 /** Says who has signed an act of several registrars, and who must still sign it. */
 import { toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, registrarsOf } from '../../../../core/ledger/index.ts'
-import { type AnyRequested, lapsesAt, outcomeOf, retractorsOf } from './standing.ts'
+import { type AnyRequested, lapsesAt, outcomeOf, retractorsOf } from './request-status.ts'
 
 export interface SignatureProgress {
   /** The public keys of the registrars that are known to have signed. */

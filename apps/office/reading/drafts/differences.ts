@@ -16,8 +16,8 @@ import {
   type WithCompanion,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
-import { localTimeText } from '../../local-time.ts'
-import { oneLine } from '../../text.ts'
+import { localTimeText } from '../../format/local-time.ts'
+import { oneLine } from '../../format/text.ts'
 import { isFields } from './rules.ts'
 
 type Path = readonly (string | number)[]

@@ -16,15 +16,15 @@ import {
   type Party,
   pollIdIn,
 } from '../../../../core/ledger/index.ts'
-import { canShowTimesIn } from '../../local-time.ts'
-import { textOf } from '../../message.ts'
+import { canShowTimesIn } from '../../format/local-time.ts'
+import { textOf } from '../../diagnostics/message.ts'
 import { readTime as readAnyTime } from '../tables/times.ts'
 import { commonMultiple } from '../voters/weights.ts'
 import type { DraftFiles } from './appearance/load.ts'
 import { splitAppearance } from './appearance/written.ts'
 import { partyCalled, readTrustees } from './draft-trustees.ts'
 import type { ElectionFile, FieldsOf } from './file-types.ts'
-import { collectProblems, type DraftField, type DraftRejection } from './problems.ts'
+import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
 import {
   makerNameOf,
   PROVISION_FIELDS,

@@ -20,7 +20,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { readTime } from '../tables/times.ts'
 import type { ElectionFile, NamesOf } from './file-types.ts'
-import { collectProblems, type DraftField } from './problems.ts'
+import { collectProblems, type DraftField } from './draft-field.ts'
 import { whole } from './shares.ts'
 
 const NAMES = [

@@ -15,7 +15,7 @@ import { type AnyQuestion, isLists, isNumbers, parseAnyQuestions } from '../../.
 import { methodExtra, type NumbersQuestion, statedMethod } from '../../../../core/election/internal.ts'
 import { APPORTIONMENTS } from '../../../../core/election/rules/index.ts'
 import { MAX_ANSWERS, MAX_NUMBERS, MAX_TEXT_BYTES } from '../../../../core/ledger/index.ts'
-import { count } from '../../text.ts'
+import { count } from '../../format/text.ts'
 import { nameKey } from '../voters/names.ts'
 import type {
   ChoiceQuestion,
@@ -25,7 +25,7 @@ import type {
   PresentationFields,
   RankedQuestion,
 } from './file-types.ts'
-import type { DraftField } from './problems.ts'
+import type { DraftField } from './draft-field.ts'
 
 const COUNTED = z.strictObject({
   question: z.string(),

@@ -8,9 +8,9 @@ import type { AnyQuestion } from '../../../../core/election/index.ts'
 import { returnLinesError, MAX_RETURN_LINES } from '../../../../core/election/return-codes/index.ts'
 import type { ElectionDraft, Party } from '../../../../core/ledger/index.ts'
 import { MAX_HOSTS } from '../../../../node/web/limits.ts'
-import { asPrinted } from '../../html.ts'
-import type { TranslatableMessage } from '../../message.ts'
-import { oneLine } from '../../text.ts'
+import { asPrinted } from '../../format/html.ts'
+import type { TranslatableMessage } from '../../diagnostics/message.ts'
+import { oneLine } from '../../format/text.ts'
 import { repeatedIn, visibleKey } from './labels.ts'
 
 /** How long before the opening to draft: up to four days for the key ceremony, the rest for the printer. */

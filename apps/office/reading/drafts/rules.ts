@@ -26,7 +26,7 @@ import {
 } from '../../../../core/election/rules/index.ts'
 import { applies, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
 import type { ChoiceQuestion, ListsQuestion, RankedQuestion } from './file-types.ts'
-import { collectProblems, type DraftField, type DraftRejection } from './problems.ts'
+import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
 import { questionsIn, tieOrderOf } from './questions.ts'
 import { majorityOf, money, phraseOf, QUORUM_WORDS, quorumOf, thresholdOf, votes, whole } from './shares.ts'
 

@@ -1,7 +1,7 @@
 /**
  * Attaches rules, provisions, translations and the time zone to a draft. From protocol version 4 on, they
  * form the draft's companion. Translations that no companion can carry go into a file
- * (`client/questions/translations.ts`).
+ * (`client/queries/translations.ts`).
  */
 
 import { mkdir } from 'node:fs/promises'
@@ -29,8 +29,8 @@ import {
   type ElectionDraft,
   lacksCompanion,
 } from '../../../../core/ledger/index.ts'
-import { replaceFile } from '../../../../node/file-system.ts'
-import type { DraftField } from './problems.ts'
+import { replaceFile } from '../../../../node/system/files/durable-writes.ts'
+import type { DraftField } from './draft-field.ts'
 import { plainDigits } from './shares.ts'
 
 /** The schema of the field `translations`. */

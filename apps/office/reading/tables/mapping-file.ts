@@ -1,7 +1,7 @@
 /** Saves and loads a mapping (`mapping.ts`) as JSON. */
 import type { z } from 'zod'
 import { OfficeError } from '../../error.ts'
-import { readText, writeNewFile } from '../../files.ts'
+import { readText, writeNewFile } from '../../files/read-write.ts'
 import { MAPPING_BYTES_MAX } from '../../limits.ts'
 import type { TableMapping } from './mapping.ts'
 

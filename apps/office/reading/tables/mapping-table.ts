@@ -1,5 +1,5 @@
 /** Shows a mapping in a terminal. Each column of the file gets a line, so that a wide file fits. */
-import { table } from '../../text.ts'
+import { table } from '../../format/text.ts'
 import type { RoleColumns } from './mapping.ts'
 import { columnLetter, type TableRow } from './table.ts'
 

@@ -1,5 +1,5 @@
 /** Reads the sheets of an OpenDocument spreadsheet from its `content.xml`. */
-import { earlierOdsNumber } from './earlier.ts'
+import { earlierOdsNumber } from './legacy-cells.ts'
 import { numberCell, plainNumber } from './numbers.ts'
 import { type TableCell, type TableSheet, SheetBuilder } from './table.ts'
 import { readXml } from './xml.ts'

@@ -17,7 +17,7 @@ export interface TableCell {
   readonly text: string
   /** The value without its format, such as 2.5 for a cell that shows "3 votes". By default, `text`. */
   readonly stored?: string
-  /** The text that release 0.5 read (`earlier.ts`). By default, `text`. */
+  /** The text that release 0.5 read (`legacy-cells.ts`). By default, `text`. */
   readonly earlier?: string
   readonly fault?: keyof typeof FAULTS
 }

@@ -1,6 +1,6 @@
 /** The words that a typed time can have. The names of months, weekdays and zones come from `Intl`. */
 
-import { zoneForIntl } from '../../local-time.ts'
+import { zoneForIntl } from '../../format/local-time.ts'
 
 const LANGUAGES = 'en en-GB de fr es it pt nl pl cs ru uk tr el sv da fi hu ro ar he fa ja zh ko'.split(' ')
 

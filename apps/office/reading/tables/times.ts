@@ -5,7 +5,7 @@
  */
 import { normalised, ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
 import { TIME_LENGTH_MAX } from '../../limits.ts'
-import { isTimeZone, localDateText, momentsOf } from '../../local-time.ts'
+import { isTimeZone, localDateText, momentsOf } from '../../format/local-time.ts'
 import { asciiDigits } from './numbers.ts'
 import {
   ANTE_MERIDIEM,

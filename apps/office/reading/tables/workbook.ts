@@ -9,7 +9,7 @@
  * election already uses the list, such a cell causes only a warning, so that the election can go on.
  */
 import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
-import { WorkbookZip, UnreadableWorkbookError } from './archive.ts'
+import { WorkbookZip, UnreadableWorkbookError } from './workbook-zip.ts'
 import { readOds } from './ods.ts'
 import { type TableSheet, TooManyCellsError, unclearText } from './table.ts'
 import { readXlsx } from './xlsx.ts'

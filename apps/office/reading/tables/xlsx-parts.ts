@@ -1,6 +1,6 @@
 /** Finds the parts of an .xlsx file by their relationships (ECMA-376, part 2), or else by their usual names. */
 import { posix } from 'node:path'
-import { type WorkbookZip, partName, UnreadableWorkbookError } from './archive.ts'
+import { type WorkbookZip, partName, UnreadableWorkbookError } from './workbook-zip.ts'
 import { isTrue, readXml } from './xml.ts'
 
 export interface XlsxParts {
@@ -10,7 +10,7 @@ export interface XlsxParts {
   readonly styles: Uint8Array | undefined
   /** Whether dates count from 1904. */
   readonly is1904: boolean
-  /** The same, as release 0.5 read it (`earlier.ts`). */
+  /** The same, as release 0.5 read it (`legacy-cells.ts`). */
   readonly was1904: boolean
   /** Whether the file asks Excel to calculate all formulas when it is opened. */
   readonly isUncalculated: boolean

@@ -1,7 +1,7 @@
 /** Reads the cells of an .xlsx file. */
 import { FORMATS_MAX } from '../../limits.ts'
-import { UnreadableWorkbookError } from './archive.ts'
-import { earlierDate, earlierFormat } from './earlier.ts'
+import { UnreadableWorkbookError } from './workbook-zip.ts'
+import { earlierDate, earlierFormat } from './legacy-cells.ts'
 import { FORMAT_LENGTH_MAX, type CellFormat, formatFor } from './formats.ts'
 import { daysOf } from './numbers.ts'
 import { type TableCell, cellName, type TableSheet, SheetBuilder } from './table.ts'

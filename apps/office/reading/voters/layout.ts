@@ -3,7 +3,7 @@
  * given mapping, else a proposal (`proposal/`). Only a proposal can raise doubts.
  */
 import { ok, present, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
-import { ambiguousListError } from '../../encodings/unclear.ts'
+import { ambiguousListError } from '../../encodings/ambiguous-list.ts'
 import { headingsOf, mappedColumns, namedColumns, type RoleColumns, typedColumns } from '../tables/mapping.ts'
 import type { TableFile } from '../tables/read.ts'
 import type { TableRow, TableSheet } from '../tables/table.ts'
@@ -24,9 +24,9 @@ import {
   type VoterMapping,
   type VoterRole,
 } from './mapping.ts'
-import { columnWarnings } from './proposal/column-doubts.ts'
+import { columnWarnings } from './proposal/column-warnings.ts'
 import { proposeColumns, type ProfiledTable } from './proposal/columns.ts'
-import type { MappingWarning } from './proposal/doubt.ts'
+import type { MappingWarning } from './proposal/mapping-warning.ts'
 import { type HeadingProposal, headingByWords, proposeHeading } from './proposal/heading.ts'
 import { proposeRows, type RowProposal } from './proposal/rows.ts'
 import { profileOf } from './proposal/shapes.ts'
@@ -60,7 +60,7 @@ export interface FileCells extends TableFile {
 
 type Found<T> = Result<T, CodedError<'voters-invalid'>>
 
-/** Finds the layout. An error names the option that settles it. For `isByWords`, see `proposal/doubt.ts`. */
+/** Finds the layout. An error names the option that settles it. For `isByWords`, see `proposal/mapping-warning.ts`. */
 export function layoutOf(cells: FileCells, options: MappingOptions, isByWords: boolean): Found<VoterListLayout> {
   const { mapping } = options
   const { separator, decimalSign, hiddenRows, sheet: sheetName } = { ...mapping, ...options }

@@ -12,7 +12,7 @@ import {
   pollIdIn,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
-import { ImpossibleError } from '../../impossible.ts'
+import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
 import type { ListedVoter, VoterList } from './voter-list.ts'
 import { commonMultiple } from './weights.ts'
 

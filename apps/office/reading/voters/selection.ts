@@ -3,12 +3,12 @@
  * "Voted on paper: yes" or "Status: Deceased".
  */
 import { ok, type CodedError, type Result } from '../../../../core/base/index.ts'
-import { ambiguousListError } from '../../encodings/unclear.ts'
-import type { TranslatableMessage } from '../../message.ts'
+import { ambiguousListError } from '../../encodings/ambiguous-list.ts'
+import type { TranslatableMessage } from '../../diagnostics/message.ts'
 import { mappedColumns, namedColumns, typedColumn } from '../tables/mapping.ts'
 import type { TableRow } from '../tables/table.ts'
 import type { MappingOptions, RowSelection } from './mapping.ts'
-import { columnsText, type MappingWarning } from './proposal/doubt.ts'
+import { columnsText, type MappingWarning } from './proposal/mapping-warning.ts'
 import { isTick } from './proposal/marks.ts'
 import { groupValues, type ValueGroup, valueKey, valuesMessage } from './values.ts'
 

@@ -1,6 +1,6 @@
 /** Groups rows by their value in one column. Ballot papers and mappings both select voters in this way. */
-import { type TranslatableMessage, someOf } from '../../message.ts'
-import { oneLine } from '../../text.ts'
+import { type TranslatableMessage, someOf } from '../../diagnostics/message.ts'
+import { oneLine } from '../../format/text.ts'
 import { nameKey } from './names.ts'
 
 /** The rows that have one value, with its first spelling. */

@@ -6,9 +6,9 @@ import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { ok, present, type CodedError, type Result, refuse, shell } from '../../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
-import { ambiguousListError } from '../../encodings/unclear.ts'
-import { problemLine } from '../../problem.ts'
-import { earlierSheet } from '../tables/earlier.ts'
+import { ambiguousListError } from '../../encodings/ambiguous-list.ts'
+import { problemLine } from '../../diagnostics/problem.ts'
+import { earlierSheet } from '../tables/legacy-cells.ts'
 import { optionValue } from '../tables/mapping.ts'
 import { hasAmbiguousSign, wholeNumberIn, withoutExponent } from '../tables/numbers.ts'
 import { type TableFileRejection, readList } from '../tables/read.ts'
@@ -20,7 +20,7 @@ import { addressOf, type FileCells, type VoterListLayout, layoutOf, otherHeading
 import type { MappingOptions } from './mapping.ts'
 import { cleanName, voterNameError, nameKey } from './names.ts'
 import { isUnique } from './proposal/columns.ts'
-import { rowText } from './proposal/doubt.ts'
+import { rowText } from './proposal/mapping-warning.ts'
 import { unclearCellsOf, withoutRounding } from './unclear-cells.ts'
 import { readWeights, type WeightColumn } from './weights.ts'
 import { withPlainNumbers } from './whole-numbers.ts'
@@ -37,7 +37,7 @@ export interface ListedVoter {
   readonly email?: string
   /** The cells of all other columns, in the order of {@link VoterList.otherColumns}. */
   readonly others?: readonly string[]
-  /** The voter as release 0.5 read them from a workbook, if that differs (`reading/tables/earlier.ts`). */
+  /** The voter as release 0.5 read them from a workbook, if that differs (`reading/tables/legacy-cells.ts`). */
   readonly earlier?: Omit<ListedVoter, 'weight'>
 }
 

@@ -10,7 +10,7 @@ import { ok, type CodedError, type Result, refuse } from '../../../../core/base/
 import { isCredential } from '../../../../core/election/index.ts'
 import { seriesIdIn } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
-import { readBytesAs } from '../../files.ts'
+import { readBytesAs } from '../../files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
 import { headingKey, kindOf } from '../../reading/tables/headings.ts'
 import { readList } from '../../reading/tables/read.ts'

@@ -8,10 +8,10 @@ import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { groupBy } from '../../../../core/base/index.ts'
 import type { ListedPerson } from '../../reading/voters/directory.ts'
-import type { Reporter } from '../../reporter.ts'
-import { writeTable } from '../../spreadsheet.ts'
-import { TABLE_FORMATS, type TableFormat } from '../../table-format.ts'
-import { printable } from '../../text.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
+import { writeTable } from '../../files/spreadsheet.ts'
+import { TABLE_FORMATS, type TableFormat } from '../../files/table-format.ts'
+import { printable } from '../../format/text.ts'
 
 /** A voter on the registrar's list, with the file and position of the entry that matches this voter. */
 export interface EnrolmentMatch extends ListedPerson {

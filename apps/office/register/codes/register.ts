@@ -15,7 +15,7 @@ import {
 } from '../../../../core/election/index.ts'
 import { readTextBytes } from '../../encodings/decode-text.ts'
 import { OfficeError, ofFile } from '../../error.ts'
-import { readBytesAs, readInput } from '../../files.ts'
+import { readBytesAs, readInput } from '../../files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
 import type { ListedPerson } from '../../reading/voters/directory.ts'
 import { type PrivateCredential, readCredentials, readHolders } from './credentials-file.ts'

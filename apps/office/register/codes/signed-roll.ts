@@ -12,9 +12,9 @@ import {
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
-import { warn } from '../../message.ts'
-import type { Reporter } from '../../reporter.ts'
-import { oneLine } from '../../text.ts'
+import { warn } from '../../diagnostics/message.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
+import { oneLine } from '../../format/text.ts'
 import type { ComparedVoter } from './compare.ts'
 import type { RegisterFile } from './register.ts'
 import type { RollFile } from './roll.ts'

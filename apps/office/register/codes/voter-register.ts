@@ -17,7 +17,7 @@ import {
   type VoterChange,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../error.ts'
-import { requestId, waitingRequests } from '../../reading/chain/standing.ts'
+import { requestId, waitingRequests } from '../../reading/chain/request-status.ts'
 import { type ListedPerson, personKey } from '../../reading/voters/directory.ts'
 import { scaleOf } from '../../reading/voters/scale.ts'
 import { type AddedVoter, addedVoters, notedPeople, type PaperRegister, type SharedRegisters, tagOf } from './changes/added.ts'

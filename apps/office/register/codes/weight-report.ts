@@ -10,13 +10,13 @@ import {
   readableVotes,
   weightGroups,
 } from '../../../../core/election/index.ts'
-import type { TranslatableMessage } from '../../message.ts'
+import type { TranslatableMessage } from '../../diagnostics/message.ts'
 
 /** Maximum number of weights for which the report lists the effect of rounding. */
 const CHANGES_NAMED = 100
 
 /**
- * How much the voters' weights reveal about their votes. `core/election/weight-secrecy.ts` explains the
+ * How much the voters' weights reveal about their votes. `core/election/voters/weight-secrecy.ts` explains the
  * method and its limits.
  */
 export interface WeightReport {

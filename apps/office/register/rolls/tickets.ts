@@ -15,13 +15,13 @@ import { votesText } from '../../../../client/format/index.ts'
 import { bigEndian, fromJson, listText, utf8 } from '../../../../core/base/index.ts'
 import { isUuid, type RollEntry } from '../../../../core/election/index.ts'
 import { exchangeQuestion, isReserveOf } from '../../../../core/election/internal.ts'
-import { systemRandom } from '../../../../node/random.ts'
+import { systemRandom } from '../../../../node/system/random.ts'
 import { interrupted, OfficeError, usageError } from '../../error.ts'
-import { readText, writeNewFile } from '../../files.ts'
+import { readText, writeNewFile } from '../../files/read-write.ts'
 import { DRAFT_BYTES_MAX } from '../../limits.ts'
 import { listAtScale } from '../../reading/voters/scale.ts'
 import type { VoterList } from '../../reading/voters/voter-list.ts'
-import { type Reporter, slowProgress } from '../../reporter.ts'
+import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
 import {
   type CredentialsOptions,
   entriesOf,

@@ -5,10 +5,10 @@
  */
 
 import type { Client } from '../../../../client/index.ts'
-import { requireFree } from '../../files.ts'
-import type { Reporter } from '../../reporter.ts'
-import { writeTable } from '../../spreadsheet.ts'
-import { tableFormatOf } from '../../table-format.ts'
+import { requireFree } from '../../files/read-write.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
+import { writeTable } from '../../files/spreadsheet.ts'
+import { tableFormatOf } from '../../files/table-format.ts'
 import { type Participant, readParticipation } from './participation.ts'
 
 export interface AttendanceOptions {

@@ -13,7 +13,7 @@ import {
   ticketsNamedBy,
 } from '../../../../core/ledger/index.ts'
 import { interrupted, OfficeError } from '../../error.ts'
-import type { Reporter } from '../../reporter.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
 import type { PaperVoter } from './paper-voters.ts'
 
 /** Maximum number of voters that are looked up at once, so that a single node is not overloaded. */

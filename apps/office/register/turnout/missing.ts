@@ -8,7 +8,7 @@ import { isUuid } from '../../../../core/election/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { personKey } from '../../reading/voters/directory.ts'
 import type { ListedVoter } from '../../reading/voters/voter-list.ts'
-import { readVoters } from '../../reading/voters/voters-in.ts'
+import { readVoters } from '../../reading/voters/voters-file.ts'
 import { readRegister } from '../codes/register.ts'
 
 /**

@@ -2,9 +2,9 @@
 import { dirname, join } from 'node:path'
 import type { Result } from '../../../../core/base/index.ts'
 import { exists } from '../../../../node/home/home.ts'
-import { optionOf } from '../../encodings/unclear.ts'
+import { optionOf } from '../../encodings/ambiguous-list.ts'
 import { isFailure, ofFile } from '../../error.ts'
-import { readInput } from '../../files.ts'
+import { readInput } from '../../files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../limits.ts'
 import { loadMapping } from '../../reading/tables/mapping-file.ts'
 import { MAPPING_FILE, VOTER_MAPPING } from '../../reading/voters/mapping.ts'
@@ -15,7 +15,7 @@ import {
   type VoterOptions,
   type VoterListRejection,
 } from '../../reading/voters/voter-list.ts'
-import { readVoters } from '../../reading/voters/voters-in.ts'
+import { readVoters } from '../../reading/voters/voters-file.ts'
 import { readRegister } from '../codes/register.ts'
 
 /**

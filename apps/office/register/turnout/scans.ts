@@ -5,7 +5,7 @@
  */
 import { isPaperCode } from '../../../../core/election/index.ts'
 import { OfficeError, ofFile } from '../../error.ts'
-import { readInput } from '../../files.ts'
+import { readInput } from '../../files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../limits.ts'
 import { kindOf } from '../../reading/tables/headings.ts'
 import { rawLines } from '../../reading/tables/raw-lines.ts'

@@ -23,8 +23,8 @@ import { prose } from '../../parts/prose.ts'
 import { withLoneWarning } from '../lone.ts'
 import { letterheadIn, type ObserverNetwork } from '../network.ts'
 import { quorumPart } from '../turnout.ts'
-import { drawnLater } from '../verdict/place.ts'
-import type { ObserverLocale } from '../words.ts'
+import { drawnLater } from '../verdict/lazy-drawer.ts'
+import type { ObserverLocale } from '../parts.ts'
 
 /** How long the screen waits at least before it asks the network again. */
 const FOLLOW_MS = 300

@@ -11,8 +11,8 @@ import { type AuditReport, isNotYet, isPending } from '../../../../core/election
 import { type ElectionRecord, isUnderWay, statusOf } from '../../../../core/ledger/index.ts'
 import { button, type ElementChild, element } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
-import { pairs, table, type ObserverLocale, ways } from '../words.ts'
-import type { RecountResult } from './orders.ts'
+import { pairs, table, type ObserverLocale, ways } from '../parts.ts'
+import type { RecountResult } from './worker-messages.ts'
 import { checkText } from './running.ts'
 import { recountedVotes, type RecountSources } from './votes.ts'
 

@@ -5,7 +5,7 @@
  * small batch of ballots to each idle worker, and the first worker collects the findings of all workers. The
  * archive is a `Blob`, so every worker can read it without making a copy.
  */
-import type { RecountRequest, RecountResult, RecountInput, WorkerMessage } from './orders.ts'
+import type { RecountRequest, RecountResult, RecountInput, WorkerMessage } from './worker-messages.ts'
 import { WORKER } from './worker.ts'
 
 /**

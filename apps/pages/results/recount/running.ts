@@ -6,7 +6,7 @@
 import type { Texts } from '../../../locales/compiled/results.ts'
 import { button, element } from '../../parts/element.ts'
 import type { PageFrame, PageScreen } from '../../parts/frame.ts'
-import type { ObserverLocale } from '../words.ts'
+import type { ObserverLocale } from '../parts.ts'
 import type { DownloadProgress } from './load.ts'
 import type { RecountProgress } from './recount.ts'
 

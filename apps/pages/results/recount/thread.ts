@@ -18,7 +18,7 @@ import {
   openAudit,
   readingAhead,
 } from '../../../../core/election/audit/index.ts'
-import type { RecountRequest, RecountResult, WorkerMessage } from './orders.ts'
+import type { RecountRequest, RecountResult, WorkerMessage } from './worker-messages.ts'
 
 /**
  * Maximum size of an archive that the first worker loads entirely into memory. Loading it all saves time,

@@ -5,8 +5,8 @@ import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { type ElementChild, element } from '../../parts/element.ts'
-import { drawnLater } from '../verdict/place.ts'
-import { section, type ObserverLocale } from '../words.ts'
+import { drawnLater } from '../verdict/lazy-drawer.ts'
+import { section, type ObserverLocale } from '../parts.ts'
 
 /** The sources of a recount's figures. */
 export interface RecountSources {

@@ -2,7 +2,7 @@
  * The entry point of the recount worker. The page also imports this file, but only to learn its URL, because
  * the build chooses the file's name. The worker's code is in `thread.ts`, which the page never loads.
  */
-import type { RecountRequest, WorkerMessage } from './orders.ts'
+import type { RecountRequest, WorkerMessage } from './worker-messages.ts'
 
 /** The URL of this file. */
 export const WORKER: string = import.meta.url

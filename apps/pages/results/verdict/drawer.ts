@@ -26,7 +26,7 @@ import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import { element, userText, isolated } from '../../parts/element.ts'
 import { type DomNodes, nodesOf } from '../../parts/nodes.ts'
 import { translationOf } from '../../parts/original.ts'
-import type { ObserverLocale } from '../words.ts'
+import type { ObserverLocale } from '../parts.ts'
 
 /** A column of a question's votes, in the order of the tally. */
 export interface VotesColumn {

@@ -7,7 +7,7 @@ import type { Texts } from '../../../locales/compiled/vote-appearance.ts'
 import { element, isolated } from '../../parts/element.ts'
 import { paint, pictureCanvas } from '../../parts/picture.ts'
 import { prose } from '../../parts/prose.ts'
-import { spoken } from '../kinds/place.ts'
+import { spoken } from '../kinds/controls.ts'
 import type { AwaitedBooklet } from './booklet.ts'
 import { stateLine } from './state-line.ts'
 

@@ -11,7 +11,7 @@
 import type { Election } from '../../../../client/pages.ts'
 import { isDraft, isUpcoming, isVoid } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-enrolment.ts'
-import type { VoterSession } from '../visit.ts'
+import type { VoterSession } from '../session.ts'
 import { type VoterKey, type VoterKeyStore, openKeys } from './keys.ts'
 import { refreshLetters, statusOf } from './letters.ts'
 import { queryServers, handIn, readArrival, sentKeys } from './log-in.ts'

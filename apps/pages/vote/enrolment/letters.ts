@@ -5,7 +5,7 @@
  */
 import type { Election, PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
 import { isUpcoming, isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
-import { codeOf, PageError } from '../../parts/problem.ts'
+import { codeOf, PageError } from '../../parts/errors.ts'
 import { requestPersistence, type VoterKey } from './keys.ts'
 import { clientOf, keyOf, type LettersState, redrawStart, type EnrolmentState } from './state.ts'
 

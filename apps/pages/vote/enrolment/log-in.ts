@@ -6,7 +6,7 @@
  * sent with more than one log-in.
  *
  * If two people use the same nonce, the person with the earlier token gets on the roll
- * (`apps/enrolment/evidence/standing.ts`). Each log-in therefore uses a new key with a new nonce. The page
+ * (`apps/enrolment/evidence/conflicts.ts`). Each log-in therefore uses a new key with a new nonce. The page
  * also waits a second before it sends the entry. If a server then copies the nonce, any token that it gets
  * will be later than the voter's.
  */

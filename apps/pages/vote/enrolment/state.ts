@@ -9,7 +9,7 @@ import type {
 } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-enrolment.ts'
 import type { NetworkClient } from '../network.ts'
-import type { VoterSession } from '../visit.ts'
+import type { VoterSession } from '../session.ts'
 import type { VoterKey, VoterKeyStore } from './keys.ts'
 
 /**
@@ -115,7 +115,7 @@ export function usableKey(state: EnrolmentState): VoterKey | undefined {
   const key = keyOf(state)
   // Never resend a key that was sent but not accepted. A server that has seen the key's entry could submit it
   // with a log-in token older than the voter's, and later replace the entry (see
-  // `apps/enrolment/entries/book.ts`).
+  // `apps/enrolment/entries/entry-store.ts`).
   const isSpent = (key?.isSpent ?? key?.contested !== undefined) && key?.receipts.length === 0
   return state.isVoid === true || isSpent ? undefined : key
 }

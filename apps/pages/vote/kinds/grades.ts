@@ -5,7 +5,7 @@ import { element, userText } from '../../parts/element.ts'
 import type { VoterChoice } from '../choices.ts'
 import { background } from '../screens/parts.ts'
 import { type QuestionContext, type QuestionRenderer, type MethodOf, rowsOf } from './kind.ts'
-import { idOf } from './place.ts'
+import { idOf } from './controls.ts'
 
 /** Returns the question type in which voters grade each answer. */
 export function gradesKind(texts: () => Texts, methodOf: MethodOf): QuestionRenderer {

@@ -5,7 +5,7 @@
 import type { Question } from '../../../../client/pages.ts'
 // This import is only for the bundler. The page's entry script shares some code with the client. Without this
 // import, the bundler would split that shared code into more files.
-import '../../parts/problem.ts'
+import '../../parts/errors.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-kinds.ts'
 import type { PageTranslation } from '../../parts/translation.ts'
 import { gradesKind } from './grades.ts'

@@ -8,7 +8,7 @@ import { element, userText } from '../../parts/element.ts'
 import { background } from '../screens/parts.ts'
 import { giveGrade, graded, gradeList, gradeNumbers, gradeOf, showGrades } from './grades.ts'
 import { type QuestionContext, type QuestionRenderer, type MethodOf, rowsOf } from './kind.ts'
-import { idOf } from './place.ts'
+import { idOf } from './controls.ts'
 
 /**
  * Maximum number of points that voters choose with radio buttons. A question that allows more points per

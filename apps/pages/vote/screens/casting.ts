@@ -5,9 +5,9 @@
 import type { Election } from '../../../../client/pages.ts'
 import { button, type ElementChild, element } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
-import { codeOf, errorDetails, errorText } from '../../parts/problem.ts'
+import { codeOf, errorDetails, errorText } from '../../parts/errors.ts'
 import { castNow } from '../casting.ts'
-import { forgetBallot, type VoterSession } from '../visit.ts'
+import { forgetBallot, type VoterSession } from '../session.ts'
 import { actions, lead, paragraph, reasonLine } from './parts.ts'
 
 /** Shows the progress of casting the ballot, or why casting failed. */

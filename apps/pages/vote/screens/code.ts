@@ -5,9 +5,9 @@
 import { isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { type ElementAttributes, button, type ElementChild, element, form } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
-import { codeOf, errorText, ERROR_SUMMARY_ID } from '../../parts/problem.ts'
+import { codeOf, errorText, ERROR_SUMMARY_ID } from '../../parts/errors.ts'
 import { typoIn, typoText } from '../typing.ts'
-import { electionOf, emptyMemory, forgetBallot, isOneBallot, type VoterSession } from '../visit.ts'
+import { electionOf, emptyMemory, forgetBallot, isOneBallot, type VoterSession } from '../session.ts'
 import { fetchCustody } from './custody.ts'
 import { actions, folded, formActions, formScreen, lead, paragraph } from './parts.ts'
 

@@ -7,7 +7,7 @@ import { joinSentences } from '../../../../client/format/index.ts'
 import { takesBallots } from '../../../../core/ledger/record/status.ts'
 import { type ElementChild, element } from '../../parts/element.ts'
 import { arrangeNotices, notice } from '../../parts/notices.ts'
-import { electionOf, type VoterSession, type VotersClient } from '../visit.ts'
+import { electionOf, type VoterSession, type VotersClient } from '../session.ts'
 import { paragraph } from './parts.ts'
 
 /** Asks the network who can decrypt, unless the page already has the answer or is waiting for it. */

@@ -8,9 +8,9 @@ import { isUnderWay, takesBallots } from '../../../../core/ledger/record/status.
 import { button, element, userText } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { PageScreen } from '../../parts/frame.ts'
-import { errorText } from '../../parts/problem.ts'
+import { errorText } from '../../parts/errors.ts'
 import type { ArrivedBallot } from '../receipts.ts'
-import { electionOf, isOneBallot, removeReceipt, type VoteStep, type VoterSession } from '../visit.ts'
+import { electionOf, isOneBallot, removeReceipt, type VoteStep, type VoterSession } from '../session.ts'
 import { actions, folded, paragraph, reasonLine } from './parts.ts'
 import { type ReceiptState, receiptStateOf } from './receipt.ts'
 

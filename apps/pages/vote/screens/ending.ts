@@ -1,7 +1,7 @@
 /** Warns a voter shortly before voting closes. */
 
 import { notice } from '../../parts/notices.ts'
-import { electionOf, networkTime, type VoterSession } from '../visit.ts'
+import { electionOf, networkTime, type VoterSession } from '../session.ts'
 
 /**
  * How long before the close of voting the page starts to show the warning. This leaves enough time to finish

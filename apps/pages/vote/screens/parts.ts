@@ -2,8 +2,8 @@
 import { button, type ElementChild, element, userText } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
-import { ERROR_SUMMARY_ID, type FieldError, errorSummary } from '../../parts/problem.ts'
-import type { VoterSession } from '../visit.ts'
+import { ERROR_SUMMARY_ID, type FieldError, errorSummary } from '../../parts/errors.ts'
+import type { VoterSession } from '../session.ts'
 
 export const paragraph = (...content: readonly ElementChild[]): HTMLElement => element('p', {}, ...content)
 export const lead = (text: string): HTMLElement => element('p', { class: 'lead' }, text)

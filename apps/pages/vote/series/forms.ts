@@ -11,7 +11,7 @@ import { firstUnfinished } from '../choices.ts'
 import { loadScripts } from '../reading.ts'
 import { fetchCustody } from '../screens/custody.ts'
 import { paragraph } from '../screens/parts.ts'
-import { emptyMemory, type VoteStep, type VoterSession } from '../visit.ts'
+import { emptyMemory, type VoteStep, type VoterSession } from '../session.ts'
 import { PLAIN, translateAs } from './parts.ts'
 import type { PaperForm, VoterProgress, SeriesContext } from './state.ts'
 

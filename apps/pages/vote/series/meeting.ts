@@ -2,7 +2,7 @@
 import type { OwnPaper } from '../../../../client/pages.ts'
 import { hasResult, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { notice } from '../../parts/notices.ts'
-import { codeOf, errorText } from '../../parts/problem.ts'
+import { codeOf, errorText } from '../../parts/errors.ts'
 import { addCount } from '../reading.ts'
 import { nextMotion, type VoterProgress, type VerdictOf, type SeriesContext } from './state.ts'
 import { enter, forgetCode, leave, refresh } from './steps.ts'

@@ -6,9 +6,9 @@ import { button, type ElementChild, element, userText } from '../../parts/elemen
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
-import { errorText } from '../../parts/problem.ts'
+import { errorText } from '../../parts/errors.ts'
 import { actions, folded, lead, paragraph, reasonLine, resultsOf, strong } from '../screens/parts.ts'
-import { removeReceipt } from '../visit.ts'
+import { removeReceipt } from '../session.ts'
 import { fillIn } from './forms.ts'
 import { ofPaper, PLAIN, paperSection, sharedFirst, splitShared } from './parts.ts'
 import {

@@ -1,7 +1,7 @@
 /** Finishes a voter's ballot papers after a reload, and restores their overview. Needs no voting code. */
 import type { OwnPaper } from '../../../../client/pages.ts'
 import { addCount, addDigits, findSent } from '../reading.ts'
-import type { VoteStep } from '../visit.ts'
+import type { VoteStep } from '../session.ts'
 import { newProgress, storedBallot, type SeriesContext } from './state.ts'
 
 /** Resends the stored ballots of these papers. Returns whether there were any. */

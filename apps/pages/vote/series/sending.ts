@@ -1,11 +1,11 @@
 /** Casts the ballots of several papers at once. If only some arrive, says which, and sends the rest again. */
 import { button, type ElementChild, element } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
-import { codeOf, errorDetails } from '../../parts/problem.ts'
+import { codeOf, errorDetails } from '../../parts/errors.ts'
 import { castTogether } from '../casting.ts'
 import { castingScreen, isFinal, whyRefused } from '../screens/casting.ts'
 import { actions, paragraph, strong } from '../screens/parts.ts'
-import { emptyMemory } from '../visit.ts'
+import { emptyMemory } from '../session.ts'
 import { ofPaper, PLAIN, paperSection } from './parts.ts'
 import type { PaperForm, VoterProgress, SeriesContext } from './state.ts'
 import { forgetCode, leave, markArrived } from './steps.ts'

@@ -4,7 +4,7 @@ import { takesBallots } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/vote-series.ts'
 import type { ElementChild } from '../../parts/element.ts'
 import type { OwnBallot } from '../receipts.ts'
-import type { CastOutcome, VoterSession, VotersClient } from '../visit.ts'
+import type { CastOutcome, VoterSession, VotersClient } from '../session.ts'
 
 /** Recounts a tallied election. Resolves to a function that draws its verdict in the page's language. */
 export type VerdictOf = (election: Election) => Promise<() => readonly ElementChild[]>

@@ -3,7 +3,7 @@ import type { OwnPaper } from '../../../../client/pages.ts'
 import { readElection } from '../reading.ts'
 import type { ArrivedBallot } from '../receipts.ts'
 import { fetchCustody } from '../screens/custody.ts'
-import { emptyMemory } from '../visit.ts'
+import { emptyMemory } from '../session.ts'
 import type { VoterProgress, SeriesContext } from './state.ts'
 
 /** Shows the first question of a motion, or says that a ballot of the voting code has arrived. */

@@ -6,7 +6,7 @@ import { decide, ENGLISH_VERDICTS, type QuestionView, resultView } from '../../.
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import { type ElementChild, element, userText, isolated } from '../../parts/element.ts'
 import { paragraph } from '../screens/parts.ts'
-import type { VoterSession } from '../visit.ts'
+import type { VoterSession } from '../session.ts'
 import type { VerdictOf } from './state.ts'
 
 /** Loads the texts of verdicts in the page's language. */

@@ -1,7 +1,7 @@
 /** What voters and clerks do while the vote is open. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { idText } from '../../../../apps/office/text.ts'
+import { idText } from '../../../../apps/office/format/text.ts'
 import { letterLink, splitReceipts } from '../../../../client/index.ts'
 import { saveHandover, strikeFromFile, strikeTicked } from '../../../rehearsals/steps.ts'
 import { atTasks, type BrowserClerk, PASSPHRASE } from '../clerk.ts'

@@ -15,7 +15,7 @@ import { RETURN_SECRET } from '../../../support/ledger/return-codes.ts'
 import { seedOf } from '../../../support/trustees/material.ts'
 import type { SimulatedCast, Glance, PartyStep } from '../types.ts'
 import { PRINTER, TRUSTEE_SETS } from '../world/cast.ts'
-import { remembering } from '../world/remembered.ts'
+import { remembering } from '../world/memoized.ts'
 import type { ElectionWorld } from '../world/world.ts'
 
 export function startReturnCodes(world: ElectionWorld): PartyStep | undefined {

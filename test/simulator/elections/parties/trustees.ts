@@ -5,11 +5,11 @@ import { createRecount, type ElectionWithCeremony } from '../../../../client/ind
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import { decodeTransaction, type TransactionOf } from '../../../../core/ledger/index.ts'
 import type { HttpResponder } from '../../../../network/index.ts'
-import { CountReviewer } from '../../../../node/chain/reviewer.ts'
+import { CountReviewer } from '../../../../node/chain/count-reviewer.ts'
 import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../../node/index.ts'
-import { memoryScratch } from '../../../../node/scratch.ts'
-import type { TrusteeIdentity } from '../../../../node/trustee/acts.ts'
+import { memoryScratch } from '../../../../node/system/files/scratch.ts'
+import type { TrusteeIdentity } from '../../../../node/trustee/transactions.ts'
 import { createChainBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
 import { shuffleCheck } from '../../../../node/trustee/mixer.ts'
 import { Trustee } from '../../../../node/trustee/trustee.ts'
@@ -101,7 +101,7 @@ export function boardOf({ node: { chain, pool }, final }: SimulatedSite, reviewe
   return createChainBoard({ chain, pool, ballots, ...(reviewer && { reviewer }) })
 }
 
-/** Returns what `node/trustee/acts.ts` needs to act for a trustee on this node. */
+/** Returns what `node/trustee/transactions.ts` needs to act for a trustee on this node. */
 export function actorOn(site: SimulatedSite, name: string): TrusteeIdentity {
   const { transaction } = boardOf(site)
   const random = seededRandom(`trick of ${name}`)

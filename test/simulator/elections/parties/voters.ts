@@ -10,7 +10,7 @@ import { seededRandom } from '../../../support/basics/parties.ts'
 import { named } from '../../../support/ledger/replacements.ts'
 import type { Dice } from '../../types.ts'
 import type { AnswerRows, SimulatedContest, SimulatedPerson } from '../types.ts'
-import { remembering } from '../world/remembered.ts'
+import { remembering } from '../world/memoized.ts'
 import type { ElectionWorld } from '../world/world.ts'
 
 /** If the network rests, voters change their minds only after the first rest. */

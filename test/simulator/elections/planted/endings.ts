@@ -131,7 +131,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     rule: 'a count that cannot finish fails',
     edits: [
       {
-        file: 'core/ledger/state/life.ts',
+        file: 'core/ledger/state/lifecycle.ts',
         find: 'failsAt: time + countMsOf(record)',
         replace: 'failsAt: time + 1000 * countMsOf(record)',
       },

@@ -73,7 +73,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     rule: 'an entry replaces or cancels another only if most servers hold it',
     edits: [
       {
-        file: 'apps/enrolment/evidence/standing.ts',
+        file: 'apps/enrolment/evidence/conflicts.ts',
         find: 'isCommon = reached !== undefined',
         replace: 'isCommon = true',
       },
@@ -87,7 +87,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     rule: 'a copy of a ticket gives way to the ticket with a proof',
     edits: [
       {
-        file: 'apps/enrolment/evidence/standing.ts',
+        file: 'apps/enrolment/evidence/conflicts.ts',
         find: 'return tied === undefined ? [best.person] : [best.person, tied.person]',
         replace: 'return claims.map(({ person }) => person)',
       },

@@ -19,9 +19,9 @@ import {
   proveFactors,
 } from '../../../../core/election/index.ts'
 import { encodeLongDecryption } from '../../../../core/election/internal.ts'
-import { invert } from '../../../../core/election/result.ts'
+import { invert } from '../../../../core/election/tally/result.ts'
 import { electionOf, mixedTallyOf } from '../../../../core/ledger/index.ts'
-import { decryptionKey } from '../../../../node/trustee/acts.ts'
+import { decryptionKey } from '../../../../node/trustee/transactions.ts'
 import { dutyOf } from '../../../../node/trustee/duty.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import { actorOn } from '../parties/trustees.ts'

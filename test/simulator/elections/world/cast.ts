@@ -1,6 +1,6 @@
 /**
  * The parties of every run, and their keys. All runs have the same ones, so that they can share computations
- * (`remembered.ts`).
+ * (`memoized.ts`).
  */
 import { sign } from '../../../../core/crypto/index.ts'
 import type { Genesis, Transaction, Unsigned } from '../../../../core/ledger/index.ts'

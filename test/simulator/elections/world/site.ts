@@ -3,7 +3,7 @@
  * the API and operators ask this node through the product's own handlers.
  */
 
-import { createReader } from '../../../../client/connect.ts'
+import { createReader } from '../../../../client/connection/connect.ts'
 import { wrapReader, type ElectionWithCeremony, type TrustRoot } from '../../../../client/index.ts'
 import { fromUtf8, quorum, unwrap } from '../../../../core/base/index.ts'
 import {
@@ -21,13 +21,13 @@ import {
   type State,
 } from '../../../../core/ledger/index.ts'
 import { type HttpResponder, NetworkError, type Transport, withHttpResponder } from '../../../../network/index.ts'
-import { endpointsOf } from '../../../../node/http/endpoints.ts'
+import { endpointsOf } from '../../../../node/operator-api/endpoints.ts'
 import { type Clock, SILENT } from '../../../../node/index.ts'
 import { Instruments } from '../../../../node/metrics/instruments.ts'
 import { createReadings } from '../../../../node/metrics/readings.ts'
 import { type RunningNode, startNode } from '../../../../node/node.ts'
-import { type ApiResponse, createApi } from '../../../../node/web/api/addresses.ts'
-import { ApiError, type ApiReader } from '../../../../node/web/api/reading.ts'
+import { type ApiResponse, createApi } from '../../../../node/web/api/routes.ts'
+import { ApiError, type ApiReader } from '../../../../node/web/api/chain-reader.ts'
 import { memoryWal, memoryLastSigned, openChainStore } from '../../../../storage/index.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'

@@ -14,7 +14,7 @@ import {
 } from '../../../../core/election/index.ts'
 import type { BallotJob, BallotVerifier } from '../../../../node/verifier/verifier.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
-import { remembering } from './remembered.ts'
+import { remembering } from './memoized.ts'
 
 const outcomeOf = remembering(
   ({ election, encoded, accelerator, wantsAccelerator = false }: BallotJob): BallotOutcome => {

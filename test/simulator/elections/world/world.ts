@@ -1,6 +1,6 @@
 /** What the parties of a run share: the time, the node, and the way from a party to the node's pool. */
 import { createHash } from 'node:crypto'
-import { createReader } from '../../../../client/connect.ts'
+import { createReader } from '../../../../client/connection/connect.ts'
 import { type Client, wrapReader, type ElectionWithCeremony } from '../../../../client/index.ts'
 import {
   type Decoded,

@@ -16,7 +16,7 @@ import {
   transactionsRoot,
 } from '../../../../core/ledger/index.ts'
 import { encodeEnvelope } from '../../../../network/index.ts'
-import { evidenceTransaction } from '../../../../node/agreement/evidence.ts'
+import { evidenceTransaction } from '../../../../node/consensus/evidence.ts'
 import { readAccusation, readBallot, readBlock, readDecryption } from '../../../simulator/checkers/blocks.ts'
 import { fixedList, PlainSszReader, UnreadableBytes, variableList } from '../../../simulator/checkers/ssz.ts'
 import {

@@ -1,6 +1,6 @@
 /** Sends an endless sequence of chunks, each of which is a valid light block. */
 
-import { sentLightBlock } from '../../../../client/light/block.ts'
+import { sentLightBlock } from '../../../../client/light/light-block.ts'
 import { encodeLightBlock } from '../../../../network/index.ts'
 import type { LightChain } from '../chain.ts'
 import type { LightPeer } from '../peers.ts'

@@ -3,13 +3,13 @@
  * certificate is finalised, and gets its own copy into a block first.
  */
 import { assert, unwrap } from '../../../../core/base/index.ts'
-import { certificateText } from '../../../../core/election/ceremony/messages.ts'
+import { certificateText } from '../../../../core/election/dkg/messages.ts'
 import {
   decodeTrusteeCertificate,
   encodeTrusteeCertificate,
   type TrusteeCertificate,
 } from '../../../../core/election/index.ts'
-import { signMessage } from '../../../../core/election/schnorr.ts'
+import { signMessage } from '../../../../core/election/proofs/schnorr.ts'
 import {
   contextOf,
   decodeTransaction,

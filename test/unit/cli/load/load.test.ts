@@ -2,8 +2,8 @@
 
 import { strict as assert } from 'node:assert'
 import { LOAD_BATCH_BALLOTS, LOAD_GATHER_MS, LOAD_REQUESTS_PER_PEER } from '../../../../apps/cli/limits.ts'
-import { evenly } from '../../../../apps/cli/load/book.ts'
-import type { SubmitTarget } from '../../../../apps/cli/load/offer.ts'
+import { evenly } from '../../../../apps/cli/load/recorder.ts'
+import type { SubmitTarget } from '../../../../apps/cli/load/submit.ts'
 import { type LoadSettings, type LoadOutcome, runLoad } from '../../../../apps/cli/load/run.ts'
 import type { Client, FinalisedBlock } from '../../../../client/index.ts'
 import type { OfferedTransaction, SubmitOutcome } from '../../../../network/index.ts'

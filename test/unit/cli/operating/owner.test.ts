@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { chownSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { readInput } from '../../../../apps/office/files.ts'
+import { readInput } from '../../../../apps/office/files/read-write.ts'
 import { asOwner } from '../../../../node/home/owner.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { skipWithout } from '../../../support/programs/needs.ts'

@@ -1,7 +1,7 @@
 /** No honest archive is larger than a client accepts. Only growth is compared, not spare room. */
 
 import { strict as assert } from 'node:assert'
-import { archiveBounds } from '../../../../client/archive/pace.ts'
+import { archiveBounds } from '../../../../client/archive/download-limits.ts'
 import { ARCHIVE_PART_BYTES } from '../../../../client/limits.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import {

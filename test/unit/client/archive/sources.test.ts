@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { BoardCounter } from '../../../../client/archive/count.ts'
 import { exportArchive } from '../../../../client/archive/export.ts'
-import { createReader } from '../../../../client/connect.ts'
+import { createReader } from '../../../../client/connection/connect.ts'
 import { PsephosError } from '../../../../client/error.ts'
 import { asResult, type Client, createRecount, type TallyCheck } from '../../../../client/index.ts'
 import { equalBytes, ok, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'

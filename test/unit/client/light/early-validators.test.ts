@@ -3,7 +3,7 @@
  * chain.
  */
 import { strict as assert } from 'node:assert'
-import { HeaderClient } from '../../../../client/light/client.ts'
+import { HeaderClient } from '../../../../client/light/light-client.ts'
 import { aLightChain, aSignedHeader, type LightChain, validatorNames } from '../../../support/light/chain.ts'
 import {
   aLightTransport,

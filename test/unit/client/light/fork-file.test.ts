@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { forkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
-import { memoryLightStore } from '../../../../client/light/store.ts'
+import { memoryLightStore } from '../../../../client/light/trusted-store.ts'
 import { FORK_CHARACTERS_MAX } from '../../../../client/limits.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import { keyOf } from '../../../support/basics/parties.ts'

@@ -1,12 +1,12 @@
 /** A network began alone and has four validators. Its founder signs a second chain with invented validators. */
 import { strict as assert } from 'node:assert'
 import { orThrow } from '../../../../client/error.ts'
-import { certifiedHead } from '../../../../client/light/block.ts'
-import { HeaderClient } from '../../../../client/light/client.ts'
-import { lightBlockQuery } from '../../../../client/light/climb.ts'
+import { certifiedHead } from '../../../../client/light/light-block.ts'
+import { HeaderClient } from '../../../../client/light/light-client.ts'
+import { lightBlockQuery } from '../../../../client/light/verify-skipping.ts'
 import { forkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
-import { type LightStore, memoryLightStore, openLightStore } from '../../../../client/light/store.ts'
-import { createPeerSet, type PeerQuery } from '../../../../client/peers.ts'
+import { type LightStore, memoryLightStore, openLightStore } from '../../../../client/light/trusted-store.ts'
+import { createPeerSet, type PeerQuery } from '../../../../client/rpc/peer-set.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
 import {

@@ -2,8 +2,8 @@
 
 import { strict as assert } from 'node:assert'
 import { setTimeout as wait } from 'node:timers/promises'
-import { createReader } from '../../../../client/connect.ts'
-import { readBallot, readElection } from '../../../../client/reads.ts'
+import { createReader } from '../../../../client/connection/connect.ts'
+import { readBallot, readElection } from '../../../../client/queries/certified-reads.ts'
 import { resumeBallot, type VotingReader } from '../../../../client/voting/cast.ts'
 import { prepareBallot } from '../../../../client/voting/prepare.ts'
 import { verifyReceipt } from '../../../../client/voting/receipt.ts'

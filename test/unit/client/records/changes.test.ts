@@ -1,7 +1,7 @@
 /** What records, `verify` and `audit` say about changes of plans, and the forged records that they refuse. */
 import { strict as assert } from 'node:assert'
 import { asResult, type Client } from '../../../../client/index.ts'
-import { missingActs } from '../../../../client/records/missing.ts'
+import { missingActs } from '../../../../client/records/missing-acts.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import type { Provisions } from '../../../../core/election/rules/index.ts'
 import type { Changes, ElectionRecord, MadeChange, PlanChange } from '../../../../core/ledger/index.ts'

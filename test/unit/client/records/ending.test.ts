@@ -1,7 +1,7 @@
 /** What records and the check of an archive say about requests, and about the end of an election. */
 import { strict as assert } from 'node:assert'
 import { asResult, differenceOf } from '../../../../client/index.ts'
-import { missingActs } from '../../../../client/records/missing.ts'
+import { missingActs } from '../../../../client/records/missing-acts.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { auditArchive } from '../../../../core/election/index.ts'
 import { type ElectionRecord, type Ending, statusOf } from '../../../../core/ledger/index.ts'

@@ -2,7 +2,7 @@
  * What the records, the figures and the reports say of an election whose ballots were shuffled on the ledger.
  */
 import { strict as assert } from 'node:assert'
-import { foundersOf } from '../../../../apps/office/names.ts'
+import { foundersOf } from '../../../../apps/office/network/party-names.ts'
 import { electionText } from '../../../../apps/office/output/text/election-text.ts'
 import { resultText } from '../../../../apps/office/output/text/result-text.ts'
 import { countNumbers } from '../../../../client/counting/index.ts'

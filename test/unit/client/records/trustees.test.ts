@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { foundersOf } from '../../../../apps/office/names.ts'
+import { foundersOf } from '../../../../apps/office/network/party-names.ts'
 import { electionJson, electionText, whyNoResult } from '../../../../apps/office/output/text/election-text.ts'
 import {
   type CertifiedElection,
@@ -14,7 +14,7 @@ import {
 } from '../../../../client/index.ts'
 import { createUuid } from '../../../../core/election/index.ts'
 import { type ElectionDraft, electionCeremony } from '../../../../core/ledger/index.ts'
-import { waitingElectionsOf } from '../../../../node/diagnostics.ts'
+import { waitingElectionsOf } from '../../../../node/health/diagnostics.ts'
 import { MAX_WAITING_ELECTIONS } from '../../../../node/health/limits.ts'
 import { anAttempt, certificateBy } from '../../../support/ledger/ceremony-builders.ts'
 import {

@@ -1,6 +1,6 @@
 /** The rows of the table of a vote. */
 import assert from 'node:assert/strict'
-import { layoutLocale } from '../../../../apps/office/output/report/layout-1/words.ts'
+import { layoutLocale } from '../../../../apps/office/output/report/layout-1/locale.ts'
 import { figuresOf } from '../../../../apps/office/output/report/layout-2/figures.ts'
 import { type ElectionFigures, shownFigures } from '../../../../client/index.ts'
 import { decide, ENGLISH_VERDICTS, type OverviewRow, overviewRows } from '../../../../client/verdict/index.ts'

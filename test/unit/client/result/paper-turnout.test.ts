@@ -1,6 +1,6 @@
 /** Each number of a turnout counts the voters that its label names. */
 import assert from 'node:assert/strict'
-import { foundersOf } from '../../../../apps/office/names.ts'
+import { foundersOf } from '../../../../apps/office/network/party-names.ts'
 import { resultSections } from '../../../../apps/office/output/report/result.ts'
 import { electionText } from '../../../../apps/office/output/text/election-text.ts'
 import { pollScreen } from '../../../../apps/pages/results/poll.ts'

@@ -9,7 +9,7 @@ import { ticked } from '../../../../apps/desk/model/paper/ticks.ts'
 import { hasNamelessCodes } from '../../../../apps/desk/pages/polling/paper-codes.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { toHex } from '../../../../core/base/index.ts'
-import { encodeProof } from '../../../../core/election/compact.ts'
+import { encodeProof } from '../../../../core/election/formats/compact.ts'
 import {
   compareCredentials,
   createCredential,
@@ -20,7 +20,7 @@ import {
   publicCredentialsJson,
 } from '../../../../core/election/index.ts'
 import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../../core/election/internal.ts'
-import { proveKnowledge } from '../../../../core/election/schnorr.ts'
+import { proveKnowledge } from '../../../../core/election/proofs/schnorr.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { atADesk, type DeskBrowser, type DeskScene } from '../../../support/desk/desk.ts'

@@ -13,9 +13,9 @@ import {
 import { readVoterList } from '../../../../apps/office/index.ts'
 import type { Entry } from '../../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
-import { systemRandom } from '../../../../node/random.ts'
+import { systemRandom } from '../../../../node/system/random.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
-import { someEvidence } from '../../../support/enrolment/desk-evidence.ts'
+import { someEvidence } from '../../../support/enrolment/server-evidence.ts'
 import {
   CLOSES_AT,
   FINAL,
@@ -26,7 +26,7 @@ import {
   THREE_VOTERS,
 } from '../../../support/enrolment/evidence-files.ts'
 import { mergeEvidence } from '../../../support/enrolment/merge.ts'
-import { SERVERS, type TestEnrolment } from '../../../support/enrolment/merged-desks.ts'
+import { SERVERS, type TestEnrolment } from '../../../support/enrolment/merged-servers.ts'
 
 const VOTERS = unwrap(readVoterList(utf8('name,email\nAda,ada@x.example\nEve,eve@x.example\n')))
 

@@ -43,7 +43,7 @@ import {
   restart,
   signed,
 } from '../../../support/ledger/ledger-builders.ts'
-import { assertLastRefused, assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertLastRefused, assertRefused } from '../../../support/ledger/rejections.ts'
 import { assertImpossible, openInVersion4, openWith } from './stage.ts'
 
 const CANCEL = aRequest({ kind: 'cancel' })

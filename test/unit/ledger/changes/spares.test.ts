@@ -23,7 +23,7 @@ import {
   restart,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
-import { assertLastRefused, assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertLastRefused, assertRefused } from '../../../support/ledger/rejections.ts'
 import { assertImpossible, openWith } from './stage.ts'
 
 const adding = (spare: number): PlanChange => ({

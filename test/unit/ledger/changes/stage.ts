@@ -3,7 +3,7 @@ import type { PlanChange } from '../../../../core/ledger/index.ts'
 import { aRequest, aSignature, atSecond, frozenWith } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { aChain, aChainOfVersion, extend, type TestChain } from '../../../support/ledger/ledger-builders.ts'
-import { assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertRefused } from '../../../support/ledger/rejections.ts'
 
 /** Opens an election. If it may have spares, these are the test voters 5 and 6. */
 export function openWith(

@@ -42,7 +42,7 @@ import {
   signed,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
-import { assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertRefused } from '../../../support/ledger/rejections.ts'
 import { assertImpossible, openInVersion4, openWith } from './stage.ts'
 
 const moving = (from: number, to: number): PlanChange => ({

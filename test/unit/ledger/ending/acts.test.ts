@@ -33,7 +33,7 @@ import {
   signed,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
-import { assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertRefused } from '../../../support/ledger/rejections.ts'
 import * as tickets from '../../../support/ledger/ticket-builders.ts'
 import { assertSurvivesRestart, opened, reach, UUID } from './stage.ts'
 

@@ -12,7 +12,7 @@ import {
   recordOf,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
-import { assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertRefused } from '../../../support/ledger/rejections.ts'
 import { holdExchange } from '../../../support/ledger/ticket-builders.ts'
 import { aNetwork, assertImpossible, DAY_MS, opened, reach, UUID } from './stage.ts'
 

@@ -27,7 +27,7 @@ import {
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, anAnyBallot, aShuffle } from '../../../support/ledger/mixing-builders.ts'
-import { assertLastRefused, assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertLastRefused, assertRefused } from '../../../support/ledger/rejections.ts'
 import * as tickets from '../../../support/ledger/ticket-builders.ts'
 import { assertImpossible, assertSurvivesRestart, DAY_MS, opened, reach, UUID } from './stage.ts'
 

@@ -36,7 +36,7 @@ import {
   signed,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
-import { assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertRefused } from '../../../support/ledger/rejections.ts'
 import { rollChunksBy } from '../../../support/ledger/roll-builders.ts'
 import { assertImpossible, DAY_MS, reach } from './stage.ts'
 

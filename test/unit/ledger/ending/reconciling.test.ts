@@ -22,7 +22,7 @@ import {
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
 import { RECONCILING } from '../../../support/ledger/reconciled.ts'
-import { assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertRefused } from '../../../support/ledger/rejections.ts'
 import * as tickets from '../../../support/ledger/ticket-builders.ts'
 import { aNetwork, assertImpossible, assertSurvivesRestart, opened, reach, UUID } from './stage.ts'
 

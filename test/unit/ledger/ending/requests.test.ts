@@ -24,7 +24,7 @@ import {
   recordOf,
   restart,
 } from '../../../support/ledger/ledger-builders.ts'
-import { assertLastRefused, assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertLastRefused, assertRefused } from '../../../support/ledger/rejections.ts'
 import { assertImpossible, opened, reach, UUID } from './stage.ts'
 
 const requestFor = (act: Act, more: Partial<Request> = {}): Request => ({

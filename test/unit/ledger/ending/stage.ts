@@ -15,7 +15,7 @@ import {
   restart,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
-import { assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertRefused } from '../../../support/ledger/rejections.ts'
 
 export const UUID: string = aDraft().uuid
 export const DAY_MS = 86_400_000

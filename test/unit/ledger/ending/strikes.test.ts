@@ -18,7 +18,7 @@ import {
   runUntil,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
-import { assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertRefused } from '../../../support/ledger/rejections.ts'
 import * as tickets from '../../../support/ledger/ticket-builders.ts'
 import { aNetwork, DAY_MS, opened, reach, UUID } from './stage.ts'
 

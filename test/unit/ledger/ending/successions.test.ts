@@ -32,7 +32,7 @@ import {
   type TestChain,
   thresholdTrustees,
 } from '../../../support/ledger/ledger-builders.ts'
-import { assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertRefused } from '../../../support/ledger/rejections.ts'
 import { rollChunksBy, rollSignatureBy } from '../../../support/ledger/roll-builders.ts'
 import { aNetwork, assertImpossible, opened, reach, UUID } from './stage.ts'
 

@@ -19,7 +19,7 @@ import {
   restart,
   thresholdTrustees,
 } from '../../../support/ledger/ledger-builders.ts'
-import { assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertRefused } from '../../../support/ledger/rejections.ts'
 import { assertImpossible, DAY_MS, reach, UUID } from './stage.ts'
 
 describe('the provisions for the end of an election', () => {

@@ -15,7 +15,7 @@ import {
   runUntil,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
-import { assertLastRefused, assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertLastRefused, assertRefused } from '../../../support/ledger/rejections.ts'
 import { aNetwork, assertImpossible, DAY_MS, opened, reach, UUID } from './stage.ts'
 
 const standing = (chain: TestChain): string => end.statusTextOf(chain, UUID)

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { requireRoom, settleFiles } from '../../../../node/backup/manifest.ts'
-import { createDirectory } from '../../../../node/file-system.ts'
+import { createDirectory } from '../../../../node/system/files/durable-writes.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 describe('a directory that is made whole or not at all', () => {

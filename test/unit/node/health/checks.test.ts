@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { MAX_CLOCK_LEAD_MS } from '../../../../node/agreement/limits.ts'
+import { MAX_CLOCK_LEAD_MS } from '../../../../node/consensus/limits.ts'
 import { type HealthCheck, type HealthCheckName, checksOf, isReady } from '../../../../node/health/checks.ts'
 import {
   HIGH_CLOCK_OFFSET_MS,

@@ -6,8 +6,8 @@ import type {
   GuardConditions,
   WalCondition,
   LastSignedCondition,
-} from '../../../../node/repair/findings.ts'
-import type { OtherNode } from '../../../../node/repair/others.ts'
+} from '../../../../node/repair/check-data.ts'
+import type { OtherNode } from '../../../../node/repair/peer-heads.ts'
 import {
   type RepairChoices,
   type RepairPlan,

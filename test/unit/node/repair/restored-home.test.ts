@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { readdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { MAX_ROUND } from '../../../../consensus/index.ts'
-import { isSilent } from '../../../../node/agreement/journal-record.ts'
+import { isSilent } from '../../../../node/consensus/wal-record.ts'
 import { type DataPaths, dataPaths } from '../../../../node/home/home.ts'
 import {
   afterSilence,

@@ -12,7 +12,7 @@ import {
   type TrusteeKeys,
 } from '../../../../node/keys/trustee-months.ts'
 import { EnvelopeHandler } from '../../../../node/trustee/envelopes.ts'
-import { attemptSecrets } from '../../../../node/trustee/secrets.ts'
+import { attemptSecrets } from '../../../../node/trustee/dkg-secrets.ts'
 import { GENESIS_TIME, privateKeyOf, seededRandom, signed } from '../../../support/ledger/ledger-builders.ts'
 import { aDraftWithReturnCodes, RETURN_SECRET } from '../../../support/ledger/return-codes.ts'
 import { aCollectedLog } from '../../../support/node/collected-log.ts'

@@ -1,7 +1,7 @@
 /** What the sender of a ballot can make the threads of a node do, or say about other senders. */
 import { strict as assert } from 'node:assert'
 import { SILENT } from '../../../../node/index.ts'
-import { type Meter, NO_METER } from '../../../../node/meter.ts'
+import { type Meter, NO_METER } from '../../../../node/metrics/meter.ts'
 import { ACCELERATED_BATCH_BYTES } from '../../../../node/verifier/limits.ts'
 import type { BallotVerifier } from '../../../../node/verifier/verifier.ts'
 import { createVerifierPool } from '../../../../node/verifier/verifier-pool.ts'

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { draftPreview } from '../../../../apps/office/plans/drafts/preview.ts'
 import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
-import { collectProblems } from '../../../../apps/office/reading/drafts/problems.ts'
+import { collectProblems } from '../../../../apps/office/reading/drafts/draft-field.ts'
 import { ruledIn } from '../../../../apps/office/reading/drafts/rules.ts'
 import { decide, ENGLISH_VERDICTS, resultView } from '../../../../client/verdict/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
@@ -13,7 +13,7 @@ import {
 } from '../../../../core/election/rules/index.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import { aChainOfVersion, aGenesis, aTrustee, extend } from '../../../support/ledger/ledger-builders.ts'
-import { assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertRefused } from '../../../support/ledger/rejections.ts'
 
 const HALF = 'more than 1/2 of valid votes'
 const QUESTION = { question: 'Who?', answers: ['Ada', 'Bo', 'Cy'], blank: true, min: 1, max: 1 }

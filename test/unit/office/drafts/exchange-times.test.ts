@@ -1,7 +1,7 @@
 /** The times of an exchange leave room for trustees that miss their turns. */
 
 import { strict as assert } from 'node:assert'
-import { textOf } from '../../../../apps/office/message.ts'
+import { textOf } from '../../../../apps/office/diagnostics/message.ts'
 import { exchangeProblems, exchangeWarnings } from '../../../../apps/office/reading/drafts/exchange-drafts.ts'
 import type { ExchangeFields } from '../../../../apps/office/reading/drafts/exchange-field.ts'
 import * as plans from '../../../../apps/office/reading/drafts/exchange-plan.ts'

@@ -1,9 +1,9 @@
 /** The plan of a publication, and the differences of a corrected copy. */
 import { strict as assert } from 'node:assert'
-import { hashOfPlan } from '../../../../apps/office/plan.ts'
+import { hashOfPlan } from '../../../../apps/office/signing/plan.ts'
 import type { PublicationPlan } from '../../../../apps/office/plans/drafts/plan.ts'
 import { planPublication } from '../../../../apps/office/plans/drafts/plan.ts'
-import { problemLine } from '../../../../apps/office/problem.ts'
+import { problemLine } from '../../../../apps/office/diagnostics/problem.ts'
 import { differencesOf } from '../../../../apps/office/reading/drafts/differences.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'

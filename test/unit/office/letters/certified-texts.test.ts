@@ -9,7 +9,7 @@ import {
   secretOf,
   writeReturnSecret,
 } from '../../../../apps/office/register/codes/return-secret.ts'
-import { toJson } from '../../../../apps/office/text.ts'
+import { toJson } from '../../../../apps/office/format/text.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { digitsOf } from '../../../../core/election/return-codes/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { DRAFT_BYTES_MAX } from '../../../../apps/office/limits.ts'
 import { loadElection } from '../../../../apps/office/output/letters/election-file.ts'
 import { loadPapers } from '../../../../apps/office/reading/chain/papers.ts'
-import { toJson } from '../../../../apps/office/text.ts'
+import { toJson } from '../../../../apps/office/format/text.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 function aLargeSeries() {

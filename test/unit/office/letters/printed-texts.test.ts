@@ -1,6 +1,6 @@
 /** Registrars refuse the texts that a letter cannot print clearly. */
 import { strict as assert } from 'node:assert'
-import { textOf } from '../../../../apps/office/message.ts'
+import { textOf } from '../../../../apps/office/diagnostics/message.ts'
 import { pagedLetter } from '../../../../apps/office/output/letters/back.ts'
 import { questionsError, returnCodesError } from '../../../../apps/office/reading/drafts/return-codes.ts'
 

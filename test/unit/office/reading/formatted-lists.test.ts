@@ -19,10 +19,10 @@ import { readVoterList, type VoterList } from '../../../../apps/office/reading/v
 import { comparePeople } from '../../../../apps/office/register/codes/compare.ts'
 import { readHolders } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { electorateOf, matchPaperList } from '../../../../apps/office/register/turnout/paper-list.ts'
-import { workbook } from '../../../../apps/office/spreadsheet.ts'
+import { workbook } from '../../../../apps/office/files/spreadsheet.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
-import { anEnrolment, SERVERS } from '../../../support/enrolment/merged-desks.ts'
+import { anEnrolment, SERVERS } from '../../../support/enrolment/merged-servers.ts'
 import { anOds, anXlsx, type TestCell, edited, FORMULA } from '../../../support/office/workbooks.ts'
 
 const FORMATS = ['"M"00000', '0', '#,##0" votes"', '"1"00', '"F"00000']

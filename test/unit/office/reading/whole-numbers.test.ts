@@ -1,6 +1,6 @@
 /** No reader takes the digits of a fraction, or of two numbers, for one whole number. */
 import { strict as assert } from 'node:assert'
-import { numberIn } from '../../../../apps/desk/model/paper/typed.ts'
+import { numberIn } from '../../../../apps/desk/model/paper/double-entry.ts'
 import { readRankings } from '../../../../apps/office/reading/ballots/read.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { utf8 } from '../../../../core/base/index.ts'

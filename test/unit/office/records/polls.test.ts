@@ -39,7 +39,7 @@ import {
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
 import { aTalliedPoll } from '../../../support/ledger/polls.ts'
-import { assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertRefused } from '../../../support/ledger/rejections.ts'
 
 /** The drafts of a poll in North and South, and of the election Budget with the same id. */
 function rivals({ networkId }: TestChain): { id: string; drafts: Record<string, Transaction> } {

@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { FILE_GROUPS } from '../../../../apps/desk/store/places.ts'
+import { FILE_GROUPS } from '../../../../apps/desk/store/file-groups.ts'
 import { comparePeople } from '../../../../apps/office/register/codes/compare.ts'
 import { heldExchanges } from '../../../../apps/office/register/codes/fixed-registers.ts'
 import { toHex } from '../../../../core/base/index.ts'

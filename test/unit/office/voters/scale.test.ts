@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { numberIn } from '../../../../apps/desk/model/paper/typed.ts'
+import { numberIn } from '../../../../apps/desk/model/paper/double-entry.ts'
 import { readPaperCount } from '../../../../apps/office/reading/ballots/paper-files.ts'
 import { weightIn } from '../../../../apps/office/reading/voters/weights.ts'
 import { createFormat, votesText } from '../../../../client/format/index.ts'
@@ -8,7 +8,7 @@ import { MAX_WEIGHT_SCALE, parseRules } from '../../../../core/election/rules/in
 import { MAX_TOTAL_WEIGHT } from '../../../../core/ledger/index.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import { aChainOfVersion, extend, QUESTIONS } from '../../../support/ledger/ledger-builders.ts'
-import { assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertRefused } from '../../../support/ledger/rejections.ts'
 
 const rulesWith = (weightScale: number) => ({ questions: [{ kind: 'none' as const }], weightScale })
 

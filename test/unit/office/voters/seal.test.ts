@@ -3,11 +3,11 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { storeRegister } from '../../../../apps/desk/model/voters/kept-register.ts'
+import { storeRegister } from '../../../../apps/desk/model/voters/stored-register.ts'
 import type { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { readLetters } from '../../../../apps/enrolment/rolls/letters.ts'
 import { checkRoll } from '../../../../apps/office/plans/rolls/roll-signing.ts'
-import { readVoters } from '../../../../apps/office/reading/voters/voters-in.ts'
+import { readVoters } from '../../../../apps/office/reading/voters/voters-file.ts'
 import { generateCredentials, tableOf } from '../../../../apps/office/register/codes/credentials.ts'
 import { readRoll } from '../../../../apps/office/register/codes/roll.ts'
 import { toHex } from '../../../../core/base/index.ts'
@@ -19,7 +19,7 @@ import {
   publicCredentialsJson,
   rollEntries,
 } from '../../../../core/election/index.ts'
-import { systemRandom } from '../../../../node/random.ts'
+import { systemRandom } from '../../../../node/system/random.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { atADesk, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'

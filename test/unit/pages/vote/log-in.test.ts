@@ -5,7 +5,7 @@ import { findUnconfirmed } from '../../../../apps/pages/vote/enrolment/enrolment
 import type { VoterKey } from '../../../../apps/pages/vote/enrolment/keys.ts'
 import { queryServers, chooseServer, handIn, leaveForLogIn } from '../../../../apps/pages/vote/enrolment/log-in.ts'
 import { isEnrolled, keyOf, type EnrolmentState, usableKey } from '../../../../apps/pages/vote/enrolment/state.ts'
-import { handInAt } from '../../../../client/enrolment/desks.ts'
+import { handInAt } from '../../../../client/enrolment/requests.ts'
 import type { DeskNotice, HandedIn, LoggedIn } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { privateKeyOf, keyOf as registrarKeyOf } from '../../../support/basics/parties.ts'
@@ -14,11 +14,11 @@ import {
   aServerKey,
   aReceipt,
   startScriptedServer,
-} from '../../../support/enrolment/answering-desk.ts'
-import { anEnrolmentServer, SERVER_ELECTION, type TestEnrolmentServer } from '../../../support/enrolment/enrolment-desk.ts'
+} from '../../../support/enrolment/scripted-server.ts'
+import { anEnrolmentServer, SERVER_ELECTION, type TestEnrolmentServer } from '../../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider, type IdentityProvider } from '../../../support/enrolment/identity-provider.ts'
 import { anOpenEntry, type OpenEntry } from '../../../support/enrolment/log-in-entries.ts'
-import { SERVERS } from '../../../support/enrolment/merged-desks.ts'
+import { SERVERS } from '../../../support/enrolment/merged-servers.ts'
 import { addressOf, aState } from '../../../support/pages/enrolment-state.ts'
 import { memoryKeys } from '../../../support/pages/page-parts.ts'
 

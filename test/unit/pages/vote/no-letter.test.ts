@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { TEXTS } from '../../../../apps/locales/compiled/vote.ts'
 import { writeTime } from '../../../../apps/pages/parts/times.ts'
 import { openingScreen, startScreen } from '../../../../apps/pages/vote/screens/start.ts'
-import type { VoterSession } from '../../../../apps/pages/vote/visit.ts'
+import type { VoterSession } from '../../../../apps/pages/vote/session.ts'
 
 /** The voter has opened the link in a key file. The device has the key `stored`, if any. */
 function aVisit(phase: string, stored?: string, hasDesks = true): VoterSession {

@@ -4,7 +4,7 @@ import type { VoterKey } from '../../../../apps/pages/vote/enrolment/keys.ts'
 import { readyText } from '../../../../apps/pages/vote/enrolment/screens/voting.ts'
 import type { EnrolmentState } from '../../../../apps/pages/vote/enrolment/state.ts'
 import { admit } from '../../../../apps/pages/vote/screens/code.ts'
-import { emptyMemory, type VoterSession } from '../../../../apps/pages/vote/visit.ts'
+import { emptyMemory, type VoterSession } from '../../../../apps/pages/vote/session.ts'
 
 describe("the voters' page, when the next voter starts with another code", () => {
   it('forgets the choices and the ballot of the voter before', async () => {

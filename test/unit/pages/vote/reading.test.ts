@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { CANCELLED_LISTED_MS, onlyElection } from '../../../../apps/pages/vote/reading.ts'
-import type { VoterSession, VotersClient } from '../../../../apps/pages/vote/visit.ts'
+import type { VoterSession, VotersClient } from '../../../../apps/pages/vote/session.ts'
 import type { ListedElection } from '../../../../client/api.ts'
 
 const HOUR_MS = 3_600_000

@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { TEXTS } from '../../../../apps/locales/compiled/vote.ts'
 import { TEXTS as ENROLMENT_TEXTS } from '../../../../apps/locales/compiled/vote-enrolment.ts'
-import { codeOf, PageError } from '../../../../apps/pages/parts/problem.ts'
+import { codeOf, PageError } from '../../../../apps/pages/parts/errors.ts'
 import { writeTime } from '../../../../apps/pages/parts/times.ts'
 import type { VoterKey } from '../../../../apps/pages/vote/enrolment/keys.ts'
 import {
@@ -17,7 +17,7 @@ import { letterErrorOf } from '../../../../apps/pages/vote/enrolment/screens/let
 import { startOf } from '../../../../apps/pages/vote/enrolment/screens/start.ts'
 import type { EnrolmentState } from '../../../../apps/pages/vote/enrolment/state.ts'
 import { startScreen } from '../../../../apps/pages/vote/screens/start.ts'
-import type { VoterSession } from '../../../../apps/pages/vote/visit.ts'
+import type { VoterSession } from '../../../../apps/pages/vote/session.ts'
 import type { DeskNotice } from '../../../../client/index.ts'
 import { exchangeUuid } from '../../../../core/election/internal.ts'
 import { aVoterOf } from '../../../support/client/chain-voter.ts'

@@ -1,12 +1,12 @@
 /** The form in which a clerk says what each column of a list means, and which lines are no voters. */
 import { isDeepStrictEqual } from 'node:util'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { type Html, html, listed, userText } from '../../../../office/html.ts'
+import { type Html, html, listed, userText } from '../../../../office/format/html.ts'
 import { endRows } from '../../../../office/reading/tables/mapping.ts'
 import { wholeNumberIn } from '../../../../office/reading/tables/numbers.ts'
 import { columnLetter, type TableRow } from '../../../../office/reading/tables/table.ts'
 import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
-import { columnsText, rowText } from '../../../../office/reading/voters/proposal/doubt.ts'
+import { columnsText, rowText } from '../../../../office/reading/voters/proposal/mapping-warning.ts'
 import type { VoterOptions } from '../../../../office/reading/voters/voter-list.ts'
 import { CELL_LENGTH_MAX, HEADING_ROWS_MAX, TABLE_ROWS_MAX } from '../../../limits.ts'
 import { fileOptionsOf, withRoles, withRows } from '../../../model/voters/mapping.ts'
@@ -25,7 +25,7 @@ import {
 } from '../../frame/components.ts'
 import { button, errorAt, field, select, selectField } from '../../frame/fields.ts'
 import type { FieldErrors } from '../../page.ts'
-import { linesToConfirm, warningTexts, isHeadingOpen, lineFields, linesFrom } from './doubts.ts'
+import { linesToConfirm, warningTexts, isHeadingOpen, lineFields, linesFrom } from './warnings.ts'
 import { clashIn, meaningOptions, meaningsOf, rolesOf } from './meanings.ts'
 
 /** Cuts a long cell off. */

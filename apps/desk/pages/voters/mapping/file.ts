@@ -1,7 +1,7 @@
 /** The questions on how a file becomes cells: its sheet, spelling, separator and hidden rows. */
 import { present } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { userText } from '../../../../office/html.ts'
+import { userText } from '../../../../office/format/html.ts'
 import { SEPARATORS } from '../../../../office/reading/tables/delimited.ts'
 import { endRows } from '../../../../office/reading/tables/mapping.ts'
 import type { VoterOptions } from '../../../../office/reading/voters/voter-list.ts'

@@ -1,6 +1,6 @@
 /** The questions whether voters have different numbers of votes, and how these numbers are written. */
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { userText } from '../../../../office/html.ts'
+import { userText } from '../../../../office/format/html.ts'
 import { columnLetter } from '../../../../office/reading/tables/table.ts'
 import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
 import type { SubmittedForm } from '../../forms.ts'

@@ -10,7 +10,7 @@ import { type Layout1Html, html, linesHtml, userText } from './markup.ts'
 import { quorumLines, ruleLines } from './rules.ts'
 import { countSentences, type Layout1Sentences, verdictSentences } from './sentences.ts'
 import { tableHtml, tableNotes } from './table.ts'
-import type { Layout1Locale } from './words.ts'
+import type { Layout1Locale } from './locale.ts'
 
 /** Returns the section of a question, and the reasons that it gives. `lot` is the sentence about its lot. */
 export function drawQuestion(

@@ -29,7 +29,7 @@ import { drawQuestion, finalityLines, questionSentences, turnoutLines } from './
 import type { Layout1Language } from './format.ts'
 import { type Layout1Html, html, isolated, lineHtml, linesHtml, listed, userText } from './markup.ts'
 import { STYLE } from './style.ts'
-import { hasLanguage, type Layout1Locale, layoutLocale } from './words.ts'
+import { hasLanguage, type Layout1Locale, layoutLocale } from './locale.ts'
 
 export const LAYOUT_1: DeclarationLayout = {
   hasLanguage,

@@ -16,7 +16,7 @@ import {
   type ElectionRules,
   type RequiredShare,
 } from '../../../../../core/election/rules/index.ts'
-import { amountText, type Layout1Locale, weightText } from './words.ts'
+import { amountText, type Layout1Locale, weightText } from './locale.ts'
 
 /** Returns the sentences that state a question's rule, the most important first. */
 export function ruleLines(question: QuestionAnswers, rule: QuestionRule, locale: Layout1Locale): readonly string[] {

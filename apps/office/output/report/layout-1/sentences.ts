@@ -12,7 +12,7 @@ import type {
   SeatTie,
 } from '../../../../../core/election/verdict/index.ts'
 import { majorityText } from './rules.ts'
-import { amountText, type Layout1Locale, weightText } from './words.ts'
+import { amountText, type Layout1Locale, weightText } from './locale.ts'
 
 export interface Layout1Sentences {
   readonly headline: readonly string[]

@@ -14,7 +14,7 @@ import { compareVotes } from '../../../../../core/election/verdict/index.ts'
 import { sideOf } from './format.ts'
 import { type Layout1Html, html, userText } from './markup.ts'
 import { baseText } from './rules.ts'
-import { amountText, type Layout1Locale, weightText } from './words.ts'
+import { amountText, type Layout1Locale, weightText } from './locale.ts'
 
 interface Mark {
   readonly mark?: string

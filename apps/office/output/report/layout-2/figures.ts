@@ -3,7 +3,7 @@ import type { CountedNumbers } from '../../../../../client/counting/index.ts'
 import type { DecidedQuestion } from '../../../../../client/verdict/index.ts'
 import { addFractions, type Fraction, remainingAnswers } from '../../../../../core/election/counting/index.ts'
 import { type Layout1Html, html, lineHtml } from '../layout-1/markup.ts'
-import type { Layout1Locale } from '../layout-1/words.ts'
+import type { Layout1Locale } from '../layout-1/locale.ts'
 import { LABELS } from './labels.ts'
 
 /** Maximum number of columns of figures on a sheet. A wider table is divided. */

@@ -3,7 +3,7 @@ import { type CountedNumbers, isByLot } from '../../../../../client/counting/ind
 import type { DecidedQuestion, DecidedElection } from '../../../../../client/verdict/index.ts'
 import { questionSentences, sourceLines } from '../layout-1/decision.ts'
 import { countSentences, type Layout1Sentences } from '../layout-1/sentences.ts'
-import type { Layout1Locale } from '../layout-1/words.ts'
+import type { Layout1Locale } from '../layout-1/locale.ts'
 import { MESSAGES } from './messages.ts'
 
 export function sentencesOf(one: DecidedQuestion, decision: DecidedElection, locale: Layout1Locale): Layout1Sentences {

@@ -24,7 +24,7 @@ import { rejectFile, neededKind, numbered, quote, type RankingOptions, catchReje
 import { OWN_HEADING } from '../write.ts'
 import { asCopies, chooseColumns, isSettled } from './columns.ts'
 import { canBeCopies, canBeIds, countsMarks, hasAmounts, isHeadedAsCopies } from './copies.ts'
-import { labelledRows, refuseSums, rowWarnings } from './doubts.ts'
+import { labelledRows, refuseSums, rowWarnings } from './row-warnings.ts'
 import { fitOf } from './roles.ts'
 
 export interface BallotMappingProposal {

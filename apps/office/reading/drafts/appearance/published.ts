@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Client } from '../../../../../client/index.ts'
 import { type Booklet, encodeBooklet, type Picture } from '../../../../../core/election/files/index.ts'
 import type { ElectionRecord } from '../../../../../core/ledger/index.ts'
-import { replaceFile, unwritable } from '../../../files.ts'
+import { replaceFile, unwritable } from '../../../files/read-write.ts'
 import { asFile } from './prepare.ts'
 
 export interface PublishedFiles {

@@ -9,7 +9,7 @@ import {
 import type { Appearance, QuestionAppearance } from '../../../../../core/election/rules/index.ts'
 import { type AccompaniedDraft, companionOf } from '../../../../../core/ledger/index.ts'
 import { orFail } from '../../../error.ts'
-import { oneLine } from '../../../text.ts'
+import { oneLine } from '../../../format/text.ts'
 
 /** Returns the booklet among the files of a draft that is not sent yet. */
 export function bookletIn(draft: AccompaniedDraft): Booklet | undefined {

@@ -10,7 +10,7 @@ import { groupValues } from '../values.ts'
 import { areMarks } from './marks.ts'
 import { isTotal } from './notes.ts'
 import type { ColumnProfile } from './shapes.ts'
-import { compoundKindOf, mentions } from './words.ts'
+import { compoundKindOf, mentions } from './compound-headings.ts'
 
 export interface ProfiledTable {
   readonly headings: readonly string[]

@@ -3,9 +3,9 @@
 import { shell } from '../../../../../core/base/index.ts'
 import { headingKey, isHeading, kindOf } from '../../tables/headings.ts'
 import { columnLetter, type TableRow } from '../../tables/table.ts'
-import { type MappingWarning, rowMessage } from './doubt.ts'
+import { type MappingWarning, rowMessage } from './mapping-warning.ts'
 import { filledIn, profileOf, sampleOf, shapeOf, usualFilling } from './shapes.ts'
-import { compoundKindOf } from './words.ts'
+import { compoundKindOf } from './compound-headings.ts'
 
 /** Maximum number of rows that are searched for known headings. Rows above the heading are titles. */
 const TITLE_ROWS_MAX = 10

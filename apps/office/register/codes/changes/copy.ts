@@ -15,12 +15,12 @@ import {
   provisionsOf,
 } from '../../../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../../error.ts'
-import { warn } from '../../../message.ts'
+import { warn } from '../../../diagnostics/message.ts'
 import { type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
 import { atScale, requiredScale, scaleOf } from '../../../reading/voters/scale.ts'
 import type { ListedVoter } from '../../../reading/voters/voter-list.ts'
-import type { VotersFile } from '../../../reading/voters/voters-in.ts'
-import type { Reporter } from '../../../reporter.ts'
+import type { VotersFile } from '../../../reading/voters/voters-file.ts'
+import type { Reporter } from '../../../diagnostics/reporter.ts'
 import { finderOf, labelOf } from '../compare.ts'
 import {
   type CredentialsOptions,

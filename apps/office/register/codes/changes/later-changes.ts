@@ -21,7 +21,7 @@ import {
 import { OfficeError } from '../../../error.ts'
 import { paperOf } from '../../../reading/chain/papers.ts'
 import { type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
-import { oneLine } from '../../../text.ts'
+import { oneLine } from '../../../format/text.ts'
 import { registersIn } from '../forget.ts'
 import { readRegisterFile } from '../register.ts'
 import { isUnusedOn, loadVoterRegister, numberOn, type VoterRegister } from '../voter-register.ts'

@@ -19,12 +19,12 @@ import {
 } from '../../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../error.ts'
 import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../../../limits.ts'
-import { localTime } from '../../../local-time.ts'
-import { warn } from '../../../message.ts'
-import type { Reporter } from '../../../reporter.ts'
-import { count } from '../../../text.ts'
+import { localTime } from '../../../format/local-time.ts'
+import { warn } from '../../../diagnostics/message.ts'
+import type { Reporter } from '../../../diagnostics/reporter.ts'
+import { count } from '../../../format/text.ts'
 import { heldExchanges } from '../../codes/fixed-registers.ts'
-import type { ProblemCollector } from '../findings.ts'
+import type { ProblemCollector } from '../problem-collector.ts'
 import { type ExchangedRoll, exchangedRoll, type ListedExchangeOptions, rollHash } from './credentials.ts'
 
 /** A roll that a registrar wants to check or sign. */

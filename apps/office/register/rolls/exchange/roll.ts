@@ -3,8 +3,8 @@
 import type { Client } from '../../../../../client/index.ts'
 import { OfficeError } from '../../../error.ts'
 import { atScale, statedScale } from '../../../reading/voters/scale.ts'
-import type { VotersFile } from '../../../reading/voters/voters-in.ts'
-import type { Reporter } from '../../../reporter.ts'
+import type { VotersFile } from '../../../reading/voters/voters-file.ts'
+import type { Reporter } from '../../../diagnostics/reporter.ts'
 import { writeRoll } from '../../codes/credentials.ts'
 import { type ExchangedRoll, type ExchangedRollOptions, exchangedRoll, rollHash } from './credentials.ts'
 

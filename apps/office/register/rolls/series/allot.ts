@@ -5,11 +5,11 @@
  */
 import type { PaperAudience, PaperSeries } from '../../../../../core/election/rules/index.ts'
 import { OfficeError } from '../../../error.ts'
-import { type TranslatableMessage, someOf, textOf } from '../../../message.ts'
+import { type TranslatableMessage, someOf, textOf } from '../../../diagnostics/message.ts'
 import { nameKey } from '../../../reading/voters/names.ts'
 import { groupValues, valueKey, valuesMessage } from '../../../reading/voters/values.ts'
 import type { ListedVoter, VoterList } from '../../../reading/voters/voter-list.ts'
-import { oneLine } from '../../../text.ts'
+import { oneLine } from '../../../format/text.ts'
 import { labelOf } from '../../codes/compare.ts'
 
 type List = Pick<VoterList, 'voters' | 'otherColumns'> & Partial<Pick<VoterList, 'paperColumns'>>

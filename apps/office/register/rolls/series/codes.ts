@@ -6,10 +6,10 @@
 import { join } from 'node:path'
 import { memberUuids } from '../../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../error.ts'
-import { readText } from '../../../files.ts'
+import { readText } from '../../../files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../../limits.ts'
 import { loadPapers, type PapersPlan } from '../../../reading/chain/papers.ts'
-import type { Reporter } from '../../../reporter.ts'
+import type { Reporter } from '../../../diagnostics/reporter.ts'
 import {
   type CredentialsOptions,
   type IssuedFiles,

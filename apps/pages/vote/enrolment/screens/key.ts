@@ -10,13 +10,13 @@ import type { PageScreen } from '../../../parts/frame.ts'
 import { notice } from '../../../parts/notices.ts'
 import { rulesAndSecurity } from '../../screens/custody.ts'
 import { actions, background, folded, lead, paragraph } from '../../screens/parts.ts'
-import { emptyMemory, networkTime } from '../../visit.ts'
+import { emptyMemory, networkTime } from '../../session.ts'
 import { linkOf, saveKey } from '../key-file.ts'
 import type { VoterKey } from '../keys.ts'
 import { enrolAgain } from '../log-in.ts'
 import { qrCode } from '../qr.ts'
 import type { EnrolmentState } from '../state.ts'
-import { privacyNotes } from './remains.ts'
+import { privacyNotes } from './privacy.ts'
 
 /**
  * Shows the key. The heading says "enrolled" only right after the enrolment, because another person may use

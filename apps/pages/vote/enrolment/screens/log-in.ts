@@ -1,7 +1,7 @@
 /** Draws the screens that follow a log-in. They say that the entry is being sent, or that it was refused. */
 import { button, element, userText } from '../../../parts/element.ts'
 import type { PageScreen } from '../../../parts/frame.ts'
-import { errorDetails } from '../../../parts/problem.ts'
+import { errorDetails } from '../../../parts/errors.ts'
 import { actions, lead, paragraph } from '../../screens/parts.ts'
 import { handIn } from '../log-in.ts'
 import { type LogInReturn, keyOf, type EnrolmentState } from '../state.ts'

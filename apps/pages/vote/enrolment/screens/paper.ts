@@ -4,7 +4,7 @@
  */
 import { button, element, form } from '../../../parts/element.ts'
 import type { PageScreen } from '../../../parts/frame.ts'
-import { errorText } from '../../../parts/problem.ts'
+import { errorText } from '../../../parts/errors.ts'
 import { formActions, formScreen, lead, paragraph } from '../../screens/parts.ts'
 import type { VoterKey } from '../keys.ts'
 import { qrCode } from '../qr.ts'

@@ -5,7 +5,7 @@
 
 import { element } from '../../../parts/element.ts'
 import { folded, paragraph } from '../../screens/parts.ts'
-import { emptyMemory } from '../../visit.ts'
+import { emptyMemory } from '../../session.ts'
 import { keyInFile } from '../key-file.ts'
 import type { VoterKey } from '../keys.ts'
 import type { EnrolledStart } from '../part.ts'

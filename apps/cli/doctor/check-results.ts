@@ -1,0 +1,89 @@
+/** Defines the findings of `psephos doctor`, and writes them for people. */
+import { count, oneLine } from '../../office/format/text.ts'
+import type { OutputPassage } from '../layout/layout.ts'
+import { withoutPeerIds } from '../peer-names.ts'
+import { TEXT_LENGTH_MAX } from './limits.ts'
+
+/** The checks, in the order of the output. Each has at least one finding. */
+const CHECKS = [
+  'name',
+  'ports',
+  'certificate',
+  'pages',
+  'network',
+  'blocks',
+  'protocol',
+  'clock',
+  'health',
+  'backup',
+] as const
+
+type Check = (typeof CHECKS)[number]
+
+/** How the command knows: it has `seen` it, a quorum has `certified` it, or the node has only `claimed` it. */
+export type CheckBasis = 'seen' | 'certified' | 'claimed'
+
+export interface DoctorResult {
+  readonly check: Check
+  readonly state: 'ok' | 'warn' | 'fail' | 'not-checked'
+  /** Absent if it was not checked. */
+  readonly basis?: CheckBasis
+  readonly text: string
+  /** What to do. Absent if the state is `ok`. */
+  readonly advice?: string
+}
+
+interface Verdicts {
+  ok(text: string): DoctorResult
+  warn(text: string, advice: string): DoctorResult
+  fail(text: string, advice: string): DoctorResult
+  notChecked(text: string, advice: string): DoctorResult
+}
+
+/** Returns the makers of a check's findings. A text may quote a server, but advice must not. */
+export function resultMakers(check: Check, basis: CheckBasis = 'seen'): Verdicts {
+  return {
+    ok: (text) => ({ check, state: 'ok', basis, text: shortLine(text) }),
+    warn: (text, advice) => ({ check, state: 'warn', basis, text: shortLine(text), advice }),
+    fail: (text, advice) => ({ check, state: 'fail', basis, text: shortLine(text), advice }),
+    notChecked: (text, advice) => ({ check, state: 'not-checked', text: shortLine(text), advice }),
+  }
+}
+
+function shortLine(text: string): string {
+  return oneLine(text.length > TEXT_LENGTH_MAX ? `${text.slice(0, TEXT_LENGTH_MAX)}...` : text)
+}
+
+const SEE_ABOVE = 'follow the advice for the earlier checks'
+
+/** Sorts the findings, and adds one for each check that the command did not reach. */
+export function completeResults(findings: readonly DoctorResult[]): readonly DoctorResult[] {
+  return CHECKS.flatMap((check) => {
+    const own = findings.filter((finding) => finding.check === check)
+    return own.length > 0 ? own : [resultMakers(check).notChecked('an earlier check did not pass', SEE_ABOVE)]
+  })
+}
+
+const STATES = { ok: 'ok', warn: 'WARNING', fail: 'FAILED', 'not-checked': 'not checked' } as const
+
+/** Writes a row for each finding. If `isNarrow`, advice starts further left, and addresses are short. */
+export function resultsView(findings: readonly DoctorResult[], isNarrow = false): readonly OutputPassage[] {
+  const width = Math.max(...Object.values(STATES).map(({ length }) => length))
+  const lines = findings.flatMap(({ check, state, basis, text, advice }) => {
+    const head = `${STATES[state].padEnd(width)}  ${check.padEnd(width)}  `
+    const source = basis === 'claimed' ? "the node's own word: " : ''
+    const advised =
+      advice === undefined || advice === SEE_ABOVE
+        ? []
+        : [`${' '.repeat(isNarrow ? width + 2 : head.length)}-> ${advice}`]
+    const label = STATES[state]
+    const marked = state === 'not-checked' ? label : { state, text: label }
+    return [
+      [marked, `${head.slice(label.length)}${source}${isNarrow ? withoutPeerIds(text) : text}`],
+      ...advised,
+    ]
+  })
+  const all = (state: DoctorResult['state']): number => findings.filter((one) => one.state === state).length
+  const problems = `${count(all('warn'), 'warning')}, ${all('fail')} failed`
+  return [...lines, '', `${all('ok')} ok, ${problems}, ${all('not-checked')} not checked`]
+}

@@ -1,0 +1,219 @@
+/**
+ * Submits ballots when they are due. All ballots that are due at one moment go to one peer in one request,
+ * and the next batch goes to the next peer. Several requests run at once. If a peer is busy or does not
+ * answer, its ballots go to another peer.
+ */
+import {
+  decodeOutcomes,
+  encodeTransactionBatch,
+  type OfferedTransaction,
+  type SubmitOutcome,
+  type Transport,
+} from '../../../network/index.ts'
+import { type Clock, sleep } from '../../../node/system/time/clock.ts'
+import { OfficeError, orFail } from '../../office/error.ts'
+import type { CommandContext } from '../context.ts'
+import {
+  LOAD_BATCH_BALLOTS,
+  LOAD_BATCH_BYTES,
+  LOAD_GATHER_MS,
+  LOAD_POLL_MS,
+  LOAD_REQUESTS_PER_PEER,
+  LOAD_REST_MAX_MS,
+  LOAD_REST_MS,
+} from '../limits.ts'
+import type { BallotList } from './ballot-file.ts'
+import type { LoadRecorder, LoadSchedule } from './recorder.ts'
+
+export interface SubmitTarget {
+  readonly name: string
+  /** Returns an outcome for each ballot, in order; rejects if there is no answer. */
+  submit(ballots: readonly OfferedTransaction[]): Promise<readonly SubmitOutcome[]>
+}
+
+/**
+ * The number of ballots that were sent to one peer, and how many got each kind of answer. A ballot that was
+ * sent to the peer several times is counted each time.
+ */
+export interface PeerSubmitCounts {
+  readonly peer: string
+  readonly handedIn: number
+  readonly taken: number
+  readonly refused: number
+  readonly busy: number
+  readonly unanswered: number
+}
+
+export interface LoadSubmitOptions {
+  readonly ballots: BallotList
+  readonly schedule: LoadSchedule
+  readonly takers: readonly SubmitTarget[]
+  readonly book: LoadRecorder
+}
+
+/**
+ * The sender wakes up this many ballots before a full batch is due. If its timer fires late, the ballots that
+ * became due in the meantime still fit in the same request.
+ */
+const FULL_MARGIN = 24
+
+interface TargetState {
+  readonly taker: SubmitTarget
+  readonly share: { -readonly [K in keyof PeerSubmitCounts]: PeerSubmitCounts[K] }
+  underWay: number
+  restMs: number
+  restsUntil: number
+}
+
+/**
+ * Submits ballots until all are accepted or refused, or until the signal is aborted. Returns how many ballots
+ * each peer accepted, refused or left unanswered.
+ */
+export async function submitBallots(
+  { ballots, schedule, takers, book }: LoadSubmitOptions,
+  { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
+): Promise<readonly PeerSubmitCounts[]> {
+  const desks = takers.map(stateOf)
+  const ready = new Waiting()
+  const resting: { readonly ballot: number; readonly until: number }[] = []
+  let next = 0
+  let turn = 0
+
+  const again = (ballot: number): void => {
+    resting.push({ ballot, until: clock.now() + LOAD_REST_MS })
+  }
+  /**
+   * Stops sending to a peer for a while. The pause grows with each consecutive failure. The ballots that the
+   * peer did not accept are back in the queue before the pause ends, so other peers get them.
+   */
+  const rest = (desk: TargetState): void => {
+    if (desk.restsUntil > clock.now()) return
+    desk.restMs = Math.min(LOAD_REST_MAX_MS, 2 * desk.restMs)
+    desk.restsUntil = clock.now() + desk.restMs
+  }
+  const handIn = async (desk: TargetState, batch: readonly number[]): Promise<void> => {
+    const { share, taker } = desk
+    share.handedIn += batch.length
+    desk.underWay++
+    for (const ballot of batch) book.handedIn(ballot, clock.now())
+    try {
+      const outcomes = await taker.submit(batch.map((ballot) => ballots.at(ballot)!))
+      const at = clock.now()
+      for (const [i, outcome] of outcomes.entries()) {
+        const reception = book.answered(batch[i]!, outcome, at)
+        share[reception]++
+        if (reception === 'busy') again(batch[i]!)
+      }
+      if (outcomes.some(({ code }) => code === 'busy')) rest(desk)
+      else desk.restMs = LOAD_REST_MS
+    } catch {
+      share.unanswered += batch.length
+      for (const ballot of batch) book.unanswered(ballot)
+      for (const ballot of batch) again(ballot)
+      rest(desk)
+    } finally {
+      desk.underWay--
+    }
+  }
+  const freeDesk = (): TargetState | undefined => {
+    for (let i = 0; i < desks.length; i++) {
+      const desk = desks[(turn + i) % desks.length]!
+      if (desk.underWay >= LOAD_REQUESTS_PER_PEER || desk.restsUntil > clock.now()) continue
+      turn += i + 1
+      return desk
+    }
+    return undefined
+  }
+
+  while (!signal.aborted) {
+    const now = clock.now()
+    // Queue the retries first, because they are older than the ballots that have just become due.
+    while (resting[0] !== undefined && resting[0].until <= now) ready.add(resting.shift()!.ballot)
+    for (const due = schedule.dueBy(now); next < due; next++) ready.add(next)
+    while (ready.length > 0) {
+      const desk = freeDesk()
+      if (desk === undefined) break
+      void handIn(desk, ready.take(ballots))
+    }
+    const isOver = next === schedule.total && ready.length === 0 && resting.length === 0
+    if (isOver && desks.every(({ underWay }) => underWay === 0)) break
+    // Wake up as soon as enough ballots are due to fill a request. After a longer sleep, the extra ballots
+    // would need a second request, and a small request has as much overhead as a full one.
+    const fullInMs = schedule.dueAt(next + LOAD_BATCH_BALLOTS - FULL_MARGIN) - clock.now()
+    await sleep(clock, Math.min(LOAD_GATHER_MS, Math.max(LOAD_POLL_MS, fullInMs)), signal)
+  }
+  return desks.map(({ share }) => ({ ...share }))
+}
+
+function stateOf(taker: SubmitTarget): TargetState {
+  const share = { peer: taker.name, handedIn: 0, taken: 0, refused: 0, busy: 0, unanswered: 0 }
+  return { taker, share, underWay: 0, restMs: LOAD_REST_MS, restsUntil: 0 }
+}
+
+/**
+ * A queue of ballots that are due. Taking ballots from its front does not copy the remaining ones each time.
+ */
+class Waiting {
+  #ballots: number[] = []
+  #from = 0
+
+  get length(): number {
+    return this.#ballots.length - this.#from
+  }
+
+  add(ballot: number): void {
+    this.#ballots.push(ballot)
+  }
+
+  take(ballots: BallotList): readonly number[] {
+    const batch: number[] = []
+    for (let bytes = 0; this.length > 0 && batch.length < LOAD_BATCH_BALLOTS; ) {
+      const ballot = this.#ballots[this.#from]!
+      const { bytes: encoded, accelerator } = ballots.at(ballot)!
+      bytes += encoded.length + (accelerator?.length ?? 0)
+      if (batch.length > 0 && bytes > LOAD_BATCH_BYTES) break
+      batch.push(ballot)
+      this.#from++
+    }
+    if (2 * this.#from > this.#ballots.length) {
+      this.#ballots = this.#ballots.slice(this.#from)
+      this.#from = 0
+    }
+    return batch
+  }
+}
+
+/** Connects to the addresses, and returns the peers that answer, without duplicates. */
+export async function reachTargets(
+  transport: Transport,
+  addresses: readonly string[],
+  context: Pick<CommandContext, 'warn'>,
+): Promise<readonly SubmitTarget[]> {
+  const names = new Set<string>()
+  await Promise.all(
+    [...new Set(addresses)].map(async (address) => {
+      try {
+        names.add(await transport.dial(address))
+      } catch (error) {
+        context.warn(`${address} gets no ballots: ${error instanceof Error ? error.message : 'no answer'}`)
+      }
+    }),
+  )
+  if (names.size === 0)
+    throw new OfficeError(
+      'no-peer',
+      'no peer answers; check the connection and the addresses, or name other peers with --peer',
+    )
+  return [...names].sort().map((name) => ({
+    name,
+    submit: async (ballots) => {
+      let outcomes: readonly SubmitOutcome[] = []
+      const request = encodeTransactionBatch(ballots)
+      for await (const chunk of transport.request(name, 'submit', request))
+        outcomes = orFail(decodeOutcomes(chunk))
+      if (outcomes.length !== ballots.length)
+        throw new OfficeError('untrusted-answer', `${name} does not answer for each ballot`)
+      return outcomes
+    },
+  }))
+}

@@ -1,0 +1,219 @@
+/**
+ * Asks the voter an election's questions at the terminal. Shows the chosen answers for confirmation before
+ * anything is encrypted.
+ */
+
+import { chosenIn, methodOf, type QuestionMethod, toApiQuestion } from '../../../client/index.ts'
+import { amountText, ENGLISH_RULES } from '../../../client/rules/index.ts'
+import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
+import { type BudgetRule, costOf, type QuestionRule, type ElectionRules } from '../../../core/election/rules/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import { rulePreview, ruleText, tieLines, withCosts } from '../../office/plans/drafts/preview.ts'
+import { profileLines } from '../../office/reading/drafts/appearance/text.ts'
+import { oneLine } from '../../office/format/text.ts'
+import type { CommandContext, PromptTerminal } from '../context.ts'
+import {
+  answerLabels,
+  type TypedChoice,
+  isBlank,
+  labelNoun,
+  readCandidates,
+  readChoice,
+  readGrade,
+  readRanking,
+  typedGradeLabels,
+} from './typed-answers.ts'
+
+type Progress = Pick<CommandContext, 'progress'>
+
+/** An answer as the voter sees it. `answer` is its index in the draft; a list comes before its candidates. */
+export interface AnswerRow {
+  readonly answer: number
+  readonly statement?: string | undefined
+}
+
+/** A question's answers in the voter's order, and lines to show above them. */
+export interface QuestionLayout {
+  readonly notes: readonly string[]
+  readonly rows: readonly AnswerRow[]
+}
+
+/**
+ * Asks all questions. Returns the answers in the format that `psephos/client` expects in `TypedChoice.answers`.
+ */
+export async function promptAnswers(
+  questions: readonly AnyQuestion[],
+  terminal: PromptTerminal,
+  context: Progress,
+  rules?: ElectionRules,
+  layouts: readonly QuestionLayout[] = [],
+): Promise<readonly TypedChoice[]> {
+  const answers: TypedChoice[] = []
+  for (const [i, question] of questions.entries()) {
+    const place = questions.length > 1 ? `Question ${i + 1} of ${questions.length}: ` : ''
+    context.progress(`\n${place}${oneLine(question.question)}`)
+    const { notes = [], rows = rowsOf(question.answers.flat()) } = layouts[i] ?? {}
+    for (const line of [...rulePreview(question, rules, i), ...notes]) context.progress(line)
+    answers.push(await askOne(question, rules?.questions[i], rows, terminal, context))
+  }
+  context.progress('\nYour vote:')
+  for (const [i, question] of questions.entries()) {
+    const rule = rules?.questions[i]
+    context.progress(`  ${oneLine(question.question)}  ${oneLine(choiceText(question, answers[i]!))}`)
+    if (rule?.kind === 'budget') context.progress(`    ${sumText(rule, answers[i]!)}`)
+  }
+  if (questions.some(isNumbers))
+    context.progress(
+      '\nAfter the election, everybody can see each ranking and each grade, without the voter.',
+    )
+  if (/^y(?:es)?$/i.test((await terminal.ask('\nType yes to encrypt it: ', 'shown')).trim())) return answers
+  throw new OfficeError('not-confirmed', 'nothing was encrypted or sent; run the command again to vote')
+}
+
+/** Says what the chosen projects cost together. */
+function sumText(rule: BudgetRule, choice: TypedChoice): string {
+  const projects = choice.slice(-rule.costs.length).flatMap((mark, k) => (mark === 0 ? [] : [k]))
+  const sum = costOf(rule, projects)
+  const [chosen, budget] = [sum, rule.amount].map((amount) => amountText(amount, rule, ENGLISH_RULES))
+  return `Your projects cost ${chosen}. The budget is ${budget}.`
+}
+
+/** Shows the possible answers to one question, and prompts until the voter's input is valid. */
+function askOne(
+  question: AnyQuestion,
+  rule: QuestionRule | undefined,
+  rows: readonly AnswerRow[],
+  terminal: PromptTerminal,
+  context: Progress,
+): Promise<TypedChoice> {
+  if (isNumbers(question)) return askNumbers(question, rows, terminal, context)
+  if (isLists(question)) {
+    const names = question.answers.flatMap((list) => list.slice(1))
+    const labels = [...answerLabels(names)]
+    const lines = question.answers.flatMap(([list, ...candidates]) => [
+      `  ${oneLine(list!)}`,
+      ...candidates.map((candidate) => `    ${labels.shift()}  ${oneLine(candidate)}`),
+    ])
+    for (const row of rows) showRow(lines[row.answer]!, row, context)
+    const prompt = `Candidates of one list (${labelNoun(names)}s or names; the name of a list means all of it): `
+    return askUntil(prompt, (text) => readCandidates(question, text), terminal, context)
+  }
+  showAnswers(question.answers, rows, context, rule)
+  const range = ruleText(question).replace('vote blank', 'type blank')
+  return askUntil(
+    `${whatToType(question.answers)} (${range}): `,
+    (text) => readChoice(question, text),
+    terminal,
+    context,
+  )
+}
+
+function askNumbers(
+  question: NumbersQuestion,
+  rows: readonly AnswerRow[],
+  terminal: PromptTerminal,
+  context: Progress,
+): Promise<TypedChoice> {
+  const { answers } = question
+  const method = methodOf(toApiQuestion(question))
+  context.progress(`  (${ruleText(question)})`)
+  for (const line of tieLines(question)) context.progress(line)
+  const orBlank = method?.isBlankAllowed ? '; or type blank' : ''
+  if (method?.numbers === 'ranking') {
+    showAnswers(answers, rows, context)
+    const order = answerLabels(answers).slice(0, 2).reverse().join(', ')
+    const example = `such as ${order}${method.hasEqualPlaces ? '; with = between equal ones' : ''}`
+    const prompt = `${whatToType(answers)}, the best one first (${example}${orBlank}): `
+    return askUntil(prompt, (text) => readRanking(answers, method, text), terminal, context)
+  }
+  if (method?.method === 'approval') {
+    showAnswers(answers, rows, context)
+    const marks = { ...question, min: 1, max: answers.length, blank: method.isBlankAllowed }
+    const read = (text: string): TypedChoice | string => {
+      const choice = readChoice(marks, text)
+      return typeof choice === 'string' ? choice : choice.slice(-answers.length)
+    }
+    return askUntil(`${whatToType(answers)} (as many as you like${orBlank}): `, read, terminal, context)
+  }
+  return askEach(answers, rows, method ?? UNKNOWN, terminal, context)
+}
+
+/** The rules for a question whose counting method this release does not know. */
+const UNKNOWN: Pick<QuestionMethod, 'grades' | 'most' | 'isBlankAllowed'> = {
+  grades: [],
+  most: 255,
+  isBlankAllowed: true,
+}
+
+/** Asks for the grade or the points of each answer. */
+async function askEach(
+  answers: readonly string[],
+  rows: readonly AnswerRow[],
+  method: Pick<QuestionMethod, 'grades' | 'most' | 'isBlankAllowed'>,
+  terminal: PromptTerminal,
+  context: Progress,
+): Promise<TypedChoice> {
+  const { grades, most, isBlankAllowed } = method
+  for (const [i, label] of typedGradeLabels(grades).entries())
+    context.progress(`  ${label}  ${oneLine(grades[i]!)}`)
+  const what = grades.length > 0 ? 'Number or name of a grade' : `0 to ${most}`
+  const given = answers.map(() => 0)
+  for (const row of rows) {
+    const answer = answers[row.answer]!
+    if (row.statement !== undefined) showRow(`  ${oneLine(answer)}`, row, context)
+    const rule = row === rows[0] && isBlankAllowed ? `${what}; or type blank for all` : what
+    const read = (text: string): TypedChoice | string => {
+      if (isBlankAllowed && isBlank(grades, text)) return []
+      const grade = readGrade(method, text)
+      return typeof grade === 'string' ? grade : [grade]
+    }
+    const [grade] = await askUntil(`${oneLine(answer)} (${rule}): `, read, terminal, context)
+    if (grade === undefined) return answers.map(() => 0)
+    given[row.answer] = grade
+  }
+  if (isBlankAllowed || given.some((grade) => grade > 0)) return given
+  context.progress('A blank vote is not allowed. Give points to at least one answer.')
+  return askEach(answers, rows, method, terminal, context)
+}
+
+function rowsOf(answers: readonly string[]): readonly AnswerRow[] {
+  return answers.map((_, answer) => ({ answer }))
+}
+
+function whatToType(answers: readonly string[]): string {
+  return labelNoun(answers) === 'number' ? 'Numbers or names' : 'Letters or names'
+}
+
+/** Shows the answers. Their labels follow the draft's order, so a label means the same to every voter. */
+function showAnswers(
+  answers: readonly string[],
+  rows: readonly AnswerRow[],
+  context: Progress,
+  rule?: QuestionRule,
+): void {
+  const [labels, texts] = [answerLabels(answers), withCosts(answers, rule)]
+  for (const row of rows) showRow(`  ${labels[row.answer]}  ${oneLine(texts[row.answer]!)}`, row, context)
+}
+
+function showRow(heading: string, { statement = '' }: AnswerRow, context: Progress): void {
+  for (const line of [heading, ...profileLines({ statement })]) context.progress(line)
+}
+
+async function askUntil(
+  prompt: string,
+  read: (text: string) => TypedChoice | string,
+  terminal: PromptTerminal,
+  context: Progress,
+): Promise<TypedChoice> {
+  for (;;) {
+    const choice = read(await terminal.ask(prompt, 'shown'))
+    if (typeof choice !== 'string') return choice
+    context.progress(oneLine(choice))
+  }
+}
+
+function choiceText(question: AnyQuestion, choice: TypedChoice): string {
+  const chosen = chosenIn(toApiQuestion(question), choice)
+  if (isLists(question)) return `${chosen[0]}: ${chosen.slice(1).join(', ')}`
+  return chosen.length === 0 ? 'none of the answers' : chosen.join(', ').replace(/^\(blank\)$/, 'blank')
+}

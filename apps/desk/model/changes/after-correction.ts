@@ -1,0 +1,50 @@
+/** Finds the work that is left, or needless, once a corrected copy has taken its place. */
+import {
+  closingOf,
+  type ElectionRecord,
+  isBeforeCount,
+  isCopy,
+  openingOf,
+} from '../../../../core/ledger/index.ts'
+import { requestId, waitingRequests } from '../../../office/reading/chain/request-status.ts'
+import { ElectionFolder } from '../../store/election.ts'
+import type { Desk } from '../desk.ts'
+import { originalsOf, type PublishedElection, recordsOf } from '../members.ts'
+import { namedIn } from '../paper/copies.ts'
+import { changedRegisterOf } from '../spares.ts'
+import type { DeskFiles } from '../tasks/task.ts'
+
+export async function afterCorrections(
+  desk: Desk,
+  election: PublishedElection,
+): Promise<Pick<DeskFiles, 'unnoticed' | 'lagging'>> {
+  const copies = recordsOf(election).filter((one) => isCopy(one) && isBeforeCount(one))
+  const unnoticed: string[] = []
+  for (const copy of copies) if (await isUnnoticed(desk, copy)) unnoticed.push(copy.draft.uuid)
+  return {
+    unnoticed,
+    lagging: election.papers && copies.length > 0 ? await laggingIn(election, desk.now) : [],
+  }
+}
+
+/** Whether no voter could vote before the correction, and the letters are still right. */
+async function isUnnoticed({ network, folder }: Desk, copy: ElectionRecord): Promise<boolean> {
+  const originals = await originalsOf(network!, copy)
+  for (const [i, original] of originals.entries()) {
+    if (original.roll === undefined) continue
+    const { journal } = new ElectionFolder(folder, (originals[i - 1] ?? copy).draft.uuid)
+    const keepsTimes = openingOf(original) === openingOf(copy) && original.draft.closesAt === closingOf(copy)
+    if (!keepsTimes || namedIn(original) > 0 || (await journal.read()).needsLetters) return false
+  }
+  return originals.length > 0
+}
+
+/** A code that is revoked between the making and the signing of a copy's roll stays valid in the copy. */
+async function laggingIn(election: PublishedElection, now: number): Promise<readonly string[]> {
+  // The page of the spare codes reports a damaged register.
+  const register = await changedRegisterOf(election).catch(() => undefined)
+  const asked = new Set(waitingRequests(recordsOf(election), now).map(({ request }) => requestId(request)))
+  return (register?.changes ?? [])
+    .filter(({ state, requests }) => state === 'waiting' && !requests.some((id) => asked.has(id)))
+    .map(({ requests }) => requests[0]!)
+}

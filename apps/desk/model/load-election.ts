@@ -1,0 +1,180 @@
+/**
+ * Loads an election for its pages: its files, its certified record and the clerk's roles (administrator,
+ * registrar).
+ */
+
+import type { CertifiedElection } from '../../../client/index.ts'
+import { type CodedError, toHex } from '../../../core/base/index.ts'
+import { isUuid } from '../../../core/election/index.ts'
+import {
+  administratorOf,
+  companionOf,
+  provisionsOf,
+  seriesIdIn,
+  type WithCompanion,
+} from '../../../core/ledger/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
+import { LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
+import { canShowTimesIn, machineTimeZone } from '../../office/format/local-time.ts'
+import { vacanciesOf } from '../../office/plans/ending/succession.ts'
+import { readTime } from '../../office/reading/tables/times.ts'
+import { afterwardsFile, isArchived, isRecounted, fileGroupsLeft } from '../store/afterwards.ts'
+import { attendanceUntil } from '../store/attendance.ts'
+import { isTried } from '../store/checks.ts'
+import { accessOf, paperSetting } from '../store/draft.ts'
+import { ElectionFolder, type ElectionProgress } from '../store/election.ts'
+import { countedIn, exchangesWithVoters } from '../store/enrolment.ts'
+import { heldOffices, isRemoved } from '../store/keys.ts'
+import { mailsSent } from '../store/mail.ts'
+import { rollHash } from '../store/roll-hash.ts'
+import { afterCorrections } from './changes/after-correction.ts'
+import type { Desk } from './desk.ts'
+import type { DeskElection } from './desk-election.ts'
+import { draftProblems } from './draft.ts'
+import { decisionsOf, hasOpenTie, pollOfMember } from './ending.ts'
+import { readFollowUps } from './follow-ups.ts'
+import { publishedPoll, sentGroups } from './groups.ts'
+import { ownRecord, type PublishedElection, recordsOf, resolveElection, singleMember } from './members.ts'
+import { paperStatus } from './paper/status.ts'
+import { takenBackTicks } from './paper/unstrike.ts'
+import { safekeepingOf } from './safekeeping/status.ts'
+import { type DeskFiles, familyIn, type ElectionSnapshot } from './tasks/task.ts'
+import { storedRegister } from './voters/stored-register.ts'
+import { settledFiles } from './voters/settled.ts'
+
+export type { DeskElection }
+
+/** Reads an election. Returns undefined if neither the desk nor the network has it. See {@link settledFiles}. */
+export async function loadElection(
+  desk: Desk,
+  uuid: string,
+  settles = false,
+): Promise<DeskElection | undefined> {
+  if (!isUuid(uuid)) return undefined
+  const { network, now } = desk
+  const stored = new ElectionFolder(desk.folder, uuid)
+  const [found, offices, held, hasDraft] = await Promise.all([
+    resolveElection(network!, stored),
+    network!.offices(),
+    heldOffices(desk.folder),
+    stored.hasDraft(),
+  ])
+  if (found.members.length === 0 && !hasDraft) return undefined
+  const { folder, journal, originalMaker } = await settledFiles(desk, found, settles)
+  // Hide an election that another administrator has published under the uuid of this desk's draft.
+  const published: PublishedElection = isTaken(found.slowest, journal)
+    ? { ...singleMember<CertifiedElection>(), voteId: uuid, folder, reading: found.reading }
+    : { ...found, folder }
+  const { kind, members, slowest, acceptedRoll, papers } = published
+  const draft = await folder.draft.read()
+  const timeZone = await electionZone(desk, uuid, slowest?.record)
+  const opening = readTime(draft.opensAt, now, timeZone)
+  const roll = await folder.roll()
+  const exchanges = ownRecord(published) && (await network!.exchanges(slowest!)).value
+  const counted = await countedIn(folder)
+  const keyOf = (office: string): Uint8Array | undefined =>
+    held.find((one) => one.office === office)?.publicKey
+  const files: DeskFiles = {
+    hasDraft,
+    isDraftComplete: hasDraft && draftProblems(draft, now).length === 0,
+    isForGroups: draft.electorates !== undefined,
+    logsIn: accessOf(draft) !== 'letters' || counted !== undefined,
+    exchangesWithVoters: counted && exchangesWithVoters(counted),
+    opensAt: opening.ok ? opening.value : undefined,
+    isRecounted: await isRecounted(desk.folder, members),
+    isTried: await isTried(folder, draft),
+    voters: journal.voters?.voters,
+    roll: roll && (await rollHash(roll, acceptedRoll)),
+    hasKeptRegister:
+      (await storedRegister(published)) !== undefined &&
+      (!journal.isHandedBack || journal.comparedLists?.[acceptedRoll!] !== undefined),
+    safekeeping: await safekeepingOf(desk, published, keyOf('registrar'), settles),
+    mails: await mailsSent(folder),
+    isPrinted:
+      journal.isDelivered === true ||
+      (journal.voters !== undefined &&
+        journal.printed.length >= Math.ceil(journal.voters.voters / LETTERS_IN_FILE_MAX)),
+    isPutAway: papers ? (await fileGroupsLeft(folder)).length === 0 : await isArchived(folder),
+    paper: await paperStatus(desk, uuid, recordsOf(published), slowest?.time),
+    allowsPaper:
+      (slowest && provisionsOf(slowest.record).paper) ??
+      (journal.votingOnPaper || Boolean(journal.letters?.paperPlace) || paperSetting(draft)),
+    printedDeclaration: (await afterwardsFile(folder).read()).printedDeclaration,
+    codeSets: Object.keys(journal.codeSets ?? {}),
+    ...(await readFollowUps(desk, published)),
+    ...(await afterCorrections(desk, published)),
+    attendance: await attendanceUntil(folder),
+  }
+  const motions = kind === 'meeting' ? (await network!.meeting(seriesIdIn(uuid)!)).value?.motions : undefined
+  const pollId = slowest && (await pollOfMember(network!, slowest.record))
+  const electorates = pollId === undefined ? undefined : (await network!.electorates(pollId)).value
+  const family = familyIn({ ...published, motions, electorates })
+  const decisions = slowest && (await decisionsOf(network!))
+  const registrar = keyOf('registrar')
+  const situation: ElectionSnapshot = {
+    ...published,
+    now,
+    motions,
+    electorates,
+    hasTie: hasOpenTie(family),
+    vacancies: decisions && vacanciesOf(family.all, decisions),
+    isRemoved: registrar && offices.value && isRemoved(offices.value, 'registrar', registrar),
+    administratorName: slowest && offices.value?.nameOf('administrator', administratorOf(slowest.record)),
+    files,
+    originalMaker,
+    exchanges: exchanges?.map(({ read }) => read) ?? [],
+    administrator: keyOf('administrator'),
+    registrar,
+    nameOf: (key) => offices.value?.nameOf('registrar', key) ?? toHex(key).slice(0, 16),
+  }
+  const poll = (draft.electorates ?? draft.paperHeads) && (await publishedPoll(folder, network!))
+  const name = papers?.series.name ?? slowest?.record.draft.name ?? draft.name
+  const election = { ...published, uuid, journal, situation, timeZone, poll, name }
+  const takenBack = await takenBackTicks(desk, election, settles)
+  if (takenBack.length === 0) return election
+  const paper = await paperStatus(desk, uuid, recordsOf(published), slowest?.time, takenBack)
+  return {
+    ...election,
+    ...(!settles && { takenBack }),
+    situation: { ...situation, files: { ...files, paper } },
+  }
+}
+
+function isTaken(election: CertifiedElection | undefined, { publisher }: ElectionProgress): boolean {
+  return (
+    election !== undefined && publisher !== undefined && toHex(election.record.administrator) !== publisher
+  )
+}
+
+/**
+ * Returns an error if another administrator has published an election under a uuid that this desk's draft
+ * needs: its own uuid, or that of one of its groups.
+ */
+export async function takenId(
+  { network }: Desk,
+  { uuid, folder, journal, slowest }: DeskElection,
+): Promise<CodedError<'id-taken'> | undefined> {
+  if (slowest !== undefined || journal.publisher === undefined) return undefined
+  const listed = new Set((await network!.elections()).value?.map((one) => one.uuid))
+  for (const sent of [uuid, ...(await sentGroups(folder))].filter((one) => listed.has(one))) {
+    const { value, problem } = await network!.election(sent)
+    if (value !== undefined && isTaken(value, journal)) {
+      const key = toHex(value.record.administrator)
+      return { code: 'id-taken', detail: `the administrator with the key ${key} took the id ${sent} first` }
+    }
+    if (problem !== undefined) break
+  }
+  return undefined
+}
+
+/** Says why there is no certified record to show. */
+export function whyNoRecord({ texts }: { readonly texts: Texts }, { reading }: DeskElection): string {
+  return reading.problem === undefined ? texts.elections.obstacles['not-published'] : texts.errors['no-peer']
+}
+
+/** Returns the zone of the published draft, or else that of this desk's draft or of this machine. */
+export async function electionZone({ folder }: Desk, uuid: string, record?: WithCompanion): Promise<string> {
+  const published = record && companionOf(record).timeZone
+  const zone = published ?? (await new ElectionFolder(folder, uuid).draft.read()).timeZone
+  return canShowTimesIn(zone) ? zone : machineTimeZone()
+}

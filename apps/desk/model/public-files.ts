@@ -1,0 +1,92 @@
+/** Collects an election's files for the town's archive. All these files are public. */
+import { createReadStream } from 'node:fs'
+import { stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { utf8 } from '../../../core/base/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { ZIP_BYTES_MAX } from '../../office/limits.ts'
+import { companionPath } from '../../office/reading/archives/companion.ts'
+import { proofsPath } from '../../office/reading/archives/proofs.ts'
+import { type ZippedFile, zipOf } from '../../office/files/zip.ts'
+import type { ElectionFolder } from '../store/election.ts'
+import { fileIn } from '../store/files.ts'
+import { rollHash } from '../store/roll-hash.ts'
+import type { Desk } from './desk.ts'
+import type { DeskElection } from './load-election.ts'
+
+/** Returns the paths of the public record and the report. */
+export function recordFiles({ path }: ElectionFolder): { readonly report: string; readonly archive: string } {
+  return { report: fileIn(path, 'report.html'), archive: fileIn(path, 'election.bel') }
+}
+
+export const PUBLIC_FILES = [
+  'declaration',
+  'record',
+  'proofs',
+  'companion',
+  'report',
+  'table',
+  'roll',
+  'network',
+] as const
+export type PublicFileId = (typeof PUBLIC_FILES)[number]
+
+export interface PublicFile extends ZippedFile {
+  readonly id: PublicFileId
+  readonly bytes: number
+}
+
+/**
+ * Returns the existing files that belong in the town's archive. The record and the report exist only after a
+ * recount. `table` is the result as a spreadsheet.
+ */
+export async function publicFiles(
+  { folder: desk }: Desk,
+  { folder, acceptedRoll }: DeskElection,
+  table: Uint8Array,
+): Promise<readonly PublicFile[]> {
+  const { report, archive } = recordFiles(folder)
+  const roll = acceptedRoll && (await rollFile(folder, acceptedRoll))
+  const files: readonly (PublicFile | undefined)[] = await Promise.all([
+    onDisk('declaration', 'declaration.html', fileIn(folder.path, 'declaration.html')),
+    onDisk('record', 'election.bel', archive),
+    onDisk('proofs', 'election.proofs', proofsPath(archive)),
+    onDisk('companion', 'election.companion', companionPath(archive)),
+    onDisk('report', 'report.html', report),
+    { id: 'table' as const, name: 'result.xlsx', bytes: table.length, content: [table] },
+    roll === undefined ? undefined : onDisk('roll', 'roll.json', roll),
+    onDisk('network', 'genesis.json', desk.genesisPath),
+  ])
+  return files.filter((file) => file !== undefined)
+}
+
+/**
+ * Finds the file that contains the roll with this hash. The hash must be checked, because the desk may have
+ * stored a roll that was never accepted.
+ */
+async function rollFile({ path }: ElectionFolder, hash: string): Promise<string | undefined> {
+  for (const file of [join(path, 'credentials/roll.json'), fileIn(path, 'roll-of-others.json')])
+    if ((await exists(file)) && (await rollHash(file, hash)) === hash) return file
+  return undefined
+}
+
+async function onDisk(id: PublicFileId, name: string, path: string): Promise<PublicFile | undefined> {
+  const about = await stat(path).catch(() => undefined)
+  // The file is opened only when its content is read.
+  const content = { [Symbol.asyncIterator]: () => createReadStream(path)[Symbol.asyncIterator]() }
+  return about && { id, name, bytes: about.size, content }
+}
+
+/**
+ * Returns the files that go into the zip. Leaves out the public record if the total size would exceed the
+ * limit for a zip file.
+ */
+export function zippedFiles(files: readonly PublicFile[]): readonly PublicFile[] {
+  const bytes = files.reduce((sum, file) => sum + file.bytes, 0)
+  return bytes <= ZIP_BYTES_MAX ? files : files.filter(({ id }) => id !== 'record')
+}
+
+/** Packs the files into a zip, and adds `story` as `README.txt`. */
+export function zipWith(story: string, files: readonly PublicFile[]): AsyncIterable<Uint8Array> {
+  return zipOf([{ name: 'README.txt', content: [utf8(story)] }, ...zippedFiles(files)])
+}

@@ -1,0 +1,106 @@
+/**
+ * Stores the register that belongs to another registrar's roll. The stored register uses the names from this
+ * desk's own list of voters, and its file name contains the roll's hash. People who vote on paper are checked
+ * against this register before they are struck off.
+ */
+
+import { rm } from 'node:fs/promises'
+import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { moveDurably } from '../../../../node/system/files/durable-writes.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { OfficeError } from '../../../office/error.ts'
+import { readingsOf } from '../../../office/reading/voters/directory.ts'
+import type { ListedVoter } from '../../../office/reading/voters/voter-list.ts'
+import { type ComparedVoter, finderOf, labelOf, quotedNames } from '../../../office/register/codes/compare.ts'
+import { type RegisterEntry, readRegister } from '../../../office/register/codes/register.ts'
+import { writeTable } from '../../../office/files/spreadsheet.ts'
+import { type ElectionFolder, storedRegisterPath, type StoredList } from '../../store/election.ts'
+import { fileIn } from '../../store/files.ts'
+import type { PublishedElection } from '../members.ts'
+
+type KeptLine = Pick<ComparedVoter, 'name' | 'id' | 'email' | 'earlier' | 'credential'>
+
+/**
+ * Stores the register of a roll. If one is already stored, it is overwritten only if `replaces` is set.
+ * Without `replaces`, the new register is refused if it gives any voter a different credential.
+ */
+export async function storeRegister(
+  folder: ElectionFolder,
+  rollHash: Uint8Array,
+  voters: readonly KeptLine[],
+  replaces = false,
+): Promise<void> {
+  const path = storedRegisterPath(folder, rollHash)
+  if (!replaces && (await exists(path))) return requireSame(path, voters)
+  const draft = fileIn(folder.path, 'register-new.csv')
+  await rm(draft, { force: true })
+  const rows = voters.map(({ name, credential, id = '', email = '' }) => [name, credential, id, email])
+  await writeTable(draft, ['name', 'credential', 'number', 'email'], rows, 0o600)
+  await moveDurably(draft, path)
+}
+
+async function requireSame(path: string, voters: readonly KeptLine[]): Promise<void> {
+  const find = finderOf(voters)
+  const given = new Set(voters.map(({ credential }) => credential))
+  const changed = (await readRegister('', path)).filter((kept) => {
+    const credential = toHex(kept.credentialOf())
+    const now = find(kept)
+    return now === undefined ? given.has(credential) : now.credential !== credential
+  })
+  if (changed.length > 0)
+    throw new OfficeError(
+      'register-unfit',
+      'you have already compared this roll with another register, and the first one stays. ' +
+        `It has other credentials for ${quotedNames(changed.map(labelOf))}`,
+    )
+}
+
+/** Returns the path of the accepted roll's stored register, or undefined if there is none. */
+export async function storedRegister({ folder, acceptedRoll }: PublishedElection): Promise<string | undefined> {
+  const path = acceptedRoll && storedRegisterPath(folder, fromHex(acceptedRoll)!)
+  return path !== undefined && (await exists(path)) ? path : undefined
+}
+
+/**
+ * Handles a list of voters that the clerk imports after the roll was accepted. The new list replaces the list
+ * that was compared with the roll, but only if it has exactly the same people as the stored register, with
+ * the same voter numbers and e-mail addresses. Without this check, the registrar who made the codes could
+ * pass off a false list as a correction.
+ */
+export async function adoptIfFitting(
+  election: PublishedElection,
+  list: StoredList,
+  voters: readonly ListedVoter[],
+): Promise<void> {
+  const register = await storedRegister(election)
+  if (register === undefined) return
+  const find = finderOf(voters)
+  const people = await readRegister(election.folder.uuid, register)
+  const isOnList = (person: RegisterEntry): boolean => {
+    const voter = find(person)
+    return voter !== undefined && readingsOf(voter).some((one) => marksOf(one) === marksOf(person))
+  }
+  if (voters.length === people.length && people.every(isOnList))
+    await noteComparedList(election.folder, fromHex(election.acceptedRoll!)!, list, true)
+}
+
+function marksOf({ id = '', email = '' }: Pick<ListedVoter, 'id' | 'email'>): string {
+  return JSON.stringify([id, email.toLowerCase()])
+}
+
+/**
+ * Stores the list of voters that was compared with a roll. Overwrites an earlier list for that roll only if
+ * `replaces` is set.
+ */
+export async function noteComparedList(
+  { journal }: ElectionFolder,
+  rollHash: Uint8Array,
+  list: StoredList,
+  replaces: boolean,
+): Promise<void> {
+  const hash = toHex(rollHash)
+  await journal.change((before) => {
+    const kept = replaces ? list : (before.comparedLists?.[hash] ?? list)
+    return { ...before, comparedLists: { ...before.comparedLists, [hash]: kept } }
+  })
+}

@@ -1,0 +1,153 @@
+/** The page on which a clerk asks for a change: a form, then a preview with the signature. */
+
+import { withdrawnName } from '../../../../client/changes/index.ts'
+import { closingOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import { isFailure } from '../../../office/error.ts'
+import { userText } from '../../../office/format/html.ts'
+import { fieldTime } from '../../../office/format/local-time.ts'
+import { type ChangePlan, planChange, planDraftWithdrawal } from '../../../office/plans/changes/plan.ts'
+import { reasonError } from '../../../office/plans/changes/requests.ts'
+import type { WithdrawableCandidate, ChangeIntent } from '../../../office/plans/changes/scope.ts'
+import { readTime } from '../../../office/reading/tables/times.ts'
+import {
+  ACTS,
+  type ChangeAct,
+  closingRange,
+  endingOf,
+  scopeAt,
+  remainingCandidates,
+  subjectsOf,
+} from '../../model/changes/acts.ts'
+import { announcing, announcingNothing } from '../../model/changes/reason.ts'
+import type { DeskElection } from '../../model/load-election.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { SubmittedForm } from '../forms.ts'
+import { actions, type PageContent, details, link, list, paragraph } from '../frame/components.ts'
+import { button, choices, electionForm, field, hidden, hiddenFields } from '../frame/fields.ts'
+import { formatOf } from '../frame/format.ts'
+import { timeFields, timeFrom } from '../frame/time-fields.ts'
+import {
+  type FieldErrors,
+  linkTo,
+  type DeskPage,
+  type DeskPageRequest,
+  type PageResponse,
+  type DeskScreen,
+} from '../page.ts'
+import { lettersOfCopyHtml } from './copy.ts'
+import { zoneOf } from './parts.ts'
+import { changeSigningPage } from './signing.ts'
+
+export const newRequestPage: DeskPage = electionPage({
+  path: 'change',
+  show: answer,
+  submit: answer,
+  readsAnew: true,
+  waitsFor: ['changes'],
+})
+
+interface Asking {
+  readonly request: DeskPageRequest
+  readonly act: ChangeAct
+  readonly records: readonly ElectionRecord[]
+  readonly candidates: readonly WithdrawableCandidate[]
+}
+
+/** The fields that the signing page passes on. */
+const TYPED = ['act', 'reason', 'end-date', 'end-time', 'candidate']
+
+async function answer(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
+  const { texts, query, now } = request
+  const { uuid, situation } = election
+  const t = texts.plans
+  const back = [linkTo('changes', { election: uuid }), t.title] as const
+  const act = (form?.text('act') ?? query.act) as ChangeAct
+  const scope = await scopeAt(request, election)
+  const records = Object.hasOwn(ACTS, act) ? subjectsOf(act, scope, situation) : []
+  if (records.length === 0) return { title: t.title, back, body: paragraph(t.refused) }
+  const frame = { title: t.acts[act], back }
+  const links = records.map(({ draft }) =>
+    link(linkTo('change', { election: draft.uuid, act }), userText(draft.name)),
+  )
+  const papers = scope.own.length > 1 && list(links, 'tasks')
+  if (papers && (act === 'correct' || act === 'void')) return { ...frame, body: papers }
+  const asking = { request, act, records, candidates: remainingCandidates(records, scope.isPoll, now) }
+  const writing = (errors: FieldErrors): DeskScreen => ({
+    ...frame,
+    errors,
+    body: electionForm('change', uuid, [
+      hidden('act', act),
+      paragraph(t.effects[act === 'shorten' ? 'move' : act]),
+      act === 'correct' && lettersOfCopyHtml(texts, situation, records[0]!),
+      fieldsOf(asking, errors, form),
+      election.papers && ACTS[act] === 'cancel' && details(texts.correction.onePaper, papers),
+    ]),
+  })
+  if (form === undefined || form.text('does') === 'edit') return writing({})
+
+  const typed = form.text('reason')
+  const plain = ACTS[act] === 'cancel' ? announcingNothing(typed) : typed
+  const reason = act === 'correct' && typed !== '' ? announcing(typed, texts.correction.outcome) : plain
+  const [intent, fault] = [intentIn(asking, form), reasonError(reason)]
+  if ('errors' in intent || fault)
+    return writing({ ...('errors' in intent && intent.errors), ...(fault && { reason: t[fault] }) })
+  const isWithdrawal = act === 'draft' || (act === 'correct' && endingOf(scope, situation) === 'draft')
+  let plan: ChangePlan
+  try {
+    const lacking = records.filter((record) => intent.kind !== 'move' || closingOf(record) !== intent.to)
+    plan = isWithdrawal
+      ? planDraftWithdrawal(records, reason, { publicKey: situation.administrator! })
+      : planChange(lacking, intent, reason, { publicKey: situation.registrar! })
+  } catch (error) {
+    if (isFailure(error, 'change-invalid')) return writing({ '': `${t.refused} (${error.message})` })
+    throw error
+  }
+  // The parts of a vote must keep one closing.
+  const [missed] = act === 'withdraw' ? [] : plan.leftOut
+  if (missed) return writing({ '': `${t.refused} (${missed.record.draft.name}: ${missed.why})` })
+  const fields = Object.fromEntries(TYPED.map((name) => [name, form.text(name)]))
+  const more = electionForm('change', uuid, [hiddenFields(fields), button(texts.back, 'edit', 'plain')])
+  return changeSigningPage(request, election, { plan, path: 'change', fields, more }, form)
+}
+
+function fieldsOf(asking: Asking, errors: FieldErrors, form?: SubmittedForm): PageContent {
+  const { request, act, records, candidates } = asking
+  const { texts } = request
+  const t = texts.plans
+  const end = form ? timeFrom(form, 'end') : fieldTime(closingOf(records[0]!), zoneOf(records[0]!))
+  const options = candidates.map(({ id, wishes }) => {
+    const { record, change } = wishes[0]!
+    const { question } = record.draft.questions[change.question]!
+    const hint = wishes.length < records.length ? `${record.draft.name}: ${question}` : question
+    return { value: id, text: userText(withdrawnName(change, record.draft)), hint: userText(hint) }
+  })
+  const value = form?.text('candidate') ?? ''
+  return [
+    ACTS[act] === 'move' &&
+      timeFields(texts, { name: 'end', label: t.newEnd, hint: rangeText(asking), value: end }, errors),
+    act === 'withdraw' && choices({ name: 'candidate', legend: t.candidate, value, options }, errors),
+    field({ name: 'reason', label: t.reason, hint: t.reasonHint, value: form?.text('reason') ?? '' }, errors),
+    actions(button(texts.continue, 'check')),
+  ]
+}
+
+function rangeText({ request: { texts, now }, act, records }: Asking): string {
+  const { from, to } = closingRange(act, records, now)
+  const at = (time: number): string => formatOf(texts).timeInZone(time, zoneOf(records[0]!))
+  return texts.plans.range({ from: at(from), to: at(to) })
+}
+
+function intentIn(asking: Asking, form: SubmittedForm): ChangeIntent | { readonly errors: FieldErrors } {
+  const { request, act, records, candidates } = asking
+  const kind = ACTS[act]
+  if (kind === 'withdraw') {
+    const candidate = candidates.find(({ id }) => id === form.text('candidate'))
+    return candidate ? { kind, candidate } : { errors: { candidate: request.texts.plans.candidate } }
+  }
+  if (kind !== 'move') return { kind }
+  const end = readTime(timeFrom(form, 'end'), request.now, zoneOf(records[0]!))
+  const { from, to } = closingRange(act, records, request.now)
+  const fits =
+    end.ok && end.value >= from && end.value <= to && records.some((one) => closingOf(one) !== end.value)
+  return fits ? { kind, to: end.value } : { errors: { 'end-date': rangeText(asking) } }
+}

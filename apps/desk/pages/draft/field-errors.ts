@@ -1,0 +1,92 @@
+/** Says at which form field, and in which step, a problem of a draft is shown. */
+
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { textOf } from '../../../office/diagnostics/message.ts'
+import type { Problem } from '../../../office/diagnostics/problem.ts'
+import { type DraftContent, textIn } from '../../store/draft.ts'
+import { partsOf } from '../frame/time-fields.ts'
+import type { FieldErrors } from '../page.ts'
+import type { FormStep } from './steps.ts'
+
+/** The numbers of a question, of its answer or party list, and of that list's candidate. They count from 1. */
+export type FieldPosition = readonly [number, ...number[]]
+
+/** Returns the number of an answer within its question, such as "2", or "2.3" for a candidate. */
+export const shownNumber = (place: readonly number[]): string => place.slice(1).join('.')
+
+/** The form's names for the keys of a draft, where they differ. The numbers of the path follow the name. */
+const NAMES: Readonly<Record<string, string>> = {
+  questions: 'question',
+  answers: 'answer',
+  lists: 'answer',
+  candidates: 'answer',
+  seats: 'places',
+  costs: 'cost',
+  paperHeads: 'paper',
+  electorates: 'groups',
+  exchange: 'access',
+  votingOnPaper: 'paper',
+  maker: 'has-maker',
+  weight: 'eligible-weight',
+  translations: 'drop-translations',
+}
+
+const TIMES = { opensAt: 'opens', closesAt: 'closes', latestClosing: 'latest', earliestClosing: 'earliest' }
+
+/** The problems whose messages name their question. */
+const NUMBERED = ['question-empty', 'answer-empty', 'answers-same', 'answers-few', 'grades-few']
+
+export function stepOf({ field: [key = 'questions'] = [] }: Problem): FormStep {
+  const isAmong = (...keys: readonly string[]): boolean => keys.includes(`${key}`)
+  if (isAmong('name', 'description', 'telephone', 'opensAt', 'closesAt')) return 'details'
+  if (isAmong('questions', 'paperHeads', 'translations')) return 'ballot'
+  return isAmong('electorates', 'exchange', 'quorum', 'eligible', 'weightScale') ? 'voters' : 'letters'
+}
+
+/** Returns the first message for each form field that has a problem. */
+export function fieldErrors(
+  texts: Texts,
+  problems: readonly Problem[],
+  draft: Partial<DraftContent> = {},
+): FieldErrors {
+  const errors: Record<string, string> = {}
+  for (const problem of problems) {
+    const parts = [labelOf(texts, problem), textOf(problem.message, texts.tag)]
+    errors[nameOf(problem, draft)] ??= parts.filter(Boolean).join(': ')
+  }
+  return errors
+}
+
+function numbersOf({ field = [] }: Problem): readonly number[] {
+  return field.flatMap((key) => (typeof key === 'number' ? key + 1 : []))
+}
+
+function nameOf(problem: Problem, draft: Partial<DraftContent>): string {
+  const key = problem.field?.findLast((one) => typeof one === 'string') ?? ''
+  const numbers = numbersOf(problem)
+  const [number = 0] = numbers
+  if (key in TIMES) {
+    const time = key as keyof typeof TIMES
+    const isDateRight = problem.code.startsWith('time-') && partsOf(textIn(draft[time])).date !== ''
+    return `${TIMES[time]}-${isDateRight ? 'time' : 'date'}`
+  }
+  if (key === 'questions' && number === 0) return ''
+  if (key === 'document') return `document-${number}-name`
+  if (key === 'majority' && numbers.length === 1) return `needs-${number}`
+  if (key !== 'tieOrder') return [NAMES[key] ?? key, ...numbers].join('-')
+  return `${'budget' in (draft.questions?.[number - 1] ?? {}) ? 'budgetTies' : 'ties'}-${number}-order`
+}
+
+/** Names a problem's field for the list of errors, unless its message does. */
+function labelOf({ draft: t }: Texts, problem: Problem): string | undefined {
+  const { code, field: [key] = [] } = problem
+  const numbers = numbersOf(problem)
+  const isText = code.startsWith('text-')
+  if (isText && (key === 'name' || key === 'description')) return t[key]
+  if (code.startsWith('time-') && (key === 'opensAt' || key === 'closesAt'))
+    return key === 'opensAt' ? t.opens : t.closes
+  if (key !== 'questions' || numbers[0] === undefined || NUMBERED.includes(code)) return undefined
+  return isText && numbers.length > 1
+    ? t.answer({ number: shownNumber(numbers) })
+    : t.questionOf({ number: numbers[0] })
+}

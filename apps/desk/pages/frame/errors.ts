@@ -1,0 +1,56 @@
+/** Explains errors to the clerk. */
+
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { type Html, html } from '../../../office/format/html.ts'
+import { ImpossibleError } from '../../../office/diagnostics/impossible-error.ts'
+import { textOf } from '../../../office/diagnostics/message.ts'
+import { details, paragraph, stack } from './components.ts'
+
+/**
+ * Returns the error code of a psephos error or a file system error. Undefined for an error without a code,
+ * such as a bug.
+ */
+export function codeOf(error: unknown): string | undefined {
+  if (typeof error !== 'object' || error === null || !('code' in error)) return undefined
+  const code = String(error.code)
+  // The desk reads registers from its own folder, so an invalid register means that the folder is damaged.
+  if (code === 'register-invalid') return 'desk-damaged'
+  // Operating system errors, such as a full disk (ENOSPC).
+  return /^E[A-Z]+$/.test(code) ? 'file-unwritable' : code
+}
+
+/** Returns the text for an error. */
+export function errorText(texts: Texts, error: unknown): string {
+  if (error instanceof ImpossibleError) return textOf(error.words, texts.tag)
+  const code = codeOf(error)
+  const known: Readonly<Record<string, string>> = {
+    ...texts.errors,
+    'plan-changed': texts.signing.changed,
+    'passphrase-missing': texts.signing.locked,
+    'wrong-phase': texts.errors.refused,
+    'totals-invalid': texts.errors.refused,
+    'credentials-invalid': texts.errors['roll-invalid'],
+    'roll-differs': texts.errors['people-differ'],
+  }
+  return (code === undefined ? undefined : known[code]) ?? texts.errors.unknown
+}
+
+/**
+ * Draws the explanation of an error, followed by the raw error message in a collapsed `<details>` element.
+ */
+export function errorHtml(texts: Texts, error: unknown): Html {
+  const message =
+    error instanceof Error ? error.message : String((error as { detail?: string }).detail ?? error)
+  return stack([
+    paragraph(errorText(texts, error)),
+    details(
+      texts.details,
+      paragraph(html`${codeOf(error) ?? 'internal'}: ${message}`, {
+        lang: 'en',
+        dir: 'ltr',
+        translate: 'no',
+        class: 'exact',
+      }),
+    ),
+  ])
+}

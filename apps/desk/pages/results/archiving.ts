@@ -1,0 +1,324 @@
+/**
+ * The pages on which the clerk archives an election's public files and deletes the private ones. Only the
+ * voting codes can be deleted before the voting is over.
+ */
+
+import { isoTime } from '../../../../core/base/index.ts'
+import { closingOf, type ElectionRecord, isBeforeCount, isVoid } from '../../../../core/ledger/index.ts'
+import { type Html, html } from '../../../office/format/html.ts'
+import { PUBLIC_FILES, type PublicFile, type PublicFileId, publicFiles, zippedFiles, zipWith } from '../../model/public-files.ts'
+import { ownRecord } from '../../model/members.ts'
+import { foldersToClear, fileGroupsLeftIn } from '../../model/safekeeping/deletion.ts'
+import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
+import { letters } from '../../model/tasks/before.ts'
+import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
+import { findTask } from '../../model/tasks/index.ts'
+import {
+  type ClosingSteps,
+  afterwardsFile,
+  checkedFigures,
+  contestDay,
+  destroyFileGroup,
+  isCurrent,
+} from '../../store/afterwards.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import type { FileGroupId } from '../../store/files.ts'
+import { FILE_GROUPS } from '../../store/file-groups.ts'
+import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
+import type { SubmittedForm } from '../forms.ts'
+import {
+  actions,
+  heading,
+  link,
+  linkButton,
+  list,
+  paragraph,
+  stack,
+  subheading,
+  withDetailBelow,
+} from '../frame/components.ts'
+import { printable, savedFile } from '../frame/downloads.ts'
+import { button, electionForm, field, hidden } from '../frame/fields.ts'
+import { formatOf } from '../frame/format.ts'
+import { isPastMeeting } from '../meeting/entries.ts'
+import {
+  type FieldErrors,
+  linkTo,
+  type DeskPage,
+  type DeskPageRequest,
+  type PageResponse,
+  type DeskScreen,
+} from '../page.ts'
+import { paperLinks } from '../series/parts.ts'
+import { partiesHtml } from './parties.ts'
+import { recordHtml } from './result.ts'
+import { resultTable } from './tables.ts'
+
+export const archivingPage: DeskPage = electionPage({
+  path: 'put-away',
+  show: screenOf,
+  actions: {
+    archived: ({ now }, election) => remember(election, { archivedAt: now }),
+    undo: (_, election) => remember(election, { archivedAt: undefined }),
+    until: setContestDay,
+  },
+})
+
+/** Downloads one of the files for the town's archive, or a zip of all these files. */
+export const publicFilePage: DeskPage = electionPage({
+  path: 'kept',
+  show: async (request, election) => {
+    const { query } = request
+    const record = ownRecord(election)
+    if (record?.result === undefined) return unknownElection(request)
+    const files = await filesOf(request, election, record)
+    const day = isoTime(closingOf(record)).slice(0, 10)
+    if (query.file === 'all')
+      return savedFile(
+        `election-${day}.zip`,
+        zipWith((await readMeOf(request, election, record)).replaceAll('\n', '\r\n'), files),
+        'zip',
+      )
+    const file = files.find(({ id }) => id === query.file)
+    if (file === undefined) return unknownElection(request)
+    const { content, name } = file
+    return query.open === undefined || file.id !== 'report'
+      ? savedFile(name, piecesOf(content))
+      : printable(piecesOf(content))
+  },
+})
+
+async function filesOf(
+  request: DeskPageRequest,
+  election: DeskElection,
+  record: ElectionRecord,
+): Promise<readonly PublicFile[]> {
+  const table = await resultTable(request.texts, await checkedFigures(election.folder, record))
+  return publicFiles(request, election, table)
+}
+
+/** Describes the files of the zip. If the recount has found a fault, names the fault instead. */
+async function readMeOf(
+  { texts }: DeskPageRequest,
+  { folder }: DeskElection,
+  record: ElectionRecord,
+): Promise<string> {
+  const { result, putAway } = texts.afterwards
+  const problem = (await afterwardsFile(folder).read()).record?.problem
+  if (problem !== undefined) return [result.isNotSound, result.isNotSoundStory, problem].join('\n\n')
+  return putAway.readMe({ election: record.draft.name, ended: formatOf(texts).time(closingOf(record)) })
+}
+
+async function* piecesOf(content: PublicFile['content']): AsyncGenerator<Uint8Array> {
+  yield* content
+}
+
+/**
+ * The page that asks the clerk to confirm the deletion of a group of private files, and says what will be
+ * lost.
+ */
+export const destroyPage: DeskPage = electionPage({
+  path: 'destroy',
+  show: async (request, election) => {
+    const id = placeIn(request.query.what)
+    return id === undefined ? unknownElection(request) : asking(request, election, id)
+  },
+  submit: destroy,
+})
+
+function placeIn(text: string | undefined): FileGroupId | undefined {
+  return (Object.keys(FILE_GROUPS) as readonly FileGroupId[]).find((id) => id === text)
+}
+
+/** Whether voting is over. From then on, the voting codes and the lists of voters may be deleted. */
+function isOver(record: ElectionRecord | undefined): record is ElectionRecord {
+  return record !== undefined && !isBeforeCount(record)
+}
+
+/**
+ * Whether a group of files may be deleted. The codes may go as soon as all voters have theirs, and the
+ * trustees have the key of the return codes, which is deleted with them.
+ */
+function mayDelete({ slowest, situation }: DeskElection, id: FileGroupId): boolean {
+  if (isOver(slowest?.record)) return true
+  return id === 'codes' && letters(situation)?.state === 'done' && withoutReturnKey(situation).length === 0
+}
+
+/** Whether people have voted or could vote, even if the election was cancelled afterwards. */
+function mayBeContested(record: ElectionRecord): boolean {
+  return !isVoid(record) || record.ballots > 0 || isPastMeeting(record)
+}
+
+/** Returns the day from which a group of private files can be deleted, such as `2027-06-14`. */
+async function dayOf(id: FileGroupId, folder: ElectionFolder, record: ElectionRecord): Promise<string> {
+  const own = await FILE_GROUPS[id].until?.(folder)
+  if (own !== undefined && own !== '') return own
+  if (mayBeContested(record) && FILE_GROUPS[id].isEvidence)
+    return contestDay(await afterwardsFile(folder).read(), record)
+  const end = isVoid(record) ? (record.course?.cancelledAt ?? record.draft.opensAt) : closingOf(record)
+  return isoTime(end).slice(0, 10)
+}
+
+async function screenOf(
+  request: DeskPageRequest,
+  election: DeskElection,
+  errors: FieldErrors = {},
+): Promise<DeskScreen> {
+  const { texts } = request
+  const { slowest, folder } = election
+  const t = texts.afterwards.putAway
+  const record = slowest?.record
+  const common = { title: texts.elections.tasks['put-away'], errors }
+  if (!isOver(record)) return { ...common, body: paragraph(stillNeeded(request, election)) }
+  const after = await afterwardsFile(folder).read()
+  return {
+    ...common,
+    body: [
+      ownRecord(election)?.result && [heading(t.keep), await keeping(request, election, record, after)],
+      election.papers && paperLinks(texts, election.papers, 'put-away', () => t.keep),
+      heading(t.destroy),
+      await destroying(request, election, record, after, errors),
+      partiesHtml(request, election),
+    ],
+  }
+}
+
+function stillNeeded(request: DeskPageRequest, election: DeskElection): string {
+  const { texts } = request
+  const record = election.slowest?.record
+  return record === undefined
+    ? whyNoRecord(request, election)
+    : texts.afterwards.putAway.stillNeeded({ until: formatOf(texts).time(closingOf(record)) })
+}
+
+async function keeping(
+  request: DeskPageRequest,
+  election: DeskElection,
+  record: ElectionRecord,
+  after: ClosingSteps,
+): Promise<Html> {
+  const { texts } = request
+  const { uuid } = election
+  const t = texts.afterwards.putAway
+  if (!isCurrent(after, record))
+    return stack([paragraph(t.recountFirst), recordHtml(request, uuid, record, after)])
+  const files = await filesOf(request, election, record)
+  const zipped = zippedFiles(files)
+  const row = (id: PublicFileId): Html | undefined => {
+    const file = files.find((one) => one.id === id)
+    return (
+      file &&
+      withDetailBelow(
+        link(linkTo('kept', { election: uuid, file: id }), t.kept[id].name),
+        html`${id === 'table' ? '' : t.kept[id].story} (${formatOf(texts).size(file.bytes)})`,
+      )
+    )
+  }
+  const isArchived = after.archivedAt !== undefined
+  return stack([
+    after.record?.problem === undefined ? paragraph(t.keepStory) : recordHtml(request, uuid, record, after),
+    list([...PUBLIC_FILES.map(row), withDetailBelow(link('keys', t.keys), t.keysStory)], 'rows'),
+    zipped.length < files.length && paragraph(t.tooLarge),
+    paragraph(linkButton(linkTo('kept', { election: uuid, file: 'all' }), t.saveAll)),
+    electionForm('put-away', uuid, [
+      isArchived && paragraph(t.archivedOn({ time: formatOf(texts).time(after.archivedAt!) })),
+      isArchived ? button(t.notArchived, 'undo', 'plain') : button(t.archived, 'archived', 'secondary'),
+    ]),
+  ])
+}
+
+async function destroying(
+  request: DeskPageRequest,
+  election: DeskElection,
+  record: ElectionRecord,
+  after: ClosingSteps,
+  errors: FieldErrors,
+): Promise<Html> {
+  const { texts } = request
+  const t = texts.afterwards.putAway
+  const { uuid, folder } = election
+  const left = await fileGroupsLeftIn(await foldersToClear(request, election))
+  const rows = (Object.keys(FILE_GROUPS) as readonly FileGroupId[]).map(async (id) => {
+    const name = texts.afterwards.places[id].name
+    const deletedAt = after.destroyed[id]
+    if (left.includes(id))
+      return withDetailBelow(
+        link(linkTo('destroy', { election: uuid, what: id }), name),
+        t.from({ day: formatOf(texts).day(await dayOf(id, folder, record)) }),
+      )
+    return deletedAt === undefined
+      ? undefined
+      : withDetailBelow(name, texts.deletedOn({ time: formatOf(texts).time(deletedAt) }))
+  })
+  return stack([
+    paragraph(left.length === 0 ? t.nothingLeft : t.destroyStory),
+    list(await Promise.all(rows), 'rows'),
+    left.some((id) => FILE_GROUPS[id].isEvidence) &&
+      mayBeContested(record) &&
+      electionForm('put-away', uuid, [
+        field(
+          {
+            name: 'until',
+            label: t.contest,
+            hint: t.contestHint,
+            type: 'date',
+            value: contestDay(after, record),
+          },
+          errors,
+        ),
+        actions(button(texts.save, 'until', 'secondary')),
+      ]),
+    subheading(t.elsewhere),
+    list(t.elsewhereList),
+  ])
+}
+
+async function remember({ folder }: DeskElection, changes: Partial<ClosingSteps>): Promise<undefined> {
+  await afterwardsFile(folder).change((after) => ({ ...after, ...changes }))
+}
+
+async function setContestDay(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
+  const until = form.text('until')
+  if (!/^\d{4}-\d\d-\d\d$/.test(until) || Number.isNaN(Date.parse(until)))
+    return screenOf(request, election, { until: request.texts.afterwards.putAway.noDay })
+  return remember(election, { contestUntil: until })
+}
+
+async function asking(request: DeskPageRequest, election: DeskElection, id: FileGroupId): Promise<DeskScreen> {
+  const { uuid, folder, slowest } = election
+  const { texts, now } = request
+  const t = texts.afterwards.putAway
+  const place = texts.afterwards.places[id]
+  const record = slowest?.record
+  const back = [linkTo('put-away', { election: uuid }), texts.elections.tasks['put-away']] as const
+  const common = { title: place.name, ...(isOver(record) && { back }) }
+  if (!mayDelete(election, id)) {
+    const isKeyNeeded = id === 'codes' && withoutReturnKey(election.situation).length > 0
+    return {
+      ...common,
+      body: paragraph(isKeyNeeded ? texts.digits.key.first : stillNeeded(request, election)),
+    }
+  }
+  const day = await dayOf(id, folder, record!)
+  const warning = isOver(record) ? t.early({ day: formatOf(texts).day(day) }) : texts.letters.beforeDeleting
+  return {
+    ...common,
+    notices: [{ rank: 'know', when: !isOver(record) || now < Date.parse(day), content: paragraph(warning) }],
+    body: [
+      paragraph(place.loss),
+      id === 'codes' && hasDigits(election.situation) && paragraph(texts.digits.deletion),
+      id === 'codes' && paragraph(texts.safekeeping.backup.remains),
+      paragraph(texts.signing.final, { class: 'effect' }),
+      electionForm('destroy', uuid, [hidden('what', id), actions(button(place.destroy))]),
+    ],
+  }
+}
+
+async function destroy(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
+  const id = placeIn(form.text('what'))
+  if (id === undefined) return unknownElection(request)
+  if (!mayDelete(election, id)) return asking(request, election, id)
+  for (const folder of await foldersToClear(request, election)) await destroyFileGroup(folder, id, request.now)
+  const isArchiving = id !== 'codes' || findTask(election.situation, 'put-away')?.obstacle === undefined
+  return { goTo: linkTo(isArchiving ? 'put-away' : 'election', { election: election.uuid }) }
+}

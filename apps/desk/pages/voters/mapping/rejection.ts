@@ -1,0 +1,57 @@
+/** Explains why a list cannot be read. */
+import type { Texts } from '../../../../locales/compiled/desk.ts'
+import type { Html } from '../../../../office/format/html.ts'
+import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
+import { nameKey } from '../../../../office/reading/voters/names.ts'
+import type { LineError, VoterListRejection } from '../../../../office/reading/voters/voter-list.ts'
+import type { ListView } from '../../../model/voters/list.ts'
+import { details, largePanel, panelOf, paragraph } from '../../frame/components.ts'
+import { reasonHtml } from '../../frame/reason.ts'
+import { warningTexts } from './warnings.ts'
+
+const REASONS: Readonly<Record<string, keyof Texts['reasons']['list']>> = {
+  'file-unreadable': 'unreadable',
+  'file-too-large': 'tooLarge',
+  'csv-malformed': 'malformed',
+}
+
+/** Returns the fault of a list, if it lies in certain lines. */
+export function lineErrorOf({ list }: ListView): LineError | undefined {
+  return !list.ok && 'fault' in list.error ? list.error.fault : undefined
+}
+
+/** Returns the lines that cause a refusal. A voter who is listed twice keeps the first line. */
+export function linesToSkip(view: ListView): readonly number[] {
+  const fault = lineErrorOf(view)
+  return fault?.lines.slice(fault.kind === 'twice' ? 1 : 0) ?? []
+}
+
+/** Finds the column in which two refused namesakes have different addresses, if the list has no voter numbers. */
+export function namesakeAddresses(
+  view: ListView,
+): { readonly column: number; readonly cells: readonly string[] } | undefined {
+  const fault = lineErrorOf(view)
+  if (fault?.kind !== 'twice' || view.layout === undefined) return undefined
+  const { id = [], line = [], street = [] } = view.layout.roles
+  if (id.length > 0) return undefined
+  const rows = view.layout.rows.filter(({ number }) => fault.lines.includes(number))
+  return [...street, ...line]
+    .map((column) => ({ column, cells: rows.map(({ cells }) => cells[column] ?? '') }))
+    .find(({ cells }) => new Set(cells.map(nameKey).filter(Boolean)).size === rows.length)
+}
+
+export function listRejectionHtml(texts: Texts, error: VoterListRejection, layout: VoterListLayout | undefined): Html | undefined {
+  // The office's text ends with advice for the command line, which a clerk cannot follow.
+  const [statement] = error.detail.split(/[.;] (?=[^.;]* --[a-z])/)
+  const exact = paragraph(`${statement}.`, { lang: 'en', dir: 'ltr' })
+  if ('fault' in error && error.fault !== undefined) {
+    const { kind, lines, name } = error.fault
+    const text = texts.voters.faults[kind]({ line: lines[0]!, lines: lines.join(', '), name })
+    return largePanel([paragraph(text), details(texts.details, exact)])
+  }
+  if (layout?.doubts.some(({ isBlocking }) => isBlocking)) return panelOf(warningTexts(texts, layout))
+  const reason = texts.reasons.list[REASONS[error.code] ?? 'other']
+  const [, number] = /^line (\d+)\b/.exec(error.detail) ?? []
+  const text = number === undefined ? reason : `${texts.voters.line({ number })} ${reason}`
+  return largePanel(reasonHtml(texts, paragraph(text), exact))
+}

@@ -1,0 +1,76 @@
+/**
+ * Keeps the identity provider's public keys in memory, to verify tokens. Also stores them in the database as
+ * evidence, because a provider stops publishing its old keys.
+ */
+import type { Logger } from '../../../node/system/log/logger.ts'
+import type { EntryStore } from '../entries/entry-store.ts'
+import { KEYS_INTERVAL_MS, PROVIDER_PAUSE_MS } from '../limits.ts'
+import { ADVICE } from './provider-failures.ts'
+import { type OidcProvider, ProviderError } from './provider.ts'
+import { ProviderKeys } from './token.ts'
+
+export class ProviderKeyCache {
+  readonly keys: ProviderKeys
+  readonly #book: EntryStore
+  readonly #provider: OidcProvider
+  readonly #logger: Logger
+  readonly #timer: NodeJS.Timeout
+  #reading: Promise<void> | undefined
+  #isDown = false
+
+  private constructor(keys: ProviderKeys, book: EntryStore, provider: OidcProvider, logger: Logger) {
+    this.keys = keys
+    this.#book = book
+    this.#provider = provider
+    this.#logger = logger
+    this.#timer = setInterval(() => void this.read().catch(() => {}), KEYS_INTERVAL_MS)
+    this.#timer.unref()
+  }
+
+  /** Starts with the stored keys. Works even if the provider is unreachable. */
+  static async start(book: EntryStore, provider: OidcProvider, logger: Logger): Promise<ProviderKeyCache> {
+    const watch = new ProviderKeyCache(new ProviderKeys(await book.keys()), book, provider, logger)
+    await watch.read().catch(() => {})
+    return watch
+  }
+
+  /** Whether the provider answered the last request. */
+  get isUp(): boolean {
+    return !this.#isDown
+  }
+
+  /**
+   * Fetches the keys from the provider again, at most once every few seconds. Rejects with the error code
+   * `provider-down` if that fails.
+   */
+  read(): Promise<void> {
+    this.#reading ??= this.#readNow().finally(() => {
+      setTimeout(() => {
+        this.#reading = undefined
+      }, PROVIDER_PAUSE_MS).unref()
+    })
+    return this.#reading
+  }
+
+  async #readNow(): Promise<void> {
+    try {
+      const found = new ProviderKeys(await this.#provider.keys()).all.filter((key) => this.keys.isNew(key))
+      // Store new keys before using them, or the evidence could contain an entry without the key that
+      // verifies it.
+      if (found.length > 0) await this.#book.keepKeys(found)
+      for (const key of found) this.keys.add(key)
+      if (this.#isDown) this.#logger.info('the identity provider answers again')
+      this.#isDown = false
+    } catch (error) {
+      const fault = error instanceof ProviderError ? error.fault : undefined
+      const reason = fault === undefined ? "the provider's keys cannot be stored" : ADVICE[fault]
+      if (!this.#isDown) this.#logger.error('the identity provider does not answer', { fault, reason })
+      this.#isDown = true
+      throw error
+    }
+  }
+
+  stop(): void {
+    clearInterval(this.#timer)
+  }
+}

@@ -1,0 +1,127 @@
+/**
+ * Names the causes of failed requests to the identity provider, and logs and counts them. A cause never
+ * quotes the provider's or a browser's text, which could name a person or contain a secret.
+ */
+import type { Logger } from '../../../node/system/log/logger.ts'
+import type { EntryCheck } from '../entries/entry.ts'
+import { FAILURE_LOG_MS, TOKEN_LENGTH_MAX } from '../limits.ts'
+import type { DayCount } from '../serving/day-count.ts'
+import {
+  ageError,
+  hasPublicSignature,
+  isStrongEnough,
+  logInTime,
+  TOKEN_SEPARATOR,
+  unverifiedParts,
+} from './token.ts'
+
+export type ProviderFailure =
+  | 'client-refused'
+  | 'request-refused'
+  | 'other-issuer'
+  | 'certificate'
+  | 'unknown-host'
+  | 'no-connection'
+  | 'proxy'
+  | 'wrong-answer'
+  | 'clock'
+  | 'no-fresh-log-in'
+  | 'claim-missing'
+  | 'email-unverified'
+  | 'weak-log-in'
+  | 'signature'
+  | 'userinfo'
+
+const PROXY = 'behind a proxy, HTTPS_PROXY and NO_PROXY'
+
+/** What each fault means, and what the registrar can do. */
+export const ADVICE: Readonly<Record<ProviderFailure, string>> = {
+  'client-refused':
+    'the provider refuses this server; check provider.clientId and provider.authentication, ' +
+    'and whether the secret is wrong or has expired',
+  'request-refused':
+    'a request was reported as invalid; check provider.scopes, provider.acr and provider.omit, ' +
+    'and how this server is registered',
+  'other-issuer': 'the provider gives itself another address than provider.issuer; correct that setting',
+  certificate:
+    "the provider's certificate has expired, is for another name or is from an unknown authority; " +
+    'name the file of your own authority in NODE_EXTRA_CA_CERTS',
+  'unknown-host': `the provider's host name is not found; check provider.issuer, or, ${PROXY}`,
+  'no-connection': `the connection failed or timed out; check the firewall, or, ${PROXY}`,
+  proxy:
+    'the proxy does not connect to the provider; check that HTTPS_PROXY is like ' +
+    "http://USER:PASSWORD@HOST:PORT, and that the proxy allows the provider's hosts",
+  'wrong-answer':
+    "the answer is an error or has the wrong form; check provider.issuer and the provider's log",
+  clock: "a token has expired or is not valid yet; check this machine's clock",
+  'no-fresh-log-in':
+    'a token does not show a new log-in; have the provider send auth_time, and check provider.kind',
+  'claim-missing': 'a token lacks a claim that the setting person names; have the provider put it there',
+  'email-unverified':
+    'a token does not say that its e-mail address is verified; have the provider send email_verified, ' +
+    'or read about provider.assignsAddresses',
+  'weak-log-in':
+    'a token has none of the values of provider.acr; check that setting, and that the provider sends acr',
+  signature:
+    'a token has no signature that other registrars can verify; have the provider use RS256 or ES256',
+  userinfo:
+    'the userinfo answer is missing, unsigned or not for this log-in; have the provider sign it by RS256 ' +
+    'or ES256, with iss, aud, sub and iat, and not encrypt it',
+}
+
+/** The error codes of Node.js and of the OpenID library, by their fault. */
+const CODES: readonly (readonly [RegExp, ProviderFailure])[] = [
+  [/CERT|^UNABLE_TO_VERIFY/, 'certificate'],
+  [/^(ENOTFOUND|EAI_AGAIN)$/, 'unknown-host'],
+  [/^(UND_ERR_(ABORTED|PRX)|settings-invalid)/, 'proxy'],
+  [/^(ECONN|EHOST|ENET|EPIPE|ETIMEDOUT|UND_ERR|TimeoutError)/, 'no-connection'],
+  [/^OAUTH_JWT_TIMESTAMP/, 'clock'],
+]
+
+/** Returns the fault behind the error of a request. */
+export function providerFailureOf(error: unknown): ProviderFailure {
+  if (!(error instanceof Error)) return 'wrong-answer'
+  const { code } = error as NodeJS.ErrnoException
+  const name = typeof code === 'string' ? code : error.name
+  return CODES.find(([pattern]) => pattern.test(name))?.[1] ?? providerFailureOf(error.cause)
+}
+
+/** Returns the faults for which an entry with this token, straight from the provider, will be refused. */
+export function tokenFailures(token: string, { terms, people }: EntryCheck, now: number): readonly ProviderFailure[] {
+  if (token.length > TOKEN_LENGTH_MAX) return ['wrong-answer']
+  const [idToken = {}, person = idToken] = unverifiedParts(token)
+  const faults: ProviderFailure[] = []
+  if (!token.split(TOKEN_SEPARATOR).every(hasPublicSignature)) faults.push('signature')
+  if (!isStrongEnough(idToken, terms)) faults.push('weak-log-in')
+  const at = logInTime(idToken, terms)
+  if (!at.ok) faults.push('no-fresh-log-in')
+  else if (ageError(at.value, now) !== undefined) faults.push('clock')
+  if (Object.keys(terms.person).some((claim) => person[claim] === undefined)) faults.push('claim-missing')
+  else if (people.isUnverified(person)) faults.push('email-unverified')
+  return faults
+}
+
+/** Counts every fault, but logs each kind once a day, because more lines would show when people log in. */
+export class ProviderFailureLog {
+  readonly #count: DayCount
+  readonly #logger: Logger
+  readonly #now: () => number
+  #refusedAt = Number.NEGATIVE_INFINITY
+
+  constructor(count: DayCount, logger: Logger, now: () => number) {
+    this.#count = count
+    this.#logger = logger
+    this.#now = now
+  }
+
+  /** Whether the provider has refused this enrolment server in the last minutes. */
+  get isRefused(): boolean {
+    return this.#now() - this.#refusedAt < FAILURE_LOG_MS
+  }
+
+  add(fault: ProviderFailure): void {
+    if (fault === 'client-refused') this.#refusedAt = this.#now()
+    if (this.#count.add(`fault-${fault}`) === 1)
+      this.#logger.error('log-ins fail', { fault, reason: ADVICE[fault] })
+  }
+}

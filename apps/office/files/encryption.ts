@@ -1,0 +1,144 @@
+/**
+ * Encrypts the files with voting codes and registers in a desk's folder. `read-write.ts` passes each read and write
+ * through here, so the office's other code treats them like the plain files of the commands. A file is:
+ *
+ *     psephos/encrypted/1 KIND LF     a random nonce     the content under AES-256-GCM     the tag
+ *
+ * Each kind has its own key, derived from the registrar's signing key. So a desk can keep the registers open
+ * while the codes are locked, and can find and delete files without a key. Plain files are read as they are.
+ */
+import { createCipheriv, createDecipheriv } from 'node:crypto'
+import { open } from 'node:fs/promises'
+import { relative, resolve, sep } from 'node:path'
+import { equalBytes, utf8 } from '../../../core/base/index.ts'
+import { deriveBytes } from '../../../core/crypto/index.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { OfficeError } from '../error.ts'
+
+const KINDS = ['codes', 'register'] as const
+export type SecretKind = (typeof KINDS)[number]
+
+/** Returns the key of a kind of file; undefined while it is locked. */
+export type FileKeys = (kind: SecretKind) => Uint8Array | undefined
+
+export type FileChunks = AsyncIterable<Uint8Array | string> | Iterable<Uint8Array | string>
+
+const NAMES: Readonly<Record<SecretKind, RegExp>> = {
+  codes: /(?:credentials|spare-codes)\.csv$/,
+  register: /register.*\.(?:csv|zip)$/,
+}
+const NONCE_BYTES = 12
+const TAG_BYTES = 16
+
+/** A key is locked. This is no `OfficeError`, so that no caller mistakes it for a damaged or missing file. */
+export class LockedError extends Error {
+  readonly code: string = 'passphrase-missing'
+}
+
+/** Returns an error handler that answers a {@link LockedError} with `fallback`. */
+export function ifLocked<T>(fallback: T): (error: unknown) => T {
+  return (error) => {
+    if (error instanceof LockedError) return fallback
+    throw error
+  }
+}
+
+interface Mount {
+  readonly directory: string
+  readonly keys: FileKeys
+}
+
+/** The path decides and not the caller, so that no caller can forget to encrypt. */
+const mounts = new Set<Mount>()
+
+/** Encrypts the codes and registers below a directory, until the returned function is called. */
+export function encryptBelow(directory: string, keys: FileKeys): () => void {
+  const mount = { directory: resolve(directory) + sep, keys }
+  mounts.add(mount)
+  return () => void mounts.delete(mount)
+}
+
+/** Like {@link encryptBelow}, for a temporary directory that gets the content of `source`. */
+export function encryptLike(source: string, directory: string): () => void {
+  const mount = mountOf(source)
+  return mount ? encryptBelow(directory, mount.keys) : () => {}
+}
+
+export function deriveFileKey(privateKey: Uint8Array, kind: SecretKind): Uint8Array {
+  return deriveBytes(privateKey, labelOf(kind), 32)
+}
+
+/** Returns the chunks to write to `path`. Throws before the first one if the key is locked. */
+export function storedChunks(path: string, chunks: FileChunks): FileChunks {
+  const mount = mountOf(path)
+  if (mount === undefined) return chunks
+  const names = relative(mount.directory, path).split(sep)
+  // These registers follow from the plain evidence beside them.
+  if (names.includes('enrolment')) return chunks
+  const kind = KINDS.find((one) => NAMES[one].test(names.at(-1)!))
+  return kind ? encrypt(kind, keyFor(path, kind), chunks) : chunks
+}
+
+async function* encrypt(kind: SecretKind, key: Uint8Array, chunks: FileChunks): AsyncGenerator<Uint8Array> {
+  const nonce = systemRandom(NONCE_BYTES)
+  const cipher = createCipheriv('aes-256-gcm', key, nonce)
+  yield Buffer.concat([firstLineOf(kind), nonce])
+  for await (const chunk of chunks) yield cipher.update(typeof chunk === 'string' ? utf8(chunk) : chunk)
+  yield Buffer.concat([cipher.final(), cipher.getAuthTag()])
+}
+
+/** Returns the content of the bytes that were read from `path`. */
+export function plainBytes(path: string, stored: Uint8Array): Uint8Array {
+  const kind = kindIn(stored)
+  if (kind === undefined) return stored
+  const key = keyFor(path, kind)
+  const body = stored.subarray(firstLineOf(kind).length)
+  try {
+    const nonce = body.subarray(0, NONCE_BYTES)
+    const cipher = createDecipheriv('aes-256-gcm', key, nonce, { authTagLength: TAG_BYTES })
+    const plain = cipher.setAuthTag(body.subarray(-TAG_BYTES)).update(body.subarray(NONCE_BYTES, -TAG_BYTES))
+    cipher.final()
+    return new Uint8Array(plain.buffer, plain.byteOffset, plain.length)
+  } catch (error) {
+    throw new OfficeError('desk-damaged', `${path} is damaged, or is another registrar's file`, error)
+  }
+}
+
+/** Throws a {@link LockedError} if reading the file would. */
+export async function requireUnlocked(path: string): Promise<void> {
+  const file = mountOf(path) && (await open(path, 'r').catch(() => undefined))
+  if (file === undefined) return
+  const head = new Uint8Array(firstLineOf('register').length)
+  await file.read(head, 0, head.length, 0).finally(() => file.close())
+  const kind = kindIn(head)
+  if (kind !== undefined) keyFor(path, kind)
+}
+
+function keyFor(path: string, kind: SecretKind): Uint8Array {
+  const mount = mountOf(path)
+  if (mount === undefined)
+    throw new OfficeError(
+      'file-unreadable',
+      `${path} is encrypted by a clerk's desk. At that desk, open the task "Pass on the register", ` +
+        'and save the unencrypted files',
+    )
+  const key = mount.keys(kind)
+  if (key === undefined) throw new LockedError(`${path} opens only with the registrar's key`)
+  return key
+}
+
+function mountOf(path: string): Mount | undefined {
+  return [...mounts].findLast(({ directory }) => resolve(path).startsWith(directory))
+}
+
+function kindIn(stored: Uint8Array): SecretKind | undefined {
+  return KINDS.find((kind) => equalBytes(stored.subarray(0, firstLineOf(kind).length), firstLineOf(kind)))
+}
+
+function labelOf(kind: SecretKind): string {
+  return `psephos/encrypted/1 ${kind}`
+}
+
+function firstLineOf(kind: SecretKind): Uint8Array {
+  return utf8(`${labelOf(kind)}\n`)
+}

@@ -1,0 +1,16 @@
+/**
+ * Defines the file formats for tables. This code is not in `spreadsheet.ts`, so that a command can show its
+ * help without loading the workbook library.
+ */
+import { usageError } from '../error.ts'
+
+/** The file formats for tables. Each name is also the format's file extension. */
+export const TABLE_FORMATS = ['csv', 'xlsx'] as const
+export type TableFormat = (typeof TABLE_FORMATS)[number]
+
+/** Returns the table format for a file's extension. */
+export function tableFormatOf(path: string): TableFormat {
+  const format = TABLE_FORMATS.find((one) => path.toLowerCase().endsWith(`.${one}`))
+  if (format !== undefined) return format
+  throw usageError(`${path}: the name must end in .csv or .xlsx, which says the format of the table`)
+}

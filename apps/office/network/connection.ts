@@ -1,0 +1,122 @@
+/** Connects to a network through some of its peers. */
+import { dirname } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
+import {
+  type Client,
+  type ClientDependencies,
+  type ClientOptions,
+  wrapReader,
+  connect,
+  createClientTransport,
+  knownValidators,
+  type TrustRoot,
+  validatorAddresses,
+} from '../../../client/index.ts'
+import type { GenesisValidator } from '../../../core/ledger/index.ts'
+import type { Transport } from '../../../network/index.ts'
+import { withoutWebSockets } from '../../../network/multiaddrs.ts'
+import { loadCheckpoint, trustIn } from '../../../node/home/checkpoint.ts'
+import { readHome, requireGenesis } from '../../../node/home/home.ts'
+import { asCaller } from '../../../node/home/owner.ts'
+import { interrupted, OfficeError, usageError } from '../error.ts'
+import { readInput } from '../files/read-write.ts'
+import { GENESIS_BYTES_MAX } from '../limits.ts'
+import type { Reporter } from '../diagnostics/reporter.ts'
+
+export interface ConnectionOptions {
+  readonly home?: string
+  readonly genesis?: string
+  /** A checkpoint's file. Default: the one in the home, or beside the genesis file. */
+  readonly checkpoint?: string
+  readonly peer?: readonly string[]
+}
+
+export interface NetworkConnection {
+  readonly trust: TrustRoot
+  readonly client: Client
+  readonly transport: Transport
+}
+
+export async function trustOf({ home, genesis, checkpoint }: ConnectionOptions): Promise<TrustRoot> {
+  if (home !== undefined && genesis !== undefined) throw usageError('give --home or --genesis, not both')
+  if (genesis !== undefined) return readTrust(genesis, checkpoint)
+  if (home === undefined) throw usageError('name the network: --home DIR, or --genesis FILE')
+  return withCheckpoint(await readHome(home), home, checkpoint)
+}
+
+/**
+ * Reads a genesis file with this checkpoint, or else with the `checkpoint.json` beside it if there is one.
+ */
+export async function readTrust(path: string, checkpoint?: string): Promise<TrustRoot> {
+  const trust = requireGenesis(await readInput(path, GENESIS_BYTES_MAX), path)
+  return asCaller(path, () => withCheckpoint(trust, dirname(path), checkpoint))
+}
+
+async function withCheckpoint(
+  { genesis, networkId }: TrustRoot,
+  directory: string,
+  named?: string,
+): Promise<TrustRoot> {
+  const trust = { genesis, networkId }
+  return named === undefined
+    ? trustIn(directory, trust)
+    : { ...trust, checkpoint: await asCaller(named, () => loadCheckpoint(named, trust)) }
+}
+
+type MoreOptions = Partial<
+  Pick<ClientDependencies, 'store' | 'shelf' | 'wallClock' | 'inLineMs'> &
+    Pick<ClientOptions, 'trustingPeriodMs' | 'canDial'>
+>
+
+/** Connects, runs `use`, and closes the connection. */
+export async function withClient<T>(
+  trust: TrustRoot,
+  peers: readonly string[],
+  reporter: Pick<Reporter, 'signal' | 'warn'>,
+  use: (connection: NetworkConnection) => Promise<T>,
+  more: MoreOptions = {},
+): Promise<T> {
+  const connection = await openClient(trust, peers, reporter, more)
+  try {
+    return await use(connection)
+  } finally {
+    await connection.close()
+  }
+}
+
+/** Connects like {@link withClient}. The caller closes the connection. */
+export async function openClient(
+  trust: TrustRoot,
+  peers: readonly string[],
+  reporter: Pick<Reporter, 'signal' | 'warn'>,
+  more: MoreOptions = {},
+): Promise<NetworkConnection & { close(): Promise<void> }> {
+  if (peers.length === 0)
+    throw new OfficeError('no-peer', 'the genesis file has no address of a peer; give one with --peer')
+  const signal = reporter.signal()
+  const { trustingPeriodMs, canDial, ...dependencies } = more
+  const { reader, transport, close } = await connect(
+    { trust, peers, canDial, trustingPeriodMs },
+    {
+      ...dependencies,
+      createTransport: createClientTransport,
+      sleep: (ms) => wait(ms, undefined, { signal }).catch(interrupted),
+      onWarning: reporter.warn,
+    },
+  )
+  return { trust, client: wrapReader(reader), transport, close }
+}
+
+/** Lists the validators' addresses that commands can dial, in the order in which to try them. */
+export function genesisPeers({
+  validators,
+}: {
+  readonly validators: readonly Pick<GenesisValidator, 'addresses'>[]
+}): readonly string[] {
+  return validatorAddresses(validators.map(({ addresses }) => ({ addresses: withoutWebSockets(addresses) })))
+}
+
+/** Like {@link genesisPeers}, for the validators of the checkpoint, or else the founders. */
+export function knownPeers(trust: TrustRoot): readonly string[] {
+  return genesisPeers({ validators: knownValidators(trust) })
+}

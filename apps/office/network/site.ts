@@ -1,0 +1,67 @@
+/**
+ * Reads the description of a network from a web address where a node serves its pages, such as
+ * `https://vote.athens.example/`.
+ */
+import { parsePageAddress } from '../../../client/index.ts'
+import { jsonOf } from '../../../core/base/index.ts'
+import { isWebAddress } from '../../../network/index.ts'
+import { GENESIS_FILE, parseSite, SITE_FILE, type SiteSettings } from '../../../node/web/index.ts'
+import { isFailure, OfficeError, orFail } from '../error.ts'
+import { readAtMost } from '../files/read-write.ts'
+import { GENESIS_BYTES_MAX, SITE_BYTES_MAX, SITE_TIMEOUT_MS } from '../limits.ts'
+
+/** A site's description of its network. It must not be trusted until a person has checked the network id. */
+export interface FoundSite {
+  /** The address of the site, with a trailing `/`. */
+  readonly address: string
+  readonly genesis: Uint8Array
+  /** Web addresses of nodes, beginning with the site's own. */
+  readonly peers: readonly string[]
+  /** Web addresses of the nodes that the site's pages ask. */
+  readonly hosts: readonly string[]
+  readonly office?: SiteSettings['office']
+}
+
+/** Reads the site at an address that a person typed. The default is HTTPS, or HTTP on this machine. */
+export async function readSite(typed: string, signal: AbortSignal): Promise<FoundSite> {
+  const text = typed.trim()
+  const scheme = /^(?:127\.0\.0\.1|localhost)(?::\d+)?(?:\/|$)/i.test(text) ? 'http' : 'https'
+  const address = orFail(parsePageAddress(/^\w+:\/\//.test(text) ? text : `${scheme}://${text}`))
+  const limit = AbortSignal.any([signal, AbortSignal.timeout(SITE_TIMEOUT_MS)])
+  const file = (name: string, bytesMax: number): Promise<Uint8Array> =>
+    fetchFile(new URL(name, address), bytesMax, limit)
+  const site = parseSite(jsonOf(new TextDecoder().decode(await file(SITE_FILE, SITE_BYTES_MAX))))
+  if (site === undefined || !site.hosts.every((host) => URL.canParse(host, address))) throw notASite(address)
+  const hosts = site.hosts.map((host) => new URL(host, address).href).filter(isWebAddress)
+  return {
+    address,
+    genesis: await file(GENESIS_FILE, GENESIS_BYTES_MAX),
+    peers: [...new Set([address, ...hosts])],
+    hosts,
+    office: site.office,
+  }
+}
+
+function notASite(address: string): OfficeError {
+  return new OfficeError(
+    'site-invalid',
+    `${address} answers, but it is not the address of a psephos voting page; ` +
+      "compare it with a voter's letter, or ask the institution that runs the page",
+  )
+}
+
+async function fetchFile(url: URL, bytesMax: number, signal: AbortSignal): Promise<Uint8Array> {
+  try {
+    const response = await fetch(url, { signal })
+    const bytes = response.ok && response.body !== null && (await readAtMost(response.body, bytesMax))
+    if (!bytes) throw notASite(new URL('./', url).href)
+    return bytes
+  } catch (error) {
+    if (isFailure(error)) throw error
+    throw new OfficeError(
+      'site-unreachable',
+      `${url.host} does not answer; check the address and this machine's connection to the internet`,
+      error,
+    )
+  }
+}

@@ -1,0 +1,93 @@
+/**
+ * Finds the failed addresses in the text of returned e-mails. Delivery reports (RFC 3464) are exact, but a
+ * clerk often pastes only the words that a mail program shows, so the whole text is searched. Parts that
+ * are encoded in Base64 are not read.
+ */
+import { addressesIn, addressIn, unescaped } from '../../reading/voters/addresses/mail-addresses.ts'
+import { classifyReply, reasonIn } from './smtp-errors.ts'
+
+/** Returns the keys of the addresses that are to blame for their returned e-mails. */
+export function failedAddresses(text: string, quoted: string): ReadonlySet<string> {
+  const innocent = innocentAddresses(text, quoted)
+  return new Set([...recipientsIn(text, quoted)].filter((address) => !innocent.has(address)))
+}
+
+/** Returns the addresses whose e-mails came back because of the sender or a limit, with the reasons. */
+export function innocentAddresses(text: string, quoted: string): ReadonlyMap<string, string> {
+  const recipients = recipientsIn(text, quoted)
+  return new Map(
+    [...answersIn(text)].filter(
+      ([address, answer]) => recipients.has(address) && classifyReply(answer, 'returned').cause !== 'address',
+    ),
+  )
+}
+
+/**
+ * Matches a status code that names a cause, and the rest of its line. Without a reply code or the field's
+ * name before it, such a number could be a date.
+ */
+const ANSWER = /(?:\b[45]\d\d[ -]#?|(?<=^Status: {0,9}))[45]\.[1-7]\.\d{1,3}\b.*/i
+
+/** Returns the answer for each address. If a delivery report has the address, only that report counts. */
+function answersIn(text: string): ReadonlyMap<string, string> {
+  const blocks = blocksOf(unescaped(text)).filter((block) => !NOT_FAILED.test(block))
+  const answers = nextAnswersIn(blocks.join('\n'))
+  for (const report of blocks.filter((block) => FAILED.test(block))) {
+    for (const address of inFields(report, RECIPIENT)) answers.delete(address)
+    for (const [address, answer] of nextAnswersIn(report)) answers.set(address, answer)
+  }
+  return answers
+}
+
+/** Returns for each address the first answer that stands in its line or below it. */
+function nextAnswersIn(text: string): Map<string, string> {
+  const lines = text.replace(/(?<=\b[45]\d\d)\s+(?=[45]\.)/g, ' ').split('\n')
+  const answers = new Map<string, string>()
+  const unanswered = new Set<string>()
+  for (const line of lines) {
+    for (const address of addressesIn(line)) if (!answers.has(address)) unanswered.add(address)
+    const answer = ANSWER.exec(line)?.[0]
+    if (answer === undefined) continue
+    for (const address of unanswered) answers.set(address, reasonIn(answer))
+    unanswered.clear()
+  }
+  return answers
+}
+
+/**
+ * Returns the keys of the addresses in `text`, without senders, delayed recipients and the addresses in
+ * `quoted`, which every e-mail of the mailing contains. These count only if a report says that they have
+ * failed, or if the text is just one address.
+ */
+function recipientsIn(text: string, quoted: string): ReadonlySet<string> {
+  const all = addressesIn(text)
+  if (addressIn(text) !== undefined) return all
+  const blocks = blocksOf(text)
+  const recipientsWith = (action: RegExp): readonly string[] =>
+    blocks.filter((block) => action.test(block)).flatMap((block) => inFields(block, RECIPIENT))
+  const failed = new Set(recipientsWith(FAILED))
+  const others = new Set([
+    ...addressesIn(quoted),
+    ...blocks.flatMap((block) => inFields(block, SENDER)),
+    ...recipientsWith(NOT_FAILED),
+  ])
+  return new Set([...all].filter((address) => failed.has(address) || !others.has(address)))
+}
+
+/** Splits a text at empty lines, also if it is quoted. */
+function blocksOf(text: string): readonly string[] {
+  return text
+    .replace(/\r/g, '')
+    .replace(/^(?:> ?)+/gm, '')
+    .split(/\n[ \t]*\n/)
+}
+
+const FAILED = /^Action: *failed/im
+const NOT_FAILED = /^Action: *(?:delayed|delivered|relayed|expanded)/im
+const RECIPIENT = /^(?:Final|Original)-Recipient:.*/gim
+const SENDER = /^(?:From|Sender|Reply-To|Return-Path):.*/gim
+
+function inFields(block: string, field: RegExp): readonly string[] {
+  const unfolded = block.replace(/\n[ \t]/g, ' ')
+  return [...addressesIn(unfolded.match(field)?.join('\n') ?? '')]
+}

@@ -1,0 +1,121 @@
+/** Recognises the requests that an earlier run of a program has signed or retracted. */
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import {
+  type ChangeRequest,
+  type ElectionRecord,
+  isBeforeClosing,
+  isPlanChange,
+  isSameAct,
+  madeChanges,
+  resultFigures,
+  seatOf,
+} from '../../../../core/ledger/index.ts'
+import type { SigningSession } from '../../signing/session.ts'
+import {
+  type AnyRequested,
+  type AnyStatus,
+  ID_DIGITS,
+  idOf,
+  outcomeOf,
+  requestId,
+} from '../../reading/chain/request-status.ts'
+import { type AnyPlan, type ChangePlan, changePlan, fulfilmentOf } from '../changes/plan.ts'
+import { electionsOf, wishesOf } from '../changes/scope.ts'
+
+/**
+ * Returns how the requests of a plan stand, if the chain has its act in all elections: each is made as it was
+ * shown, or waits with the registrar's signature. A retraction must be the registrar's last word on it.
+ */
+export async function earlierOutcomes(
+  { act, requests }: AnyPlan,
+  session: SigningSession,
+): Promise<readonly AnyStatus[] | undefined> {
+  if (requests.length === 0) return undefined
+  const { client, key } = session
+  const outcomes: AnyStatus[] = []
+  for (const shown of requests) {
+    const { record } = await client.election(shown.record.draft.uuid)
+    const outcome = outcomeOf({ ...shown, record, request: madeSince(shown, record) ?? shown.request })
+    if (outcome.state === 'made' && act !== 'retraction' && !isAsShown(shown, record)) return undefined
+    outcomes.push(outcome)
+  }
+  const hasSeat = ({ record }: AnyStatus): boolean => seatOf(record, key.publicKey) >= 0
+  const isSigned = ({ record, signers }: AnyStatus): boolean =>
+    signers.includes(seatOf(record, key.publicKey))
+  const isDone = (one: AnyStatus): boolean =>
+    one.state === 'made' || (one.state === 'waiting' && (isSigned(one) || !hasSeat(one)))
+  if (act !== 'retraction') return outcomes.every(isDone) ? outcomes : undefined
+  if (outcomes.some(isSigned)) return undefined
+  const { isRetracted } = await historyOf(
+    session,
+    outcomes.map(({ record }) => record),
+    idOf(requests[0]!),
+  )
+  return isRetracted ? outcomes : undefined
+}
+
+/** Finds the request that has made a change since it was shown. It can differ in its expiry. */
+function madeSince(
+  { record: before, request }: AnyRequested,
+  record: ElectionRecord,
+): ChangeRequest | undefined {
+  const since = madeChanges(record).slice(madeChanges(before).length)
+  return since
+    .map((one) => one.request)
+    .find(({ change, reason }) => reason === request.reason && isSameAct(change, request.change))
+}
+
+/** Whether a release or a declaration was made with the figures that the registrar saw. */
+function isAsShown(
+  { record: before, request: { change, reason } }: AnyRequested,
+  record: ElectionRecord,
+): boolean {
+  // The count changes the board, so only the revision still shows the figures of a release.
+  if (change.kind === 'release') return before.ending?.revision === record.ending?.revision
+  if (change.kind !== 'declare') return true
+  return equalBytes(change.figures, resultFigures(record)) && record.ending?.declaration?.reason === reason
+}
+
+/**
+ * Returns the plan that has nothing to sign, if the registrar's own request has closed these elections. A new
+ * plan would release their count.
+ */
+export async function earlierClosing(
+  { client, key }: SigningSession,
+  id: string,
+  reason: string | undefined,
+): Promise<ChangePlan | undefined> {
+  const wishes = wishesOf(await electionsOf(client, id), { kind: 'close' })
+  const fulfilled = wishes.flatMap((wish) => {
+    const made = fulfilmentOf(wish)
+    return made ? [{ ...made, record: wish.record }] : []
+  })
+  const isOwn = fulfilled.some(
+    ({ record, request, signers }) =>
+      signers.includes(seatOf(record, key.publicKey)) && (reason ?? request.reason).trim() === request.reason,
+  )
+  const isOver = wishes.every(({ record }) => !isBeforeClosing(record))
+  return isOwn && isOver ? { ...changePlan([]), fulfilled } : undefined
+}
+
+/** Reads what became of a request from the acts of its elections. Their records forget it when it ends. */
+export async function historyOf(
+  { client, key }: SigningSession,
+  records: readonly ElectionRecord[],
+  request: string,
+): Promise<{ readonly isMade: boolean; readonly isRetracted: boolean }> {
+  for (const { draft } of records) {
+    const acts = (await client.records(draft.uuid)).acts.filter((act) => {
+      if (act.request === undefined) return false
+      const { id = '', elections: _, reason, expiresAt, ...fields } = act.request
+      // The fields of an act have the form that the id of a change covers.
+      const change = fields as ChangeRequest['change']
+      const named = isPlanChange(change) ? requestId({ change, reason, expiresAt }) : id.slice(0, ID_DIGITS)
+      return named === request.toLowerCase()
+    })
+    const last = acts.findLast(({ by }) => by?.publicKey === toHex(key.publicKey))
+    if (acts.length > 0)
+      return { isMade: acts.some(({ by }) => by === undefined), isRetracted: last?.kind === 'retraction' }
+  }
+  return { isMade: false, isRetracted: false }
+}

@@ -1,0 +1,110 @@
+/** Finds the columns whose proposed role, or lack of one, the user should check. */
+import { headingKey } from '../../tables/headings.ts'
+import { optionValue, type RoleColumns } from '../../tables/mapping.ts'
+import type { VoterRole } from '../mapping.ts'
+import { type ColumnProposal, freeColumns, isUnique, nameLike, type ProfiledTable } from './columns.ts'
+import { columnsText, type MappingWarning } from './mapping-warning.ts'
+import type { CellShape } from './shapes.ts'
+import { compoundKindOf } from './compound-headings.ts'
+
+/** The message and the option of each doubt. */
+const DOUBTS = {
+  'name-guessed': ['guessedName', 'name'],
+  'name-unclear': ['unclearName', 'name'],
+  'weight-guessed': ['guessedWeight', 'weight'],
+  'weight-unclear': ['unclearWeight', 'weight'],
+  'numbers-unused': ['unusedNumbers', 'weight'],
+  'city-guessed': ['guessedPlace', 'city'],
+  'postcode-guessed': ['guessedPlace', 'postcode'],
+  'email-guessed': ['guessedEmail', 'email'],
+  'emails-unused': ['unusedAddresses', 'email'],
+  'addresses-unused': ['unusedAddresses', 'address'],
+} as const
+
+export function columnWarnings(
+  table: ProfiledTable,
+  roles: RoleColumns<VoterRole>,
+  rivals: ColumnProposal['rivals'],
+): readonly MappingWarning[] {
+  const { headings, hasHeading, profiles, stated } = table
+  const { name = [], id = [], email = [], weight = [], papers: _papers, ...address } = roles
+  const doubts: MappingWarning[] = []
+  const add = (code: keyof typeof DOUBTS, columns: readonly number[] = []): void => {
+    const [key, field] = DOUBTS[code]
+    if (columns.length === 0 || stated[field === 'address' ? 'line' : field] !== undefined) return
+    const option = (role: string, some: readonly number[]): string =>
+      `--${role}-column ${some.map((i) => optionValue(i, headings)).join('+') || 'none'}`
+    const readings =
+      field === 'name'
+        ? nameReadings(
+            code === 'name-guessed'
+              ? [columns, ...nameLike(table, roles).map((i) => [i])]
+              : columns.map((i) => [i]),
+          )
+        : [...columns.map((i) => [i]), []]
+    const ids =
+      field === 'weight' && code !== 'weight-guessed' && id.length === 0
+        ? columns.filter((i) => isUnique(table, [i]))
+        : []
+    const options = [...ids.map((i) => option('id', [i])), ...readings.map((one) => option(field, one))]
+    if (field === 'name') options.push('other columns, joined by +')
+    doubts.push({
+      code,
+      message: (t) => t.mapping[key]({ columns: columnsText(columns, headings) }),
+      option: `${field}Column`,
+      advice: `settle this with ${options.join(' or ')}`,
+      isBlocking: code.endsWith('unclear'),
+    })
+  }
+  const unused = (shape: CellShape): readonly number[] =>
+    freeColumns(table, roles).filter((i) => profiles[i]!.shape === shape)
+  const isUnknown = (i: number): boolean => hasHeading && compoundKindOf(headings[i]!) === undefined
+  const isPartial = name.length === 1 && !profiles[name[0]!]!.hasSpaces && nameLike(table, roles).length > 0
+  const areNumbers = headings.length > 1 && !hasHeading && name.some((i) => profiles[i]!.shape === 'number')
+  if (rivals.name !== undefined) add('name-unclear', rivals.name)
+  else if (isPartial || areNumbers || (headings.length > 1 && name.some(isUnknown))) add('name-guessed', name)
+  if (rivals.weight !== undefined) add('weight-unclear', rivals.weight)
+  else if (weight.length === 0) add('numbers-unused', unused('number'))
+  // `weight` is the heading that psephos itself writes and documents.
+  else
+    add(
+      'weight-guessed',
+      weight.filter((i) => headingKey(headings[i]!) !== 'weight' || headings[i]!.includes('(')),
+    )
+  // A list whose street the user had to name can have a second address, with better known headings.
+  if (stated.line?.length || stated.street?.length) {
+    add('city-guessed', address.city)
+    add('postcode-guessed', address.postcode)
+  }
+  add(
+    'email-guessed',
+    email.filter((i) => isUnknown(i) && !name.includes(i)),
+  )
+  add('emails-unused', unused('email'))
+  if (
+    !Object.values(address)
+      .flat()
+      .some((i) => profiles[i]!.shape === 'street') &&
+    !address.street?.length
+  )
+    add(
+      'addresses-unused',
+      unused('street').filter((i) => profiles[i]!.isVaried),
+    )
+  return [...doubts, ...separatorDoubts(table)]
+}
+
+/** Adds the readings in which the first two candidates are the parts of one name, in either order. */
+function nameReadings(candidates: readonly (readonly number[])[]): readonly (readonly number[])[] {
+  const [first = [], second] = candidates
+  return second ? [...candidates, [...first, ...second], [...second, ...first]] : candidates
+}
+
+/** A comma between words is taken for part of a name such as "Weiß, Jörg". Without a space, it rarely is. */
+function separatorDoubts({ headings, rows, stated }: ProfiledTable): readonly MappingWarning[] {
+  if (stated.name || headings.length > 1 || !rows.every(({ cells }) => /,\S/.test(cells[0]!))) return []
+  const advice = 'add --separator , if the commas separate columns, or else --name-column A'
+  return [
+    { code: 'separator-possible', message: (t) => t.mapping.maybeSeparator, option: 'separator', advice },
+  ]
+}

@@ -1,0 +1,31 @@
+/** Collects the doubts that the checks of a roll raise, as the problems of its plan. */
+import { type TranslatableMessage, textOf, warn } from '../../diagnostics/message.ts'
+import type { Problem } from '../../diagnostics/problem.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
+
+export interface ProblemCollector {
+  add(code: string, message: TranslatableMessage): void
+  /** Returns a reporter whose warnings become problems with this code. */
+  under(code: string): Reporter
+}
+
+/** Runs checks, and adds their problems to the result. If they fail, the problems so far become warnings. */
+export async function withProblems<T>(
+  reporter: Reporter,
+  check: (collector: ProblemCollector) => Promise<T>,
+): Promise<T & { readonly problems: readonly Problem[] }> {
+  const problems: Problem[] = []
+  const add: ProblemCollector['add'] = (code, message) => {
+    if (!problems.some((one) => textOf(one.message) === textOf(message))) problems.push({ code, message })
+  }
+  const under: ProblemCollector['under'] = (code) => ({
+    ...reporter,
+    warn: (line, message) => add(code, message ?? (() => line)),
+  })
+  try {
+    return { ...(await check({ add, under })), problems }
+  } catch (error) {
+    for (const { message } of problems) warn(reporter, message)
+    throw error
+  }
+}

@@ -1,0 +1,61 @@
+/**
+ * Every act of an officer has three steps. The office computes a plan; a command or the desk shows it; the
+ * office signs it. A function that signs takes an {@link Approved} plan, and reads no input again.
+ */
+import { toHex } from '../../../core/base/index.ts'
+import { sha256Hex } from '../../../core/crypto/index.ts'
+import { OfficeError } from '../error.ts'
+import type { SigningSession, SigningOffice } from './session.ts'
+import type { Problem } from '../diagnostics/problem.ts'
+
+/** The plan of an act. An act can add fields that only inform, which the hash does not cover. */
+export interface ActPlan<Content = unknown> {
+  /** Names the act, such as `strike`. */
+  readonly act: string
+  readonly office: SigningOffice
+  /** The uuids of the affected elections. A plain election is a list of one. */
+  readonly elections: readonly string[]
+  /** All that the signature will mean, as plain data. It depends on neither the clock nor randomness. */
+  readonly content: Content
+  /** The doubts that the officer must see before signing. */
+  readonly problems: readonly Problem[]
+  /** Facts about this machine that the officer sees, too. They need no acceptance, and are not hashed. */
+  readonly warnings?: readonly Problem[]
+}
+
+declare const APPROVED: unique symbol
+
+/** A plan that its officer has seen and agreed to. */
+export type ApprovedPlan<P extends ActPlan> = P & { readonly [APPROVED]: true }
+
+/** Hashes a plan. The hash is not shortened, because another registrar can write much of the content. */
+export function hashOfPlan({ act, office, elections, content, problems }: ActPlan): string {
+  const doubts = problems.map(({ code, field }) => [code, field])
+  return sha256Hex(JSON.stringify([act, office, elections, content, doubts], plain))
+}
+
+/** Writes the values that JSON would drop or refuse. */
+function plain(_key: string, value: unknown): unknown {
+  if (value instanceof Uint8Array) return toHex(value)
+  if (value instanceof Map || value instanceof Set) return [...value]
+  return typeof value === 'bigint' ? `${value}` : value
+}
+
+/** Approves a plan. Fails with `plan-changed` unless `shown` is its hash. */
+export function approve<P extends ActPlan>(plan: P, shown: string): ApprovedPlan<P> {
+  if (hashOfPlan(plan) === shown) return plan as ApprovedPlan<P>
+  throw new OfficeError('plan-changed', 'nothing was signed, because the plan changed after it was shown')
+}
+
+/**
+ * Approves a plan that follows from an approved one alone, such as the roll of an approved list. Only the
+ * frames that show plans call {@link approve}.
+ */
+export function coveredBy<P extends ActPlan>(_approved: ApprovedPlan<ActPlan>, plan: P): ApprovedPlan<P> {
+  return plan as ApprovedPlan<P>
+}
+
+/** A session in which the officer signs one approved plan, and the plans that follow from it. */
+export interface ApprovedSession extends SigningSession {
+  readonly approved: ApprovedPlan<ActPlan>
+}

@@ -1,0 +1,33 @@
+/** Loads the code and the texts of rules and verdicts when a screen first needs them. */
+import type { Language } from '../../../locales/index.ts'
+import { element } from '../../parts/element.ts'
+import type { DomNodes } from '../../parts/nodes.ts'
+import { errorText, PageError } from '../../parts/errors.ts'
+import { commonTexts } from '../../parts/translation.ts'
+import type { ObserverLocale } from '../parts.ts'
+import type { VerdictDrawer } from './drawer.ts'
+
+const drawers = new Map<Language, VerdictDrawer>()
+
+/**
+ * Returns an element that `fill` fills as soon as the code has loaded. Later calls fill it at once, so that
+ * the page does not jump when it refreshes.
+ */
+export function drawnLater(locale: ObserverLocale, fill: (drawer: VerdictDrawer) => DomNodes): HTMLElement {
+  const loaded = drawers.get(locale.language)
+  if (loaded !== undefined) return element('div', {}, ...fill(loaded))
+  const container = element('div', {}, element('p', { class: 'waiting' }, locale.texts.asking))
+  import('./drawer.ts')
+    .then(async ({ loadDrawer }) => {
+      const made = await loadDrawer(locale)
+      // All parts of a screen share the first drawer, so that they share its count.
+      const drawer = drawers.get(locale.language) ?? made
+      drawers.set(locale.language, drawer)
+      container.replaceChildren(...fill(drawer))
+    })
+    .catch((cause: unknown) => {
+      const error = new PageError('no-peer', 'a part of the page did not arrive', cause)
+      container.replaceChildren(element('p', {}, errorText(error, commonTexts(locale.language))))
+    })
+  return container
+}

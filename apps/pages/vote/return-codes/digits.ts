@@ -1,0 +1,108 @@
+/**
+ * Gets the check numbers of a ballot that has arrived, and shows them before its receipt
+ * (docs/specification/return-codes.md). The page loads this folder only if an election has return codes.
+ */
+
+import { joinSentences } from '../../../../client/format/index.ts'
+import type { Election } from '../../../../client/pages.ts'
+import { isVoid } from '../../../../core/ledger/record/status.ts'
+import { loadTexts, TEXTS } from '../../../locales/compiled/vote-digits.ts'
+import { notice } from '../../parts/notices.ts'
+import type { OwnBallot } from '../receipts.ts'
+import { type ShownCheckNumbers, electionOf, type VoterSession } from '../session.ts'
+import { type DigitsState, digitsScreen } from './screen.ts'
+import { openTabBallots } from './tab.ts'
+
+/** How long the page asks for check numbers before it tells the voter to call the office. */
+export const DIGITS_WAIT_MS = 30_000
+
+/** Ballots in the same state share a screen. The voter sees the screens in this order. */
+const SCREEN_ORDER = ['asking', 'shown', 'failed', 'lost'] as const
+
+/** Loads the texts about check numbers in the page's language. */
+export async function loadDigits(visit: VoterSession): Promise<ShownCheckNumbers> {
+  const texts = await visit.addTexts(TEXTS, loadTexts)
+  const { ownBallots } = visit
+  const tab = openTabBallots()
+  /** The requests that are under way or have failed, by tracker. */
+  const requests = new Map<string, DigitsState>()
+
+  const ask = async (own: OwnBallot, tracker: string, opening: string): Promise<void> => {
+    requests.set(tracker, { kind: 'asking' })
+    try {
+      const voter = await visit.voter()
+      const digits = await voter.returnCodes({ election: own.election, opening, timeoutMs: DIGITS_WAIT_MS })
+      if (tab.of(tracker) !== undefined) tab.settle(voterOf(own), tracker, digits)
+      requests.delete(tracker)
+    } catch (error) {
+      requests.set(tracker, { kind: 'failed', error })
+    }
+    if (visit.step.name === 'done' && visit.owner === own.owner) visit.replace(visit.step)
+  }
+  const outcomeOf = (own: OwnBallot, tracker: string): DigitsState => {
+    const held = tab.of(tracker)
+    if (held === undefined) return { kind: 'lost' }
+    if ('digits' in held) return { kind: 'shown', digits: held.digits }
+    if (!requests.has(tracker)) void ask(own, tracker, held.opening)
+    return requests.get(tracker)!
+  }
+  const ownIn = (election: string): OwnBallot | undefined =>
+    visit.owner === undefined ? undefined : ownBallots.of(election, visit.owner)
+  const isDue = (election: Election): boolean => {
+    const { uuid, provisions } = election
+    const own = ownIn(uuid)
+    if (own?.arrived === undefined || !provisions?.returnCodes || isVoid(election)) return false
+    // The voter may have passed the screen in another tab, which could not show the numbers.
+    return own.isPastDigits !== true || tab.of(own.arrived.tracker) !== undefined
+  }
+
+  return {
+    keep: (own, tracker, opening) => tab.add(voterOf(own), tracker, opening),
+    claim: ({ election, tracker, time }, owner) => {
+      if (tracker === undefined) return undefined
+      if (tab.of(tracker) === undefined) {
+        // Another ballot counts, so this tab's ballots never will.
+        tab.remove(voterOf({ election, owner }))
+        return undefined
+      }
+      const { arrived, sent } = ownBallots.of(election, owner) ?? {}
+      if (arrived?.tracker === tracker) return arrived
+      const arrival = { tracker, time, isEarlier: sent !== undefined && sent !== tracker }
+      ownBallots.keep({ election, owner, arrived: arrival })
+      return arrival
+    },
+    screen: (elections) => {
+      const due = elections.filter(isDue).map((election) => {
+        const own = ownIn(election.uuid)!
+        const { tracker, isEarlier = false } = own.arrived!
+        return { election, own, tracker, isEarlier, outcome: outcomeOf(own, tracker) }
+      })
+      const kind = SCREEN_ORDER.find((one) => due.some(({ outcome }) => outcome.kind === one))
+      const ballots = due.filter(({ outcome }) => outcome.kind === kind)
+      if (ballots.length === 0) return undefined
+      const again = (): void => {
+        for (const { tracker } of ballots) requests.delete(tracker)
+        visit.replace({ name: 'done' })
+      }
+      const leave = (isMatched: boolean): void => {
+        for (const { own } of ballots) {
+          tab.remove(voterOf(own))
+          ownBallots.keep({ ...own, isPastDigits: true, isMatched })
+        }
+        // The voter may have stayed for long, so the next screen must ask whether the ballot still counts.
+        visit.memory.hasJustArrived = false
+        visit.replace({ name: 'done' })
+      }
+      return digitsScreen(visit, texts, { ballots, outcome: ballots[0]!.outcome, again, leave })
+    },
+    remove: (election, owner) =>
+      owner === undefined ? tab.removeAll(`${election}/`) : tab.remove(voterOf({ election, owner })),
+    reminder: (elections = [electionOf(visit)]) =>
+      elections.some(({ uuid, provisions }) => provisions?.returnCodes && !ownIn(uuid)?.isMatched) &&
+      notice('act', joinSentences([texts().reminder, texts().call])),
+  }
+}
+
+function voterOf({ election, owner }: OwnBallot): string {
+  return `${election}/${owner}`
+}

@@ -1,0 +1,117 @@
+/**
+ * The screen with the check numbers. It names no answer, so that the voter must look at the letter, and an
+ * onlooker sees only how many numbers there are. It never advises waiting, because a cheating page would do
+ * that until the closing.
+ */
+
+import { joinSentences } from '../../../../client/format/index.ts'
+import type { Election, QuestionDigits } from '../../../../client/pages.ts'
+import type { Texts } from '../../../locales/compiled/vote-digits.ts'
+import { button, type ElementChild, element, userText } from '../../parts/element.ts'
+import type { PageScreen } from '../../parts/frame.ts'
+import { notice } from '../../parts/notices.ts'
+import { errorDetails } from '../../parts/errors.ts'
+import { actions, lead, paragraph, strong } from '../screens/parts.ts'
+import type { VoterSession } from '../session.ts'
+
+/** What the page knows of a ballot's check numbers. They are `lost` if this tab lacks the ballot's opening. */
+export type DigitsState =
+  | { readonly kind: 'asking' | 'lost' | 'doubted' }
+  | { readonly kind: 'failed'; readonly error: unknown }
+  | { readonly kind: 'shown'; readonly digits: readonly QuestionDigits[] }
+
+interface CheckedBallot {
+  readonly election: Election
+  readonly outcome: DigitsState
+  /** Whether the ballot is not the last one that the voter sent. */
+  readonly isEarlier: boolean
+}
+
+interface Check {
+  /** One ballot for each paper, in the order of the letter. */
+  readonly ballots: readonly CheckedBallot[]
+  /** Decides which screen appears. */
+  readonly outcome: DigitsState
+  /** Asks for the numbers again. */
+  readonly again: () => void
+  /** Deletes the numbers or the opening, and goes on to the receipt. */
+  readonly leave: (isMatched: boolean) => void
+}
+
+/** Shows the check numbers, or says what to do without them. */
+export function digitsScreen(visit: VoterSession, words: () => Texts, check: Check): PageScreen {
+  const texts = words()
+  const { ballots, outcome, again, leave } = check
+  const hasHeadings = ballots.length > 1 && outcome.kind === 'shown'
+  const screen = (title: string, ...body: readonly ElementChild[]): PageScreen => ({
+    title,
+    above: ballots.map(
+      ({ election }) =>
+        !hasHeadings && element('p', { class: 'paper' }, element('strong', {}, userText(election.name))),
+    ),
+    body,
+  })
+  const call = (when: string): HTMLElement => notice('act', joinSentences([when, texts.call]))
+  const giveUp = button(texts.giveUp, () => leave(false), { class: 'plain' })
+  const doubt = (): void =>
+    visit.frame.show(() => digitsScreen(visit, words, { ...check, outcome: { kind: 'doubted' } }))
+  switch (outcome.kind) {
+    case 'asking':
+      return screen(texts.arrived, element('p', { class: 'waiting lead' }, texts.asking), call(texts.ifNone))
+    case 'failed':
+      return screen(
+        texts.failed,
+        call(texts.unchecked),
+        actions(button(visit.common().tryAgain, again), giveUp),
+        errorDetails(outcome.error, visit.common()),
+      )
+    case 'lost':
+      return screen(
+        texts.lost,
+        lead(texts.lostWhy),
+        call(texts.reminder),
+        actions(button(visit.texts().next, () => leave(false))),
+      )
+    case 'doubted':
+      return screen(
+        texts.callNow,
+        call(texts.unchecked),
+        actions(button(visit.texts().back, again, { class: 'secondary' }), giveUp),
+      )
+    case 'shown':
+      return screen(
+        texts.compare,
+        !hasHeadings && ballots[0]!.isEarlier && notice('know', texts.earlier),
+        paragraph(texts.how),
+        element(
+          'div',
+          { id: 'digits', class: 'unprinted' },
+          ...ballots.flatMap((ballot) => [
+            hasHeadings && element('h2', {}, userText(ballot.election.name)),
+            hasHeadings && ballot.isEarlier && strong(texts.earlier),
+            ballot.outcome.kind === 'shown' && numbersOf(ballot.election, ballot.outcome.digits),
+          ]),
+        ),
+        strong(texts.match),
+        // Both answers look alike, so that habit does not choose one.
+        actions(
+          button(texts.yes, () => leave(true), { id: 'compared', class: 'secondary' }),
+          button(texts.no, doubt, { class: 'secondary' }),
+        ),
+        paragraph(texts.neverType),
+      )
+  }
+}
+
+function numbersOf({ questions }: Election, all: readonly QuestionDigits[]): HTMLElement {
+  const row = ({ question, digits }: QuestionDigits): HTMLElement => {
+    const numbers = digits.map((number) => element('li', { dir: 'ltr', translate: 'no' }, number))
+    return element(
+      'div',
+      {},
+      element('dt', {}, userText(questions[question]?.question ?? '')),
+      element('dd', {}, element('ul', { class: 'digits' }, ...numbers)),
+    )
+  }
+  return element('dl', { class: 'answers' }, ...all.map(row))
+}

@@ -1,0 +1,123 @@
+/** Sets up a client. Commands, trustees, other programs and web pages all use {@link connect} for this. */
+
+import { randomBytes } from '@noble/hashes/utils.js'
+import { createHybridTransport, createLibp2pTransport, type Fetch, type Transport } from '../../network/index.ts'
+import type { Database } from '../../storage/index.ts'
+import { orThrow } from '../error.ts'
+import { HeaderClient } from '../light/light-client.ts'
+import { openLightStore } from '../light/trusted-store.ts'
+import type { ClientDependencies, ClientOptions } from './options.ts'
+import { createPeerSet } from '../rpc/peer-set.ts'
+import type { VotingReader } from '../voting/cast.ts'
+import { databaseBallotStore, pendingBallots, memoryBallotStore } from '../voting/pending-ballots.ts'
+
+/**
+ * The dependencies of {@link connect}. It takes factories for the transport and the database, because it
+ * opens both itself.
+ */
+export interface ConnectDependencies extends Omit<ClientDependencies, 'transport'> {
+  /** Creates a transport that sends requests but does not serve any. */
+  readonly createTransport: (networkId: Uint8Array, send?: Fetch) => Promise<Transport>
+  /** Sends HTTP requests. Default: the platform's `fetch`. */
+  readonly send?: Fetch | undefined
+  /**
+   * Opens the database that stores the trusted block headers and any ballots that are not final yet.
+   * Overrides `store` and `shelf`.
+   */
+  readonly openDatabase?: (() => Promise<Database>) | undefined
+}
+
+/** An open connection to a network. */
+export interface ClientConnection {
+  /** Pass this as the first argument to every function that queries the network. */
+  readonly reader: VotingReader
+  readonly transport: Transport
+  /** Disconnects from all peers and closes the database. */
+  close(): Promise<void>
+}
+
+/**
+ * Connects to a network. Throws a `PsephosError` if the database is damaged or belongs to another network.
+ * Other errors pass through unchanged.
+ */
+export async function connect(
+  options: ClientOptions,
+  { createTransport, openDatabase, send, ...dependencies }: ConnectDependencies,
+): Promise<ClientConnection> {
+  const { trust } = options
+  let database: Database | undefined
+  let transport: Transport | undefined
+  const close = async (): Promise<void> => {
+    try {
+      await transport?.stop()
+    } finally {
+      await database?.close()
+    }
+  }
+  try {
+    database = await openDatabase?.()
+    const stores = database && {
+      store: orThrow(await openStore(database, options, dependencies.onWarning)),
+      shelf: databaseBallotStore(database),
+    }
+    transport = await createTransport(trust.networkId, send)
+    await transport.start()
+    const reader = createReader(options, { timeOfDay: Date.now, ...dependencies, ...stores, transport })
+    return { reader, transport, close }
+  } catch (error) {
+    await close().catch(() => undefined)
+    throw error
+  }
+}
+
+async function openStore(
+  database: Database,
+  { trust }: ClientOptions,
+  warn: ClientDependencies['onWarning'],
+): ReturnType<typeof openLightStore> {
+  const store = await openLightStore(trust, database, warn)
+  // Another browser tab may have created or trimmed the store while it was being read. If the store looks
+  // damaged, read it once more.
+  return store.ok || store.error.code !== 'store-damaged' ? store : openLightStore(trust, database, warn)
+}
+
+/** Creates a reader on a transport. The caller starts and stops the transport. */
+export function createReader(options: ClientOptions, dependencies: ClientDependencies): VotingReader {
+  const { trust, canDial, rotates } = options
+  const { transport, shelf = memoryBallotStore(), onWarning, now, setTimer } = dependencies
+  const more = async (): Promise<readonly string[]> => {
+    const addresses = await import('../queries/addresses.ts')
+      .then(({ fetchAddresses }) => fetchAddresses(reader))
+      .catch(() => [])
+    return addresses.filter((address) => canDial?.(address))
+  }
+  const peers = createPeerSet(options.peers, transport, onWarning, {
+    rotates,
+    more: canDial && more,
+    now,
+    setTimer,
+  })
+  const reader: VotingReader = {
+    trust,
+    peers,
+    light: new HeaderClient(options, dependencies, peers),
+    kept: pendingBallots(shelf, trust.networkId),
+    random: dependencies.random ?? randomBytes,
+    now: dependencies.now ?? (() => performance.now()),
+    timeOfDay: dependencies.wallClock ?? dependencies.timeOfDay ?? (() => 0),
+    sleep: dependencies.sleep ?? ((ms) => new Promise((resolve) => setTimeout(resolve, ms))),
+    onWarning,
+    onBusy: dependencies.onBusy,
+    inLineMs: dependencies.inLineMs,
+  }
+  return reader
+}
+
+/** Creates the transport of a client in Node.js, which reaches peers over HTTP and libp2p. */
+export async function createClientTransport(networkId: Uint8Array, send?: Fetch): Promise<Transport> {
+  return createHybridTransport(
+    networkId,
+    () => createLibp2pTransport({ networkId, listen: [], bootstrap: [], gossip: false }),
+    send,
+  )
+}

@@ -1,0 +1,51 @@
+/**
+ * Exports the methods of {@link Client} as standalone functions that take a `Reader` as their first argument.
+ * Each can be imported separately, so that a page loads only what it uses.
+ */
+export { readDeclarationProof as declarationProof } from '../archive/declaration.ts'
+export { exportArchive as export, exportArchiveTo as exportTo } from '../archive/export.ts'
+export { readUrn as urn } from '../archive/urn.ts'
+export { readBlock as block, readBlocks as blocks, readHeader as header } from '../queries/blocks.ts'
+export { handIn, prepareExchange, prepareLogIn } from '../enrolment/log-ins.ts'
+export {
+  readCounting as counting,
+  readBallotPosition as ballot,
+  readBallotStatus as standing,
+  readStatus as status,
+  readVoter as voter,
+} from '../queries/ballots.ts'
+export { readGrowth as extends, readTurnout as turnout } from '../queries/boards.ts'
+export {
+  fetchCheckpoints as checkpoints,
+  fetchNewerCheckpoint as newerCheckpoint,
+} from '../queries/checkpoint.ts'
+export { fetchCustody as custody } from '../queries/custody.ts'
+export {
+  listCurrentElections as currentElections,
+  listElections as elections,
+  listEveryElection as everyElection,
+} from '../queries/elections.ts'
+export { readExchanges as exchanges } from '../queries/exchanges.ts'
+export {
+  fetchBooklet as booklet,
+  fetchDocument as document,
+  fetchFiles as files,
+  fetchLogo as logo,
+} from '../queries/files.ts'
+export {
+  readGenesis as genesis,
+  readGovernance as governance,
+  readValidators as validators,
+} from '../queries/offices.ts'
+export { readPoll as poll, readResult as result } from '../queries/results.ts'
+export { waitFor } from '../queries/wait.ts'
+export { readTransaction as transaction } from '../queries/certified-reads.ts'
+export { fetchWithExchanges as election, fetchWithoutVotes as electionWithoutVotes } from '../records/awaited-trustees.ts'
+export { readMotionsLike as motionsLike } from '../records/motions.ts'
+export { readRecords as records } from '../records/read.ts'
+export { readStruckOff as struckOff } from '../records/struck-off.ts'
+export { fetchReceipt as receipt, resumeBallot as resume } from '../voting/cast.ts'
+export { findPapers as papers } from '../voting/papers.ts'
+export { castVote as vote } from '../voting/prepare.ts'
+export { fetchReturnMembers as returnMembers, fetchReturnCodes as returnCodes } from '../voting/return-codes.ts'
+export { submit } from '../voting/submit.ts'

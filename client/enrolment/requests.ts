@@ -1,0 +1,161 @@
+/**
+ * Sends requests from a voter's device to enrolment servers. The requests use HTTPS and carry no cookies or
+ * referrer.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - A server can offer a useless log-in to voters who have letters. A prepared link can make the page show a
+ *   false refusal.
+ */
+import { jsonOf, reasonOf, utf8 } from '../../core/base/index.ts'
+import { post, webAddress } from '../../network/index.ts'
+import { PsephosError } from '../error.ts'
+import { DESK_RESPONSE_BYTES_MAX, DESK_TIMEOUT_MS } from '../limits.ts'
+import { deskAddress } from './address.ts'
+import { parseNotice, parseReceipt, parseDeskRejection } from './responses.ts'
+import { agreedPerson, type NamedReceipt, signedPerson } from './enrolled-as.ts'
+import type { DeskNotice, Entry } from './messages.ts'
+import { type ReceiptFacts, receiptError, registrarsIn } from './receipts.ts'
+import type { DeskFailure, EnrolmentStanding, HandedIn, LoggedIn } from './types.ts'
+
+type Fields = Readonly<Record<string, unknown>>
+
+/** The answer of an enrolment server. `json` is undefined if the body is not JSON. */
+interface Answer {
+  readonly isOk: boolean
+  readonly status: number
+  readonly json: unknown
+}
+
+/** Reads an enrolment server's notice. `network` is the id of this network, in hexadecimal. */
+export async function readDesk(address: string, network: string): Promise<DeskNotice> {
+  const desk = deskAddress(address)
+  const { json, status, isOk } = await sendRequest(desk, 'enrolment.json')
+  const notice = isOk ? parseNotice(json) : undefined
+  if (notice === undefined)
+    throw failed(desk, `no enrolment server answers there, but something else (status ${status})`)
+  if (notice.version !== 1)
+    throw failed(desk, `it is a server of version ${notice.version}, which this release does not know`)
+  if (notice.network !== network)
+    throw failed(desk, `it is a server of network ${notice.network}, not of ${network}`)
+  return notice
+}
+
+/** Asks an enrolment server whether it already has an entry for the person who has logged in. */
+export async function fetchEnrolmentStatus({
+  desk: address,
+  ...entry
+}: LoggedIn & { readonly desk: string }): Promise<EnrolmentStanding> {
+  const desk = deskAddress(address)
+  const { json, status, isOk } = await sendRequest(desk, 'standing', entryText(entry))
+  const { enrolled, isOwn } = (json ?? {}) as Fields
+  if (isOk && typeof enrolled === 'boolean' && typeof isOwn === 'boolean') return { enrolled, isOwn }
+  throw failed(desk, parseDeskRejection(json)?.message ?? `its answer makes no sense (status ${status})`)
+}
+
+/**
+ * Fetches the log-in token from the enrolment server. Use it when the redirect after a log-in carries a
+ * `reference` instead of the token itself.
+ */
+export async function fetchToken(logIn: {
+  readonly desk: string
+  readonly reference: string
+}): Promise<string> {
+  const desk = deskAddress(logIn.desk)
+  const { json, status, isOk } = await sendRequest(desk, 'token', JSON.stringify({ reference: logIn.reference }))
+  const { token } = (json ?? {}) as Fields
+  if (isOk && typeof token === 'string') return token
+  throw failed(desk, parseDeskRejection(json)?.message ?? `its answer makes no sense (status ${status})`)
+}
+
+/** Sends a voter's entry to all enrolment servers at the same time. */
+export async function handInAt(
+  desks: readonly string[],
+  entry: LoggedIn,
+  facts: Omit<ReceiptFacts, 'tickets'>,
+): Promise<HandedIn> {
+  const text = entryText(entry)
+  const { tickets } = JSON.parse(text) as Entry
+  const addresses = [...new Set(desks.map((desk) => webAddress(desk) ?? desk))]
+  const known = { ...facts, tickets, token: entry.token }
+  const outcomes = await Promise.all(addresses.map((desk) => handInAtOne(desk, text, known)))
+  const named = outcomes.filter((one) => 'receipt' in one)
+  const receipts = named.map(({ desk, receipt }) => ({ desk, receipt }))
+  const refusals = outcomes.filter((one) => 'code' in one)
+  const needed = Math.floor(Math.min(addresses.length, facts.registrars.length) / 2) + 1
+  const hasMajority = registrarsIn(receipts) >= needed
+  const enrolledAs = agreedPerson(named, needed)
+  return { receipts, refusals, needed, hasMajority, ...(hasMajority && { enrolledAs }) }
+}
+
+async function handInAtOne(
+  desk: string,
+  text: string,
+  facts: ReceiptFacts & { readonly token: string },
+): Promise<NamedReceipt | DeskFailure> {
+  try {
+    const { json, status, isOk } = await sendRequest(deskAddress(desk), 'entries', text)
+    const rejection = parseDeskRejection(json)
+    if (rejection !== undefined) return { desk, ...rejection }
+    const receipt = isOk ? parseReceipt(json) : undefined
+    if (receipt === undefined)
+      return { desk, code: 'unreachable', message: `its answer makes no sense (status ${status})` }
+    const error = receiptError(receipt, facts)
+    return error === undefined
+      ? { desk, receipt, person: signedPerson(json, receipt.key.publicKey, facts) }
+      : { desk, code: 'receipt-invalid', message: `its receipt proves nothing: ${error}` }
+  } catch (error) {
+    return { desk, code: 'unreachable', message: reasonOf(error) }
+  }
+}
+
+/** Returns the JSON that is sent to enrolment servers: the entry with the log-in's token. */
+function entryText({ entry, token }: LoggedIn): string {
+  const parts = jsonOf(entry)
+  if (typeof parts === 'object' && parts !== null && Array.isArray((parts as Fields).tickets))
+    return JSON.stringify({ ...parts, token })
+  throw new PsephosError('answers-invalid', 'this is not an entry that prepareLogIn has made')
+}
+
+/** Sends a GET request, or posts `body` as a form. A server that knows no forms then gets the bare text. */
+async function sendRequest(desk: string, path: string, body?: string): Promise<Answer> {
+  if (body === undefined) return send(desk, path, {})
+  const response = await send(desk, path, post(utf8(body)))
+  const isOlder = parseDeskRejection(response.json)?.message === 'the body is no JSON'
+  return isOlder ? send(desk, path, { method: 'POST', body }) : response
+}
+
+async function send(desk: string, path: string, request: RequestInit): Promise<Answer> {
+  try {
+    const response = await fetch(new URL(path, desk), {
+      ...request,
+      credentials: 'omit',
+      referrerPolicy: 'no-referrer',
+      cache: 'no-store',
+      redirect: 'error',
+      signal: AbortSignal.timeout(DESK_TIMEOUT_MS),
+    })
+    return { isOk: response.ok, status: response.status, json: await answerIn(response) }
+  } catch (error) {
+    throw failed(desk, `it does not answer (${reasonOf(error)})`, error)
+  }
+}
+
+async function answerIn(response: Response): Promise<unknown> {
+  const reader = response.body?.getReader()
+  const decoder = new TextDecoder()
+  let text = ''
+  let bytes = 0
+  for (let part = await reader?.read(); part?.value !== undefined; part = await reader?.read()) {
+    bytes += part.value.length
+    if (bytes > DESK_RESPONSE_BYTES_MAX) {
+      await reader?.cancel()
+      return undefined
+    }
+    text += decoder.decode(part.value, { stream: true })
+  }
+  return jsonOf(text + decoder.decode())
+}
+
+function failed(desk: string, reason: string, cause?: unknown): PsephosError {
+  return new PsephosError('desk-failed', `enrolment server ${desk}: ${reason}`, cause)
+}

@@ -1,0 +1,260 @@
+/**
+ * Verifies that one peer's header descends from the trusted blocks, and stores the blocks in between. It asks
+ * that peer for these blocks, and applies the rules of `verify-header.ts` and `checkpoint.ts`.
+ *
+ * The stored blocks may be the false ones, because the forger's peer may have answered first. So a head that
+ * does not follow from them makes the client look for the stored block at which the peer's chain differs.
+ * That search ends at the floor of the checkpoint: a peer that differs there or below has lied, and proves no
+ * fork.
+ */
+import { equalBytes, ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import type { PeerName } from '../../network/index.ts'
+import { LIGHT_TIMEOUT_MS } from '../limits.ts'
+import type { ClientOptions } from '../connection/options.ts'
+import type { PeerSet } from '../rpc/peer-set.ts'
+import { anySignal } from '../rpc/query.ts'
+import { type LightBlock, type TrustedHead, type SignedHead, type SignedHeader, trustedFrom } from './light-block.ts'
+import { trustedStart, verifyAgainstCheckpoint } from './checkpoint.ts'
+import { type LightBlockProvider, verifySkipping, lightBlocksOf, lightBlockQuery, type LightTrace } from './verify-skipping.ts'
+import type { ForkEvidence, LightStore } from './trusted-store.ts'
+import { type LightRejection, type TrustLevel, type TrustTiming, verifyHeaderCommit, verifyHeader } from './verify-header.ts'
+
+const TWO_HEADS = refuse('bad-proof', 'answers under one head and shows another of its height')
+
+export class AncestryVerifier {
+  /** Number of requests answered so far, and the total bytes of the answers. */
+  readonly cost: { requests: number; bytes: number } = { requests: 0, bytes: 0 }
+  readonly #options: ClientOptions
+  readonly #store: LightStore
+  readonly #peers: PeerSet
+  readonly #wallClock: (() => number) | undefined
+  readonly #start: TrustedHead
+  readonly #overlap: TrustLevel
+  /** The peer whose answer to a read brought a block into the store. */
+  readonly #sources = new WeakMap<LightBlock, PeerName>()
+
+  constructor(options: ClientOptions, store: LightStore, peers: PeerSet, wallClock?: () => number) {
+    this.#options = options
+    this.#store = store
+    this.#peers = peers
+    this.#wallClock = wallClock
+    this.#start = trustedStart(options.trust)
+    this.#overlap = options.overlap ?? 'quorum'
+  }
+
+  /** Returns the inputs of the rules about the clock, or undefined if the client has no clock. */
+  timing(): TrustTiming | undefined {
+    const now = this.#wallClock?.()
+    return now === undefined ? undefined : { now, trustingPeriodMs: this.#options.trustingPeriodMs }
+  }
+
+  /** Only a trusting period needs a right clock. Without one, the device's clock refuses no header (L3). */
+  #enforcedTiming(): TrustTiming | undefined {
+    return this.#options.trustingPeriodMs === undefined ? undefined : this.timing()
+  }
+
+  /** Leaves out the trusting period, because the trusted block below a head may be old. */
+  #pastTiming(): TrustTiming | undefined {
+    const timing = this.#enforcedTiming()
+    return timing && { now: timing.now }
+  }
+
+  /**
+   * Verifies a certified head and returns it with its validators' keys. If the head cannot be verified
+   * directly from a trusted block, asks the peer for the light blocks in between.
+   */
+  async verifyHead(signed: SignedHead, peer: PeerName): Promise<Result<SignedHeader, CodedError>> {
+    const { trust } = this.#options
+    const { header } = signed
+    if (!equalBytes(header.networkId, trust.networkId))
+      return refuse('wrong-network', 'a head of another network')
+    const fit = verifyAgainstCheckpoint(trust, signed)
+    if (!fit.ok) return fit
+    const keys = this.#store.keysOf(header.validatorsRoot)
+    if (keys !== undefined) {
+      const whole = { ...signed, validators: keys }
+      const step = this.#step(whole)
+      if (step !== undefined) return step.ok ? ok(whole) : step
+    }
+    const from = await this.#sharedBelow(header.height, peer)
+    const path = from.ok ? await this.#pathTo(signed, from.value, peer) : from
+    if (!path.ok) return path
+    const whole = { ...signed, validators: path.value.at(-1)!.validators }
+    const own = verifyHeaderCommit(whole, trust.networkId)
+    if (!own.ok) return own
+    for (const block of path.value) this.#sources.set(block, peer)
+    await this.keep(path.value)
+    return ok(whole)
+  }
+
+  /** Verifies a peer's answer to a request for the blocks above the newest trusted head. */
+  climbFrom(
+    trusted: TrustedHead,
+    response: LightTrace,
+    peer: PeerName,
+    signal?: AbortSignal,
+  ): Promise<Result<LightTrace, CodedError>> {
+    return verifySkipping(trusted, response, this.providerFor(peer, signal), this.#enforcedTiming(), this.#overlap)
+  }
+
+  /** Verifies the path to `target` from a trusted block below it. */
+  async climbTo(target: LightBlock, peer: PeerName, signal?: AbortSignal): Promise<Result<LightTrace, CodedError>> {
+    const fit = verifyAgainstCheckpoint(this.#options.trust, target)
+    const step = fit.ok ? this.#step(target) : fit
+    if (step !== undefined) return step.ok ? ok([target]) : step
+    const from = await this.#sharedBelow(target.header.height, peer, signal)
+    return from.ok ? this.#pathTo(target, from.value, peer, signal) : from
+  }
+
+  /**
+   * Verifies a header directly from the highest trusted block below it. Returns undefined if the header does
+   * not follow from that block, but might follow from another.
+   */
+  #step(head: SignedHeader): Result<void, LightRejection> | undefined {
+    const from = this.#store.below(head.header.height)
+    const step = verifyHeader(from, head, this.#pastTiming(), this.#overlap)
+    if (step.ok || step.error.code === 'upgrade-needed' || step.error.code === 'from-the-future') return step
+    if (from.height < this.#start.height) return step
+    if (from.height === this.#start.height && step.error.code !== 'not-enough-trust') return step
+    return verifyHeaderCommit(head, from.networkId).ok ? undefined : step
+  }
+
+  /**
+   * Returns the last trusted block below `height` that is on the peer's chain. If the peer has another block
+   * in place of the next stored one, verifies the peer's block, stores the fork, and refuses.
+   */
+  async #sharedBelow(
+    height: number,
+    peer: PeerName,
+    signal?: AbortSignal,
+  ): Promise<Result<TrustedHead, CodedError>> {
+    let shared = this.#start
+    const stored = this.#store.blocks().filter(({ header }) => header.height > shared.height)
+    const lower = stored.filter(({ header }) => header.height < height)
+    let fork: ForkEvidence | undefined
+    // The highest block is nearly always shared. If not, bisect, because a forger can fill the store.
+    for (let low = 0, high = lower.length, at = high - 1; low < high; at = (low + high) >> 1) {
+      const first = lower[at]!
+      const second = await this.#blockAt(peer, first.header.height, signal)
+      if (!second.ok) return second
+      if (second.value.id === first.id) {
+        shared = trustedFrom(first)
+        low = at + 1
+      } else {
+        fork = { first, second: second.value, shownBy: ['the store', peer] }
+        high = at
+      }
+    }
+    if (fork === undefined) return ok(shared)
+    const path = await this.#pathTo(fork.second, shared, peer, signal)
+    if (!path.ok) return path
+    await this.#store.addFork({ ...fork, second: path.value.at(-1)! })
+    return refuse('not-adjacent', `is on the other side of a fork at height ${fork.first.header.height}`)
+  }
+
+  /** Asks a peer for the light blocks that lead from a trusted block to `head`, and verifies them. */
+  async #pathTo(
+    { header, id }: SignedHead,
+    from: TrustedHead,
+    peer: PeerName,
+    signal?: AbortSignal,
+  ): Promise<Result<LightTrace, CodedError>> {
+    const provider = this.providerFor(peer, signal)
+    const request = { from: from.height, to: header.height }
+    const response = lightBlocksOf(await provider(request), request)
+    if (!response.ok) return response
+    const path = await verifySkipping(from, response.value, provider, this.#pastTiming(), this.#overlap)
+    return !path.ok || path.value.at(-1)!.id === id ? path : TWO_HEADS
+  }
+
+  /** Fetches a peer's block at the height of `known`, and verifies the block if it differs from `known`. */
+  async show(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, CodedError>> {
+    const target = await this.#blockAt(peer, known.header.height)
+    if (!target.ok) return target
+    if (target.value.id === known.id) return ok(known)
+    const path = await this.climbTo(target.value, peer)
+    return path.ok ? target : path
+  }
+
+  /** Verifies a peer's head from a lower verified header that the peer has shown. */
+  async link(peer: PeerName, lower: SignedHeader, higher: SignedHeader): Promise<Result<LightTrace, CodedError>> {
+    const from = await this.#blockAt(peer, lower.header.height)
+    if (!from.ok) return from
+    return from.value.id === lower.id ? this.#pathTo(higher, trustedFrom(from.value), peer) : TWO_HEADS
+  }
+
+  /** Asks a peer for its light block at a height. Verifies nothing. */
+  async #blockAt(
+    peer: PeerName,
+    to: number,
+    signal?: AbortSignal,
+  ): Promise<Result<LightBlock, LightRejection>> {
+    const request = { from: to - 1, to }
+    const response = lightBlocksOf(await this.providerFor(peer, signal)(request), request)
+    return response.ok ? ok(response.value.at(-1)!) : response
+  }
+
+  /**
+   * Returns a function that asks this peer for the light blocks that lead to one head. All requests made
+   * through that function share one time limit.
+   */
+  providerFor(peer: PeerName, signal?: AbortSignal): LightBlockProvider {
+    const deadline = AbortSignal.timeout(LIGHT_TIMEOUT_MS)
+    return async (request) => {
+      // Ending the request removes its listener from the caller's signal, which can last for days.
+      const ended = new AbortController()
+      const limited = anySignal(anySignal(ended.signal, deadline), signal)
+      const query = { ...lightBlockQuery(request, limited), timeoutMs: undefined }
+      const chunks = await this.#peers.collect(peer, query).finally(() => ended.abort())
+      this.count(chunks)
+      return chunks
+    }
+  }
+
+  /** Adds an answer to {@link cost}. */
+  count(chunks: readonly Uint8Array[]): void {
+    this.cost.requests++
+    for (const { length } of chunks) this.cost.bytes += length
+  }
+
+  /** Stores a verified path. If one of its blocks contradicts a trusted block, stores the fork instead. */
+  async keep(path: LightTrace): Promise<void> {
+    const store = this.#store
+    // The proof of a fork is checked against the stored blocks, so they must stay as they are.
+    if (store.fork() !== undefined) return
+    for (const block of path) {
+      const known = store.at(block.header.height)
+      if (known !== undefined && known.id !== block.id) return store.addFork({ first: known, second: block })
+    }
+    await store.add(path)
+  }
+
+  /** Returns the stored blocks above a verified block that the store cannot link to it. */
+  #unlinked(lower: LightBlock): readonly LightBlock[] {
+    const unlinked: LightBlock[] = []
+    let from = lower
+    for (const block of this.#store.blocks()) {
+      if (block.header.height <= lower.header.height) continue
+      if (verifyHeader(trustedFrom(from), block).ok) from = block
+      else unlinked.push(block)
+    }
+    return unlinked
+  }
+
+  /** Whether the stored head follows from a verified block, or is not above it. */
+  leadsToHead(lower: LightBlock): boolean {
+    return this.#unlinked(lower).at(-1)?.id !== this.#store.newest().blockId
+  }
+
+  /**
+   * Removes the blocks that a peer brought and that do not follow from `lower`. All others stay, because a
+   * peer could otherwise roll the client back by failing a comparison on purpose.
+   */
+  async retract(peer: PeerName, lower: SignedHeader): Promise<void> {
+    const store = this.#store
+    if (store.fork() !== undefined) return
+    const nextValidators = store.keysOf(lower.header.nextValidatorsRoot) ?? lower.validators
+    const unlinked = this.#unlinked({ ...lower, nextValidators })
+    await store.remove(unlinked.filter((block) => this.#sources.get(block) === peer))
+  }
+}

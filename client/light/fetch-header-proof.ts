@@ -1,0 +1,47 @@
+/**
+ * Finds a `HeaderProof`: the data that is needed to verify a head offline (see `verify-sequential.ts`). The store might not have a
+ * complete `HeaderProof`, because a peer can prove a head without sending the blocks at which the validator set
+ * changed. If the stored `HeaderProof` is incomplete, the client asks peers for the part above its checkpoint.
+ */
+import { ok, type Result } from '../../core/base/index.ts'
+import type { PeerName } from '../../network/index.ts'
+import type { ClientError } from '../error.ts'
+import { STORED_ENDS_MAX } from '../limits.ts'
+import { type PeerSet, type PeerQuery, noResponseError } from '../rpc/peer-set.ts'
+import type { TrustRoot } from '../types.ts'
+import type { SignedHead } from './light-block.ts'
+import { trustedStart } from './checkpoint.ts'
+import { type LightBlockProvider, verifySkipping, lightBlocksOf, lightBlockQuery } from './verify-skipping.ts'
+import { verifySequential, type HeaderProof, buildHeaderProof, trimToQuorum } from './verify-sequential.ts'
+
+/** Returns `stored` if it leads from the genesis to the head. Otherwise asks peers for a `HeaderProof` that does. */
+export async function fetchHeaderProof(
+  head: SignedHead,
+  stored: HeaderProof,
+  trust: TrustRoot,
+  peers: Pick<PeerSet, 'ask'>,
+  asks: (peer: PeerName) => LightBlockProvider,
+): Promise<Result<HeaderProof, ClientError>> {
+  const arrives = (headerProof: HeaderProof): boolean =>
+    headerProof.path.length <= STORED_ENDS_MAX && verifySequential(headerProof, trimToQuorum(head, headerProof, trust), trust).ok
+  if (arrives(stored)) return ok(stored)
+  const start = trustedStart(trust)
+  const given = trust.checkpoint?.changes ?? []
+  const request = { from: start.height, to: head.header.height }
+  const query: PeerQuery<HeaderProof> = {
+    ...lightBlockQuery(request),
+    check: async (chunks, peer) => {
+      const response = lightBlocksOf(chunks, request)
+      const path = response.ok ? await verifySkipping(start, response.value, asks(peer)) : response
+      if (!path.ok) return path
+      const headerProof = buildHeaderProof([...given, ...path.value.slice(0, -1)], head, path.value.at(-1)!.validators, trust)
+      // The peer has not lied, so throw instead of returning a refusal. The peer is then treated as if it had
+      // not answered, and may be asked again.
+      if (!arrives(headerProof)) throw new Error('shows no way from the genesis that can be verified offline')
+      return ok(headerProof)
+    },
+  }
+  const found = await peers.query(query, 1)
+  const [first] = found.answers
+  return first === undefined ? { ok: false, error: noResponseError(found) } : ok(first.value)
+}

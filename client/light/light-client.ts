@@ -1,0 +1,311 @@
+/**
+ * The light client decides which headers belong to the network's chain, by checking the validators'
+ * signatures on the headers that peers send. It starts from its checkpoint (`checkpoint.ts`) or the genesis
+ * file, and from the trusted blocks in its store. The client relies on it to verify every certified answer. A
+ * *head* is a block header with its certificate.
+ *
+ * The light client never takes a peer's word for a header. It verifies that the header descends from a
+ * trusted one (`ancestry.ts`).
+ *
+ * That cannot detect a fork, in which more than a third of the validators have signed two chains. So the
+ * client compares each head with another peer's head (`fork-detector.ts`). Two different certified blocks at the
+ * same height above the checkpoint prove a fork. The client then stores the proof and fails all later calls,
+ * because people must decide which chain is the real one.
+ */
+import { equalBytes, ok, type CodedError, type Result } from '../../core/base/index.ts'
+import { longestHeartbeatMs, longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
+import type { CertifiedHead, PeerName } from '../../network/index.ts'
+import type { ClientError } from '../error.ts'
+import { CACHED_HEADS_MAX, MAX_DRIFT_MS, READ_PEERS, SAFE_VALIDATORS, WITNESS_MS } from '../limits.ts'
+import type { ClientDependencies, ClientOptions } from '../connection/options.ts'
+import { createPeerSet, type PeerSet, type PeerQuery } from '../rpc/peer-set.ts'
+import type { QueryWaitRules } from '../rpc/query.ts'
+import {
+  type Checkpoint,
+  certifiedHead,
+  changesValidatorSet,
+  type LightBlock,
+  type TrustedHead,
+  type SignedHead,
+  type SignedHeader,
+  signedHead,
+} from './light-block.ts'
+import { isOutdated, refuseOutdated, trustedStart } from './checkpoint.ts'
+import { lightBlocksOf, lightBlockQuery } from './verify-skipping.ts'
+import { fetchHeaderProof } from './fetch-header-proof.ts'
+import { AncestryVerifier } from './ancestry.ts'
+import { NetworkClock } from './network-clock.ts'
+import { type ForkEvidence, forkError, type LightStore, memoryLightStore } from './trusted-store.ts'
+import { type LightSyncResult, syncToLatest } from './sync.ts'
+import { isExpired } from './verify-header.ts'
+import { type HeaderProof, storedHeaderProof } from './verify-sequential.ts'
+import { createForkDetector, type ForkDetector } from './fork-detector.ts'
+
+/** Follows the block headers of one network. This object must be the only writer to its store. */
+export class HeaderClient {
+  readonly #options: ClientOptions
+  readonly #dependencies: ClientDependencies
+  readonly #store: LightStore
+  readonly #peers: PeerSet
+  readonly #witnesses: ForkDetector
+  readonly #lineage: AncestryVerifier
+  /** The floor of the checkpoint, or else the genesis. */
+  readonly #start: TrustedHead
+  /** Verified headers, by block id, with their encoded certificates. The oldest are dropped first. */
+  readonly #verified = new Map<string, { readonly whole: SignedHeader; readonly certificate: Uint8Array }>()
+  readonly #deviceTime: () => number
+  readonly #clock: NetworkClock
+  /** The highest head of an answer. */
+  #highest = 0
+  #hasWarnedOfClock = false
+
+  /**
+   * Pass `peers` to share a `PeerSet` object with other code. By default, a new one is created from the
+   * addresses in `options`.
+   */
+  constructor(
+    options: ClientOptions,
+    dependencies: ClientDependencies,
+    peers: PeerSet = createPeerSet(options.peers, dependencies.transport, dependencies.onWarning, {
+      ...options,
+      ...dependencies,
+    }),
+  ) {
+    const { trust } = options
+    this.#options = options
+    this.#dependencies = dependencies
+    this.#store = dependencies.store ?? memoryLightStore(trust)
+    this.#peers = peers
+    this.#start = trustedStart(trust)
+    this.#lineage = new AncestryVerifier(options, this.#store, peers, dependencies.wallClock)
+    this.#deviceTime = dependencies.wallClock ?? dependencies.timeOfDay ?? (() => 0)
+    this.#clock = new NetworkClock(dependencies.now ?? (() => performance.now()), this.#deviceTime)
+    this.#witnesses = createForkDetector(this.#store, peers, this.#lineage, (head) =>
+      this.#isFresh(head, this.#latestTime()),
+    )
+  }
+
+  /**
+   * The newest trusted head. Before the first {@link sync}, this is the head in the store, the floor of the
+   * checkpoint, or the genesis at height 0.
+   */
+  head(): TrustedHead {
+    return this.#store.newest()
+  }
+
+  /** Returns the light blocks that link the genesis to a verified head, as far as the store has them. */
+  way(head: SignedHead): HeaderProof {
+    return storedHeaderProof(head, this.#store, this.#options.trust)
+  }
+
+  /**
+   * Returns the light blocks that are needed to verify `head` offline, for use in receipts and challenges.
+   * `head` must already be verified. Asks peers if the store lacks the blocks.
+   */
+  verifiedHeaderProof(head: SignedHead): Promise<Result<HeaderProof, ClientError>> {
+    return fetchHeaderProof(head, this.way(head), this.#options.trust, this.#peers, (peer) => this.#lineage.providerFor(peer))
+  }
+
+  /**
+   * Returns the rules that tell a read when to stop waiting for late peers: as soon as one answer comes from a
+   * fresh block, if two peers have confirmed the network's time. Any other answer is still valid, but the
+   * client keeps waiting for a second one. So a wrong clock or a stalled chain only delays a read.
+   */
+  waitRules<T>(headOf: (response: T) => Pick<SignedHead, 'header'>): QueryWaitRules<T> {
+    const time = this.#latestTime()
+    return {
+      settles: (responses) => responses.some((response) => this.#isFresh(headOf(response), time)),
+      awaitsLate: !this.#clock.isConfirmed(),
+    }
+  }
+
+  /** Whether a head can still be the newest one at this time, in a network that is awake. */
+  #isFresh({ header }: Pick<SignedHead, 'header'>, time: number): boolean {
+    const { parameters } = this.#options.trust.genesis
+    return time - header.time <= longestHeartbeatMs(parameters, header.version) + parameters.roundTimeoutMs
+  }
+
+  /** Returns the latest time that any source shows. So the device's clock can only make a head look older. */
+  #latestTime(): number {
+    return Math.max(this.#deviceTime(), this.#clock.now(), this.head().time, this.#witnesses.latest())
+  }
+
+  /**
+   * Estimates the network's time from verified heads. The device's clock can add up to one rest, because the
+   * head of a resting network is old. Use the result to schedule requests, and never to refuse.
+   */
+  time(): number {
+    const proved = this.#clock.now()
+    return Math.min(Math.max(proved, this.#deviceTime()), proved + longestRestMs(NEWEST_VERSION))
+  }
+
+  /**
+   * Returns a predicate that tells whether a verified head of one peer needs no second answer. Such a head is
+   * fresh, and is not below a head that the client has seen before this call. It was also compared with a
+   * recent head of another peer, or {@link isOwnHead} holds. Returns undefined if no peer's head can be enough.
+   */
+  reliesOn(): ((head: SignedHead, peer: PeerName) => boolean) | undefined {
+    const [time, height] = [this.#latestTime(), Math.max(this.#highest, this.head().height)]
+    const witnesses = (): readonly PeerName[] => this.#witnesses.since(time - WITNESS_MS)
+    const hasTwo = this.#clock.isConfirmed() && witnesses().length >= READ_PEERS
+    if (!hasTwo && !this.hasOwnNode) return undefined
+    return (head, peer) =>
+      this.#isFresh(head, time) &&
+      head.header.height >= height &&
+      (this.isOwnHead(head, peer) || (hasTwo && witnesses().some((other) => other !== peer)))
+  }
+
+  /** Whether a node has served the client's code, and no validator's key alone can sign a second chain. */
+  get hasOwnNode(): boolean {
+    return this.#options.ownNode !== undefined && this.#start.validators.length >= SAFE_VALIDATORS
+  }
+
+  /** Whether a head comes from that node, and the device's clock agrees with its time. */
+  isOwnHead({ header }: SignedHead, peer: PeerName): boolean {
+    const { heartbeatMs, roundTimeoutMs } = this.#options.trust.genesis.parameters
+    const time = this.#deviceTime()
+    const isOnTime = this.#isFresh({ header }, time) && header.time <= time + heartbeatMs + roundTimeoutMs
+    return this.hasOwnNode && peer === this.#options.ownNode && isOnTime
+  }
+
+  /**
+   * Makes the client ask the peer with the highest head first. That peer has shown the other peers' heads, so
+   * its next head needs no request for a comparison.
+   */
+  preferFurthest(): void {
+    const furthest = this.#witnesses.furthest()
+    if (furthest !== undefined) this.#peers.prefer(furthest)
+  }
+
+  /** The proof of a fork, if one was found. */
+  fork(): ForkEvidence | undefined {
+    return this.#store.fork()
+  }
+
+  /**
+   * Follows the chain to the newest head that the peers report, and stores that head. Asks at least two
+   * peers. Fails with `fork` if the peers contradict each other or the store. Fails with `expired` if the
+   * trusted head is older than the trusting period. Fails with `untrusted-answer` if the stored head is above
+   * all peers' heads and does not follow from the highest. Rejects if the signal is aborted.
+   */
+  async sync({ signal }: { readonly signal?: AbortSignal } = {}): Promise<Result<LightSyncResult, ClientError>> {
+    const refused = this.#refusal()
+    if (refused !== undefined) return { ok: false, error: refused }
+    const parts = {
+      trust: this.#options.trust,
+      store: this.#store,
+      peers: this.#peers,
+      lineage: this.#lineage,
+      witnesses: this.#witnesses,
+      waitRules: this.waitRules<LightBlock>((head) => head),
+      onWarning: this.#dependencies.onWarning,
+    }
+    const followed = await syncToLatest(parts, signal)
+    if (!followed.ok) return followed
+    for (const { time, peer } of followed.value.peers) this.#clock.record(time, peer)
+    this.#warnOfClock(followed.value.head)
+    return followed
+  }
+
+  #warnOfClock({ time }: TrustedHead): void {
+    const { wallClock, onWarning } = this.#dependencies
+    const aheadMs = time - (wallClock?.() ?? time)
+    if (aheadMs <= MAX_DRIFT_MS || this.#hasWarnedOfClock) return
+    this.#hasWarnedOfClock = true
+    onWarning?.(
+      `the newest block is ${Math.round(aheadMs / 60_000)} minutes ahead of this machine's clock; ` +
+        "if this clock is right, tell the network's operators",
+    )
+  }
+
+  /**
+   * Verifies that a head sent by `peer` belongs to the network's chain and can certify the present state. If
+   * necessary, asks that peer for the blocks that link the head to a trusted block. Refuses with `behind` if
+   * the validators have changed since that head. If `isCompared` is false, skips the requests that compare
+   * the head with other peers' heads. Pass false only if the peer's answer is used for nothing but scheduling
+   * the next request.
+   */
+  async verify(head: CertifiedHead, peer: PeerName, isCompared = true): Promise<Result<SignedHead, CodedError>> {
+    const signed = signedHead(head)
+    if (!signed.ok) return signed
+    if (signed.value.header.height < this.#start.height) return refuseOutdated(signed.value)
+    const verified = await this.#verify(signed.value, head, peer, isCompared)
+    if (!verified.ok) return verified
+    // A stored change may be false, unlike one in the checkpoint. So the head is compared first, which finds
+    // the fork or takes the false change back.
+    if (isOutdated(signed.value, this.#store.blocks())) return refuseOutdated(signed.value)
+    this.#clock.record(signed.value.header.time, peer)
+    return verified
+  }
+
+  /** Like {@link verify}, for a block whose height the caller has chosen. That block may be old. */
+  async verifyPast(head: CertifiedHead, peer: PeerName): Promise<Result<SignedHead, CodedError>> {
+    const signed = signedHead(head)
+    return signed.ok ? this.#verify(signed.value, head, peer, true) : signed
+  }
+
+  /** Returns the question for the verified header of a block that is known to exist. */
+  headerQuery(height: number): PeerQuery<LightBlock> {
+    const request = { from: height - 1, to: height }
+    return {
+      ...lightBlockQuery(request),
+      check: async (chunks, peer) => {
+        const path = lightBlocksOf(chunks, request)
+        if (!path.ok) return path
+        const block = path.value.at(-1)!
+        const verified = await this.verifyPast(certifiedHead(block), peer)
+        return verified.ok ? ok(block) : verified
+      },
+    }
+  }
+
+  /**
+   * Returns all changes of validators that the client trusts. Some may be missing, so do not store the
+   * result.
+   */
+  learnedCheckpoint(): Checkpoint {
+    return { changes: this.#store.blocks().filter(changesValidatorSet), addresses: [] }
+  }
+
+  async #verify(
+    signed: SignedHead,
+    { certificate }: CertifiedHead,
+    peer: PeerName,
+    isCompared: boolean,
+  ): Promise<Result<SignedHead, CodedError>> {
+    const refused = this.#refusal()
+    if (refused?.code === 'expired') return { ok: false, error: refused }
+    // Use the cached header only if the certificate is the same. The certificate goes into receipts, so a
+    // different one must be verified, too.
+    const known = this.#verified.get(signed.id)
+    const isKnown = known !== undefined && equalBytes(known.certificate, certificate)
+    const whole = isKnown ? ok(known.whole) : await this.#lineage.verifyHead(signed, peer)
+    if (!whole.ok) return whole
+    if (!isKnown) {
+      if (this.#verified.size >= CACHED_HEADS_MAX) this.#verified.delete(this.#verified.keys().next().value!)
+      this.#verified.set(signed.id, { whole: whole.value, certificate })
+    }
+    const { height } = signed.header
+    if (height < this.#start.height) {
+      await this.#witnesses.requireUndisputed(whole.value, peer)
+      return ok(signed)
+    }
+    // Compare a cached head, too, because its peer may have evaded the first comparison.
+    const held = await this.#witnesses.hold(whole.value, peer, isCompared)
+    if (!held.ok) return held
+    this.#highest = Math.max(this.#highest, height)
+    return ok(signed)
+  }
+
+  /** If a fork is known or the trusted head has expired, returns the error with which calls must fail. */
+  #refusal(): ClientError | undefined {
+    const fork = this.fork()
+    if (fork !== undefined) return forkError(fork)
+    const [newest, timing] = [this.head(), this.#lineage.timing()]
+    if (timing === undefined || !isExpired(newest, timing)) return undefined
+    return {
+      code: 'expired',
+      detail: `the newest trusted head, of height ${newest.height}, is older than the trusting period; begin again with a new store, and a genesis file that you trust today`,
+    }
+  }
+}

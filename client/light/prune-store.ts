@@ -1,0 +1,34 @@
+/**
+ * Decides what a store keeps when it is opened with a checkpoint. The keys of former validators may have put
+ * false blocks or a fork into the store while its client had no checkpoint, or an older one.
+ */
+import type { TrustRoot } from '../types.ts'
+import { type LightBlock, type TrustedHead, type SignedHeader, trustedFrom } from './light-block.ts'
+import { trustedStart } from './checkpoint.ts'
+import { verifyLink } from './verify-header.ts'
+
+/** Returns the stored blocks that follow from the floor. */
+export function followingBlocks(trust: TrustRoot, stored: readonly LightBlock[]): readonly LightBlock[] {
+  let from = trustedStart(trust)
+  return stored.filter((block) => {
+    if (!follows(from, block)) return false
+    from = trustedFrom(block)
+    return true
+  })
+}
+
+/** Whether both headers of a fork follow from the floor, through the blocks that the store keeps. */
+export function isAboveFloor(
+  trust: TrustRoot,
+  kept: readonly LightBlock[],
+  sides: readonly SignedHeader[],
+): boolean {
+  return sides.every((side) => {
+    const below = kept.findLast(({ header }) => header.height < side.header.height)
+    return follows(below === undefined ? trustedStart(trust) : trustedFrom(below), side)
+  })
+}
+
+function follows(from: TrustedHead, next: SignedHeader): boolean {
+  return verifyLink(from, next, 'quorum').ok
+}

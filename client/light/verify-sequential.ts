@@ -1,0 +1,113 @@
+/**
+ * Builds and verifies ways. A *way* is the data that is needed to verify a head offline, starting from the
+ * genesis. It contains the blocks at which the validator set changed. If the head's validators differ from
+ * those announced by the last of these blocks, it also contains their keys. A way is empty if the validators
+ * have never changed.
+ */
+
+import { quorum } from '../../consensus/index.ts'
+import { equalBytes, type Result, refuse } from '../../core/base/index.ts'
+import { type BlockHeader, validatorsRoot } from '../../core/ledger/index.ts'
+import type { CertifiedHead, SentLightBlock } from '../../network/index.ts'
+import type { TrustRoot } from '../types.ts'
+import {
+  certifiedHead,
+  trustedGenesis,
+  changesValidatorSet,
+  type ValidatorKeys,
+  type LightBlock,
+  type TrustedHead,
+  lightBlockOf,
+  type SignedHead,
+  type SignedHeader,
+  sentLightBlock,
+  signedHead,
+  trustedFrom,
+} from './light-block.ts'
+import { trustedStart, verifyAgainstCheckpoint } from './checkpoint.ts'
+import type { LightStore } from './trusted-store.ts'
+import { type LightRejection, verifyLink, verifyHeader } from './verify-header.ts'
+
+/** The light blocks and validator keys that link the genesis to a head. */
+export interface HeaderProof {
+  readonly path: readonly SentLightBlock[]
+  /**
+   * The keys of the head's validators. Empty if the last block of `path` already announces these validators,
+   * or if `path` is empty and the genesis lists them.
+   */
+  readonly validators: ValidatorKeys
+}
+
+/** Builds the way to a verified head from the store. */
+export function storedHeaderProof(head: SignedHead, store: LightStore, trust: TrustRoot): HeaderProof {
+  const { header } = head
+  const ends = store.blocks().filter((block) => changesValidatorSet(block) && block.header.height < header.height)
+  return buildHeaderProof(ends, head, store.keysOf(header.validatorsRoot) ?? [], trust)
+}
+
+/** Builds a way that leads through `blocks` to a head. `keys` are the keys of the head's validators. */
+export function buildHeaderProof(
+  blocks: readonly LightBlock[],
+  { header }: SignedHead,
+  keys: ValidatorKeys,
+  trust: TrustRoot,
+): HeaderProof {
+  const last = blocks.at(-1)
+  const announced = (last === undefined ? trustedGenesis(trust) : trustedFrom(last)).validators
+  return { path: blocks.map(sentLightBlock), validators: areValidatorsOf(announced, header) ? [] : keys }
+}
+
+/**
+ * Verifies that the way leads from the genesis to the head, and does not contradict or bypass the checkpoint.
+ * The trusting period does not apply, and the head may be below the floor, so old receipts stay valid.
+ */
+export function verifySequential(
+  { path, validators: given }: HeaderProof,
+  head: CertifiedHead,
+  trust: TrustRoot,
+): Result<SignedHead, LightRejection> {
+  let trusted = trustedGenesis(trust)
+  for (const sent of path) {
+    const block = lightBlockOf(sent)
+    if (!block.ok) return block
+    const step = verifySequentialStep(trusted, block.value, trust)
+    if (!step.ok) return step
+    trusted = trustedFrom(block.value)
+  }
+  const signed = signedHead(head)
+  if (!signed.ok) return signed
+  const { header } = signed.value
+  const announced = trusted.validators
+  if (given.length > 0 && areValidatorsOf(announced, header))
+    return refuse('malformed', 'the keys of validators that were announced already')
+  const validators = given.length > 0 ? given : announced
+  const step = verifySequentialStep(trusted, { ...signed.value, validators }, trust)
+  return step.ok ? signed : step
+}
+
+function verifySequentialStep(trusted: TrustedHead, next: SignedHeader, trust: TrustRoot): Result<void, LightRejection> {
+  const step = verifyHeader(trusted, next)
+  if (!step.ok) return step
+  const start = trustedStart(trust)
+  if (next.header.height <= start.height) return verifyAgainstCheckpoint(trust, next)
+  return trusted.height < start.height ? verifyLink(start, next, 'third') : step
+}
+
+/**
+ * Encodes a head with just enough signatures for a quorum, since extra signatures add nothing to the proof.
+ * Keeps all signatures if the head's validators differ from those announced by the way's last block.
+ */
+export function trimToQuorum(head: SignedHead, { path, validators }: HeaderProof, trust: TrustRoot): CertifiedHead {
+  if (validators.length > 0) return certifiedHead(head)
+  const last = path.at(-1)
+  const announced =
+    last === undefined
+      ? trust.genesis.validators.length
+      : last.nextValidators.length || last.validators.length
+  const signatures = head.certificate.signatures.slice(0, quorum(announced))
+  return certifiedHead({ ...head, certificate: { ...head.certificate, signatures } })
+}
+
+function areValidatorsOf(keys: ValidatorKeys, { validatorsRoot: root }: BlockHeader): boolean {
+  return equalBytes(validatorsRoot(keys), root)
+}

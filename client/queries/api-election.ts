@@ -1,0 +1,178 @@
+/** Converts certified elections to the plain form that the public API of `psephos/client` returns. */
+import { type Counts, isLists } from '../../core/election/index.ts'
+import { exchangeIn } from '../../core/election/internal.ts'
+import { splitDescription } from '../../core/election/rules/index.ts'
+import {
+  agreedTotals,
+  cancellationOf,
+  closingOf,
+  companionOf,
+  countDeadlineOf,
+  type ElectionRecord,
+  type ElectionSummary,
+  eligibleOf,
+  hasResult,
+  madeChanges,
+  membershipOf,
+  openingOf,
+  type PaperTotals,
+  pollIdIn,
+  resultOf,
+  seriesIdIn,
+  statusOf,
+} from '../../core/ledger/index.ts'
+import type { ChangedPlans, Election, ListedElection, PaperCount, Votes, WithdrawnAnswer } from '../api.ts'
+import { electionWithoutVotes, type ChainReader } from './certified-reads.ts'
+import type { CertifiedElection } from '../types.ts'
+import { toApiQuestion } from './api-question.ts'
+import { splitTelephone } from './telephone.ts'
+
+const records = new WeakMap<Election, ElectionRecord>()
+
+/** Returns the record from which the client made an election. The voters' page needs it for verdicts. */
+export function recordBehind(election: Election): ElectionRecord | undefined {
+  return records.get(election)
+}
+
+export function votesOf(counts: Counts): Votes {
+  return counts.map((row) => row.map(Number))
+}
+
+/** Returns the decrypted rankings or grades of each ballot, for each question. */
+function numbersIn(record: ElectionRecord): readonly Votes[] {
+  return (resultOf(record) ?? []).map((row) => row.filter((one) => typeof one !== 'bigint'))
+}
+
+export function paperOf({ ballots, counts }: PaperTotals): PaperCount {
+  return { ballots, votes: votesOf(counts) }
+}
+
+function pollOf(uuid: string): Pick<Election, 'poll'> {
+  const poll = pollIdIn(uuid)
+  return poll === undefined ? {} : { poll }
+}
+
+export function toApiElection({ record, height, time }: CertifiedElection): Election {
+  const { draft, phase, reason, voted, ballots, result } = record
+  const { uuid, name, description, questions } = draft
+  const paper = agreedTotals(record)
+  const exchange = exchangeIn(questions)
+  const member = membershipOf(record)
+  const election: Election = {
+    uuid,
+    name,
+    ...splitTelephone(splitDescription(description).text),
+    ...companionOf(record),
+    phase,
+    status: statusOf(record),
+    ...(reason !== undefined && { reason }),
+    questions: questions.map(toApiQuestion),
+    opensAt: openingOf(record),
+    closesAt: closingOf(record),
+    ...changedPlans(record),
+    ...endingOf(record),
+    voters: eligibleOf(record)?.voters ?? 0,
+    voted,
+    ballots,
+    struckOff: record.paper?.struck ?? 0,
+    ...(result && { result: votesOf(result) }),
+    ...((record.review ?? record.mixing)?.votes && { numbers: numbersIn(record) }),
+    ...(paper && { paper: paperOf(paper) }),
+    ...(exchange && { exchangeFor: exchange.election }),
+    ...pollOf(record.ending?.electorates === undefined ? uuid : (companionOf(record).corrects ?? uuid)),
+    ...(member && { seriesId: member.id }),
+    height,
+    time,
+  }
+  records.set(election, record)
+  return election
+}
+
+function endingOf(
+  record: ElectionRecord,
+): Pick<Election, 'awaits' | 'releasedAt' | 'finality' | 'declaration'> {
+  if (record.ending === undefined) return {}
+  const { awaits, release, declaration } = record.ending
+  return {
+    ...(awaits && { awaits }),
+    ...(release && { releasedAt: release.time }),
+    ...(hasResult(record) && { finality: declaration ? 'declared' : 'provisional' }),
+    ...(declaration && {
+      declaration: { time: declaration.time, remark: declaration.reason, lots: declaration.lots },
+    }),
+  }
+}
+
+function changedPlans(record: ElectionRecord): ChangedPlans {
+  const { awaitsOpening, successor } = record.course ?? {}
+  const heldUntil = countDeadlineOf(record)
+  const cancellation = cancellationOf(record)
+  const move = madeChanges(record).findLast(({ request: { change } }) =>
+    ['move', 'close'].includes(change.kind),
+  )
+  const from = record.draft.closesAt
+  const withdrawn = withdrawnAnswers(record)
+  return {
+    ...(awaitsOpening && { awaitsOpening }),
+    ...(heldUntil !== undefined && { heldUntil }),
+    ...(cancellation && { cancelled: { time: cancellation.time, reason: cancellation.request.reason } }),
+    ...(successor !== undefined && { successor }),
+    ...(move && closingOf(record) !== from && { moved: { from, reason: move.request.reason } }),
+    ...(withdrawn.length > 0 && { withdrawn }),
+  }
+}
+
+function withdrawnAnswers(record: ElectionRecord): readonly WithdrawnAnswer[] {
+  const inherited = (record.ending?.withdrawals ?? []).map((change) => ({ change, reason: '' }))
+  return [...inherited, ...madeChanges(record).map(({ request }) => request)].flatMap(
+    ({ change, reason }) => {
+      if (change.kind !== 'withdraw') return []
+      const { question, answer, candidate } = change
+      const asked = record.draft.questions[question]!
+      if (!isLists(asked)) return { question, answer, reason }
+      const list = asked.answers.slice(0, answer).flat().length
+      return { question, answer: candidate === undefined ? list : list + 1 + candidate, reason }
+    },
+  )
+}
+
+/** Reads why the election that this one replaces has ended. Empty unless the registrars accepted this copy. */
+export async function correctionOf(
+  reader: ChainReader,
+  copy: ElectionRecord,
+): Promise<Pick<Election, 'correction'>> {
+  const { corrects } = companionOf(copy)
+  if (corrects === undefined || copy.roll === undefined) return {}
+  const { record } = await electionWithoutVotes(reader, corrects)
+  const reason = cancellationOf(record)?.request.reason ?? record.reason ?? ''
+  const hasLostBallots = record.ballots > 0 || (await correctionOf(reader, record)).correction?.hasLostBallots
+  return { correction: { reason, ...(hasLostBallots && { hasLostBallots }) } }
+}
+
+/** Converts the list of elections. `exchanges` has the election of each exchange. */
+export function listedElections(
+  summaries: readonly ElectionSummary[],
+  exchanges: ReadonlyMap<string, string>,
+): readonly ListedElection[] {
+  // A corrected copy comes after its original, and belongs to the same series or poll.
+  const origins = new Map<string, string>()
+  return summaries.map((summary) => {
+    const { uuid, name, phase, roll } = summary
+    const { cancelledAt, successor } = summary.course ?? {}
+    const exchangeFor = exchanges.get(uuid)
+    const origin = origins.get(uuid) ?? uuid
+    const seriesId = seriesIdIn(uuid) ?? seriesIdIn(origin)
+    if (successor !== undefined) origins.set(successor, origin)
+    return {
+      uuid,
+      name,
+      phase,
+      status: statusOf(summary),
+      ...pollOf(summary.ending?.electorates === undefined ? uuid : origin),
+      ...(exchangeFor !== undefined && { exchangeFor }),
+      ...(seriesId !== undefined && { seriesId }),
+      ...(roll && cancelledAt !== undefined && { cancelledAt }),
+      ...(successor !== undefined && { successor }),
+    }
+  })
+}

@@ -1,0 +1,112 @@
+/**
+ * Reads finalised blocks, for clients that follow the chain without keeping its state. The client cannot
+ * verify that a peer has sent the newest block. It can verify a block's content: a quorum's certificate
+ * covers the header, and the header contains the Merkle root of the transactions.
+ */
+import { equalBytes, ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import { decodeBlock, encodeHeader, transactionsRoot } from '../../core/ledger/index.ts'
+import {
+  type BlocksRequest,
+  decodeCertifiedBlock,
+  encodeBlocksRequest,
+  MAX_BLOCKS_PER_REQUEST,
+  type PeerName,
+} from '../../network/index.ts'
+import type { LightBlock, SignedHead } from '../light/light-block.ts'
+import { RESPONSE_BYTES_MAX } from '../limits.ts'
+import type { PeerQuery } from '../rpc/peer-set.ts'
+import { credibleResponses, type ChainReader } from './certified-reads.ts'
+import type { FinalisedBlock } from '../types.ts'
+
+/** A block with its signed header. */
+export interface VerifiedBlock extends FinalisedBlock {
+  readonly head: SignedHead
+}
+
+/** Which peers to ask last, and how long to wait for each peer. */
+type PeerChoice = Pick<PeerQuery<unknown>, 'askedLast' | 'onAsk' | 'timeoutMs'>
+
+/**
+ * Reads certified blocks in order, beginning at height `from`. Asks one peer, which sends as many blocks as
+ * fit into one answer. Returns an empty list if the peer has not reached that height. The caller can use
+ * `choice` to avoid a stalled peer.
+ */
+export function readBlocks(
+  reader: ChainReader,
+  from: number,
+  choice?: PeerChoice,
+): Promise<readonly FinalisedBlock[]> {
+  return queryBlocks(reader, { from, count: MAX_BLOCKS_PER_REQUEST }, 0, choice)
+}
+
+/**
+ * Reads a range of blocks in order. The caller must know that the blocks exist, because a peer that has none
+ * of them is skipped.
+ */
+export async function* readOldBlocks(
+  reader: ChainReader,
+  { from, count }: BlocksRequest,
+): AsyncGenerator<VerifiedBlock> {
+  for (let next = from; next < from + count; ) {
+    const blocks = await queryBlocks(reader, { from: next, count: from + count - next }, 1)
+    yield* blocks
+    next += blocks.length
+  }
+}
+
+/** Reads one block. The caller must know that it exists. */
+export async function readBlock(reader: ChainReader, height: number): Promise<VerifiedBlock> {
+  return (await queryBlocks(reader, { from: height, count: 1 }, 1))[0]!
+}
+
+/** Reads the header and the validators of a block. The caller must know that it exists. */
+export async function readHeader(reader: ChainReader, height: number): Promise<LightBlock> {
+  return credibleResponses(reader, await reader.peers.query(reader.light.headerQuery(height), 1))[0]!
+}
+
+async function queryBlocks(
+  reader: ChainReader,
+  request: BlocksRequest,
+  min: number,
+  choice: PeerChoice = {},
+): Promise<readonly VerifiedBlock[]> {
+  const query: PeerQuery<readonly VerifiedBlock[]> = {
+    ...choice,
+    protocol: 'blocks',
+    request: encodeBlocksRequest(request),
+    chunksMax: request.count,
+    bytesMax: RESPONSE_BYTES_MAX,
+    check: async (chunks, peer) => {
+      if (chunks.length < min) throw new Error(`does not have the block of height ${request.from}`)
+      const blocks: VerifiedBlock[] = []
+      for (const [i, chunk] of chunks.entries()) {
+        const block = await verifyBlock(chunk, request.from + i, reader, peer)
+        if (!block.ok) return block
+        blocks.push(block.value)
+      }
+      return ok(blocks)
+    },
+  }
+  return credibleResponses(reader, await reader.peers.query(query, 1))[0]!
+}
+
+async function verifyBlock(
+  chunk: Uint8Array,
+  height: number,
+  reader: ChainReader,
+  peer: PeerName,
+): Promise<Result<VerifiedBlock, CodedError>> {
+  const sent = decodeCertifiedBlock(chunk)
+  if (!sent.ok) return sent
+  const block = decodeBlock(sent.value.block)
+  if (!block.ok) return block
+  const { header, transactions } = block.value
+  if (header.height !== height)
+    return refuse('bad-proof', `a block of height ${header.height} in place of ${height}`)
+  const { certificate } = sent.value
+  const head = await reader.light.verifyPast({ header: encodeHeader(header), certificate }, peer)
+  if (!head.ok) return head
+  return equalBytes(header.transactionsRoot, transactionsRoot(transactions))
+    ? ok({ height, time: header.time, transactions, head: head.value })
+    : refuse('bad-proof', `the transactions of block ${height} are not those of its header`)
+}

@@ -1,0 +1,54 @@
+/**
+ * Reads an election's phase and its numbers of voters and ballots. Also verifies that its board only grows
+ * (T25).
+ */
+import {
+  decodeBoardGrowthProof,
+  decodeSummaryProof,
+  verifyBoardGrowth,
+  verifySummary,
+} from '../../core/ledger/index.ts'
+import { encodeGrowthRequest, encodeUuid } from '../../network/index.ts'
+import { PsephosError } from '../error.ts'
+import { queryProved, requireElection, type ChainReader, requireUuid, retryWhileLoading } from './certified-reads.ts'
+import type { BoardMark, CertifiedTurnout } from '../types.ts'
+
+/**
+ * Reads the phase and the numbers of voters and ballots. The answer is small, whatever the size of the
+ * election.
+ */
+export async function readTurnout(reader: ChainReader, uuid: string): Promise<CertifiedTurnout> {
+  requireUuid(uuid)
+  const proved = await queryProved(reader, 'summary', encodeUuid(uuid), {
+    decode: decodeSummaryProof,
+    verify: ({ header }, proof) => verifySummary(header.stateRoot, uuid, proof),
+  })
+  return requireElection(uuid, proved)
+}
+
+/**
+ * Reads the current board and verifies that it extends the board `earlier`. Fails with `rewritten` if a
+ * quorum certified a board that does not extend `earlier`.
+ */
+export async function readGrowth(reader: ChainReader, earlier: BoardMark): Promise<BoardMark> {
+  const { uuid, ballots } = earlier
+  requireUuid(uuid)
+  const proved = await retryWhileLoading(reader, () =>
+    queryProved(reader, 'growth', encodeGrowthRequest({ uuid, ballots }), {
+      decode: decodeBoardGrowthProof,
+      verify: ({ header: { height, stateRoot } }, proof) => {
+        // A peer that has not reached the height of `earlier` cannot prove that the board grew. It has not
+        // lied, so throw instead of returning a refusal.
+        if (height < earlier.height) throw new Error(`is at height ${height}, below ${earlier.height}`)
+        return verifyBoardGrowth(stateRoot, uuid, earlier, proof)
+      },
+    }),
+  )
+  const { doesExtend, board, height } = requireElection(uuid, proved)
+  if (doesExtend) return { uuid, ballotsRoot: board.ballotsRoot, ballots: board.ballots, height }
+  const text =
+    `ballots of ${uuid} were removed or changed: a quorum certified a board of ${ballots} ballots at ` +
+    `height ${earlier.height}, and one of ${board.ballots} ballots at height ${height} that does not ` +
+    'begin with it'
+  throw new PsephosError('rewritten', text)
+}

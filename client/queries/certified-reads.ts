@@ -1,0 +1,407 @@
+/**
+ * Reads certified data from peers. The client asks two peers, if there are two, and uses the answer with the
+ * newest certified head (signed block header). A peer can always prove either that something exists or that
+ * it does not, so one honest peer is enough. A peer whose answer proves neither has lied, and is not asked
+ * again.
+ *
+ * All reads throw a `PsephosError` if they fail.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - The client stops waiting for a slow node only if another node shows a *fresh* block, by default at most 9
+ *   seconds old (4 before protocol version 6). So a quick node can hide those seconds. The age counts from the
+ *   heads of two nodes (`client/light/network-clock.ts`). If the network was idle when they answered and the device's
+ *   clock is slow, too, a node can hide up to one rest (ten minutes), or the length of a standstill.
+ * - If all other nodes fail, the client uses one node's answer, however old it is.
+ * - If two nodes agree on an old block, the client believes them. `light sync` shows the block's age.
+ * - An idle network has no fresh block. If the client then knows only two nodes, either can delay every read.
+ * - One node's fresh answer suffices to learn that a voter may vote, if the client has compared that node's
+ *   chain with another node's block from the last hour. The voters' page skips this comparison for the
+ *   node that served it, if their clocks agree, because that node could serve false code anyway.
+ */
+import {
+  concatAll,
+  equalBytes,
+  ok,
+  LruMap,
+  type CodedError,
+  type Result,
+  refuse,
+  memoize,
+  toHex,
+} from '../../core/base/index.ts'
+import { isNumbers, isUuid } from '../../core/election/index.ts'
+import {
+  type BallotProof,
+  type BallotQuestion,
+  type BallotStanding,
+  decodeBallotProof,
+  decodeElectionProof,
+  decodeTransaction,
+  type ElectionProof,
+  type ElectionRecord,
+  electionOf,
+  MAX_TRANSACTION_BYTES,
+  type Transaction,
+  transactionId,
+  verifyBallot,
+  verifyElection,
+} from '../../core/ledger/index.ts'
+import {
+  BUSY_LOADING,
+  decodeCertifiedResponse,
+  encodeBallotRequest,
+  encodeIds,
+  encodeUuid,
+  type PeerName,
+  type Protocol,
+} from '../../network/index.ts'
+import type { ReadAt } from '../api.ts'
+import { errorOf, PsephosError } from '../error.ts'
+import type { SignedHead } from '../light/light-block.ts'
+import type { HeaderClient } from '../light/light-client.ts'
+import { forkError } from '../light/trusted-store.ts'
+import {
+  RESPONSE_BYTES_MAX,
+  BEHIND_REPEATS_MAX,
+  POLL_INTERVAL_MS,
+  READ_IN_LINE_MS,
+  READ_PEERS,
+  RECORD_READS_MAX,
+  CACHED_VOTES_PIECES_MAX,
+} from '../limits.ts'
+import { type PeerResponses, type PeerSet, type PeerQuery, noResponseError } from '../rpc/peer-set.ts'
+import type { CertifiedElection, ElectionWithCeremony, TrustRoot } from '../types.ts'
+import { backOffMs } from '../voting/schedule.ts'
+
+/**
+ * Everything needed to read from a network: its peers, and the light client that verifies the block headers
+ * in their answers.
+ */
+export interface ChainReader {
+  readonly trust: TrustRoot
+  readonly peers: PeerSet
+  readonly light: HeaderClient
+  /** Monotonic time in milliseconds. */
+  readonly now: () => number
+  readonly sleep: (ms: number) => Promise<void>
+  readonly onBusy?: (() => void) | undefined
+  /** How long a voter's read is repeated while peers are busy. Default: `READ_IN_LINE_MS`. */
+  readonly inLineMs?: number | undefined
+}
+
+/** The functions that decode a proof and verify it against a certified block header. */
+export interface ProofCheck<P, T> {
+  readonly decode: (bytes: Uint8Array) => Result<P, CodedError>
+  readonly verify: (head: SignedHead, proof: P) => Result<T, CodedError>
+  /**
+   * Whether the caller will rely on this answer. If not, the client verifies the answer's head, but does not
+   * compare it with other peers' heads.
+   */
+  readonly matters?: (proof: P) => boolean
+}
+
+/** A proved value, and the signed block header that certifies it. */
+export interface ProvedValue<T> {
+  readonly head: SignedHead
+  readonly value: T
+}
+
+/** A proved value together with its proof. Receipts are made from the proof. */
+export interface ProvedResponse<P, T> extends ProvedValue<T> {
+  readonly proof: P
+}
+
+/** Asks two peers for a proof, and returns the answer from the newer block. */
+export function queryProved<P, T>(
+  reader: ChainReader,
+  protocol: Protocol,
+  request: Uint8Array,
+  check: ProofCheck<P, T>,
+): Promise<ProvedResponse<P, T>> {
+  return queryNewest(reader, provedQuery(reader, protocol, request, check))
+}
+
+/** Returns the question whose answer is a proof under a certified header. */
+export function provedQuery<P, T>(
+  reader: ChainReader,
+  protocol: Protocol,
+  request: Uint8Array,
+  check: ProofCheck<P, T>,
+): PeerQuery<ProvedResponse<P, T>> {
+  return {
+    protocol,
+    request,
+    chunksMax: 1,
+    bytesMax: RESPONSE_BYTES_MAX,
+    check: ([chunk], peer) => checkProof(reader, chunk, peer, check),
+  }
+}
+
+/** Asks one given peer for a proof. Returns a refusal if the peer lies, and rejects if it is silent. */
+export async function queryPeer<P, T>(
+  reader: ChainReader,
+  peer: PeerName,
+  protocol: Protocol,
+  request: Uint8Array,
+  check: ProofCheck<P, T>,
+  signal: AbortSignal | undefined,
+): Promise<Result<ProvedResponse<P, T>, CodedError>> {
+  const query = provedQuery(reader, protocol, request, check)
+  return query.check(await reader.peers.collect(peer, { ...query, signal }), peer)
+}
+
+/** Verifies a peer's answer: first its signed block header, then its proof. */
+export async function checkProof<P, T>(
+  reader: ChainReader,
+  chunk: Uint8Array | undefined,
+  peer: PeerName,
+  { decode, verify, matters }: ProofCheck<P, T>,
+): Promise<Result<ProvedResponse<P, T>, CodedError>> {
+  const response = oneChunk(chunk, decodeCertifiedResponse)
+  if (!response.ok) return response
+  const proof = decode(response.value.proof)
+  if (!proof.ok) return proof
+  const head = await reader.light.verify(response.value.head, peer, matters?.(proof.value))
+  if (!head.ok) return head
+  const value = verify(head.value, proof.value)
+  return value.ok ? ok({ head: head.value, value: value.value, proof: proof.value }) : value
+}
+
+/**
+ * Asks peers until `enough` of them have given a certified answer. Gives up on slow peers only after it has
+ * an answer from a recent block. Asks again after a pause if the only answers are from before a change of
+ * validators.
+ */
+export async function queryCertified<T extends ProvedValue<unknown>>(
+  { peers, light, sleep }: ChainReader,
+  query: PeerQuery<T>,
+  enough: number,
+): Promise<PeerResponses<T>> {
+  for (let repeats = 0; ; repeats++) {
+    const found = await peers.query({ ...query, ...light.waitRules<T>(({ head }) => head) }, enough)
+    const isBehind = found.answers.length === 0 && found.silent.some((fault) => fault.isBehind)
+    if (!isBehind || repeats >= BEHIND_REPEATS_MAX || light.fork() !== undefined) return found
+    await sleep(POLL_INTERVAL_MS)
+  }
+}
+
+/** Asks two peers and returns the answer from the newer block. */
+export async function queryNewest<T extends ProvedValue<unknown>>(
+  reader: ChainReader,
+  query: PeerQuery<T>,
+): Promise<T> {
+  const found = await queryCertified(reader, query, READ_PEERS)
+  const [best] = credibleResponses(reader, found).sort((a, b) => b.head.header.height - a.head.header.height)
+  return best!
+}
+
+/**
+ * Returns the answers to a question. Throws if there are none. Also throws if the client has seen a fork,
+ * because then nothing that it verified earlier can be trusted.
+ */
+export function credibleResponses<T>({ light }: ChainReader, found: PeerResponses<T>): T[] {
+  const fork = light.fork()
+  if (fork !== undefined) throw errorOf(forkError(fork))
+  if (found.answers.length > 0) return found.answers.map(({ value }) => value)
+  const error = errorOf(noResponseError(found))
+  if (found.silent.some(({ isBusy }) => isBusy)) busyErrors.add(error)
+  if (found.silent.some(({ detail }) => detail.includes(BUSY_LOADING))) loadingErrors.add(error)
+  throw error
+}
+
+/** The errors of questions that a peer was too busy to answer. */
+const busyErrors = new WeakSet<object>()
+/** Those for which a peer was loading the lists of an ended election. */
+const loadingErrors = new WeakSet<object>()
+
+/** Repeats a read while it fails because peers are busy, until the reader's time limit. */
+export function retryWhileBusy<T>(reader: ChainReader, read: () => Promise<T>): Promise<T> {
+  return retryOn(busyErrors, reader, read)
+}
+
+/** Like {@link inLine}, but only while peers load an ended election, which can outlast one request. */
+export function retryWhileLoading<T>(reader: ChainReader, read: () => Promise<T>): Promise<T> {
+  return retryOn(loadingErrors, reader, read)
+}
+
+async function retryOn<T>(errors: WeakSet<object>, reader: ChainReader, read: () => Promise<T>): Promise<T> {
+  const until = reader.now() + (reader.inLineMs ?? READ_IN_LINE_MS)
+  for (let pauses = 0; ; pauses++) {
+    try {
+      return await read()
+    } catch (error) {
+      if (!errors.has(error as object) || reader.now() >= until) throw error
+    }
+    reader.onBusy?.()
+    await reader.sleep(Math.max(1, Math.min(backOffMs(pauses, Math.random), until - reader.now())))
+  }
+}
+
+/** Throws if the id is not well-formed. */
+export function requireUuid(uuid: string): void {
+  if (!isUuid(uuid))
+    throw new PsephosError('unknown-election', `"${uuid.slice(0, 64)}" is not the id of an election`)
+}
+
+/**
+ * Returns a proved value with its height and time. Throws `unknown-election` if the value is undefined, which
+ * means that the peer proved the election's absence.
+ */
+export function requireElection<T extends object>(uuid: string, { head, value }: ProvedValue<T | undefined>): T & ReadAt {
+  const { height, time } = head.header
+  if (value !== undefined) return { ...value, height, time }
+  throw new PsephosError('unknown-election', `there is no election ${uuid} at height ${height}`)
+}
+
+/**
+ * Returns the functions that decode and verify the proof of an election. Verification rebuilds the Belenios
+ * election from the record, and compares its hash with the record's `electionHash`.
+ */
+export function electionCheck(uuid: string): ProofCheck<ElectionProof, ElectionWithCeremony | undefined> {
+  return {
+    decode: decodeElectionProof,
+    verify: ({ header }, proof) => {
+      const proved = verifyElection(header.stateRoot, uuid, proof)
+      if (!proved.ok || proved.value?.record.electionHash === undefined) return proved
+      const { record } = proved.value
+      return equalBytes(electionOf(record)?.hash ?? new Uint8Array(0), record.electionHash!)
+        ? proved
+        : refuse('bad-proof', 'the election that follows from the record has another hash than the record')
+    },
+  }
+}
+
+/**
+ * Reads an election as certified by a quorum. Asks two peers if there are two, and returns the answer from
+ * the newer block.
+ */
+export async function readElection(reader: ChainReader, uuid: string): Promise<CertifiedElection> {
+  return withVotes(reader, await electionWithoutVotes(reader, uuid))
+}
+
+/** Like {@link readElection}, but omits the decrypted rankings and grades of a large count. */
+export async function electionWithoutVotes(reader: ChainReader, uuid: string): Promise<CertifiedElection> {
+  requireUuid(uuid)
+  return requireElection(uuid, await queryProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid)))
+}
+
+/** Caches the pieces of votes by their ids, because screens read a result repeatedly. */
+const piecesOf = memoize((_: PeerSet) => new LruMap<Uint8Array>(CACHED_VOTES_PIECES_MAX))
+
+/** Adds the votes of a large count to its record. Checks each piece against its certified id. */
+export async function withVotes<T extends Pick<ElectionWithCeremony, 'record'>>(
+  reader: ChainReader,
+  read: T,
+): Promise<T> {
+  if (read.record.review === undefined || read.record.result === undefined) return read
+  const known = piecesOf(reader.peers)
+  const pieces: Uint8Array[] = []
+  for (const id of votesPiecesOf(read.record)) {
+    const piece = known.get(toHex(id)) ?? credibleResponses(reader, await reader.peers.query(pieceQuery(id), 1))[0]!
+    known.set(toHex(id), piece)
+    pieces.push(piece)
+  }
+  return { ...read, record: withPieces(read.record, pieces) }
+}
+
+/** Returns the ids of the transactions that hold the votes of a large count. */
+export function votesPiecesOf({ review }: ElectionRecord): readonly Uint8Array[] {
+  return review?.accepted.at(-1)?.outcome?.pieces ?? []
+}
+
+/** Adds the contents of those transactions to the record, if it has the result of a large count. */
+export function withPieces(record: ElectionRecord, pieces: readonly Uint8Array[]): ElectionRecord {
+  const { review, result, draft, voted } = record
+  if (review === undefined || result === undefined) return record
+  const votes = concatAll(pieces)
+  const answers = draft.questions.filter(isNumbers).reduce((sum, one) => sum + one.answers.length, 0)
+  if (votes.length !== voted * answers)
+    throw new PsephosError('result-wrong', `the certified votes of ${draft.uuid} are not ${voted} ballots`)
+  return { ...record, review: { ...review, votes } }
+}
+
+function pieceQuery(id: Uint8Array): PeerQuery<Uint8Array> {
+  return {
+    protocol: 'transactions',
+    request: encodeIds([id]),
+    chunksMax: 1,
+    bytesMax: MAX_TRANSACTION_BYTES,
+    check: ([chunk]) => {
+      if (chunk === undefined) throw new Error("does not have the election's votes")
+      const sent = decodeTransaction(chunk)
+      return sent.ok && sent.value.kind === 'mixingPiece' && equalBytes(transactionId(sent.value), id)
+        ? ok(sent.value.content)
+        : refuse('bad-proof', 'sends other votes than the certified ones')
+    },
+  }
+}
+
+/** Reads an election at `height` or later. It can take a moment, because web servers cache elections. */
+export async function electionSince(
+  reader: ChainReader,
+  uuid: string,
+  height: number,
+): Promise<CertifiedElection> {
+  for (let reads = 0; reads < RECORD_READS_MAX; reads++) {
+    const read = await readElection(reader, uuid)
+    if (read.height >= height) return read
+    await reader.sleep(POLL_INTERVAL_MS)
+  }
+  const text = `no peer shows election ${uuid} at height ${height}; try again, or name other peers`
+  throw new PsephosError('untrusted-answer', text)
+}
+
+/**
+ * Reads a finalised or pending transaction, and verifies its bytes against the id. Undefined if none of the
+ * peers asked has it.
+ */
+export async function readTransaction(reader: ChainReader, id: Uint8Array): Promise<Transaction | undefined> {
+  const query: PeerQuery<Transaction | undefined> = {
+    protocol: 'transactions',
+    request: encodeIds([id]),
+    chunksMax: 1,
+    bytesMax: MAX_TRANSACTION_BYTES,
+    settles: (found) => found.some((transaction) => transaction !== undefined),
+    check: ([chunk]) => {
+      const transaction = chunk === undefined ? ok(undefined) : decodeTransaction(chunk)
+      if (!transaction.ok || transaction.value === undefined) return transaction
+      return equalBytes(transactionId(transaction.value), id)
+        ? transaction
+        : refuse('bad-proof', 'answers with another transaction than the one asked for')
+    },
+  }
+  const found = credibleResponses(reader, await reader.peers.query(query, READ_PEERS))
+  return found.find((transaction) => transaction !== undefined)
+}
+
+/**
+ * The status of a ballot and a credential, with the proof that goes into a receipt. The value is undefined if
+ * there is no such election.
+ */
+export type ProvedBallot = ProvedResponse<BallotProof, BallotStanding | undefined>
+
+/** Reads the status of a ballot and a credential. Waits while peers load the election. */
+export function readBallot(reader: ChainReader, query: BallotQuestion): Promise<ProvedBallot> {
+  return retryWhileLoading(reader, () => queryBallot(reader, query))
+}
+
+/** Like {@link readBallot}, for a caller that has its own deadline and asks again by itself. */
+export function queryBallot(reader: ChainReader, query: BallotQuestion): Promise<ProvedBallot> {
+  return queryProved(reader, 'ballot', encodeBallotRequest(query), ballotCheck(query))
+}
+
+/** Returns the functions that decode and verify the proof about a ballot and a credential. */
+export function ballotCheck(query: BallotQuestion): ProofCheck<BallotProof, BallotStanding | undefined> {
+  return {
+    decode: decodeBallotProof,
+    verify: ({ header }, proof) => verifyBallot(header.stateRoot, query, proof),
+  }
+}
+
+/** Decodes the only chunk of an answer. */
+export function oneChunk<T, Code extends string = 'malformed'>(
+  chunk: Uint8Array | undefined,
+  decode: (bytes: Uint8Array) => Result<T, CodedError<Code>>,
+): Result<T, CodedError<Code | 'malformed'>> {
+  return chunk === undefined ? refuse('malformed', 'an empty answer') : decode(chunk)
+}

@@ -1,0 +1,72 @@
+/**
+ * Asks peers for the changes of validators that follow a client's checkpoint. Former validators can sign a
+ * false list, so a list is returned only if two peers show it, or if a person vouches for it.
+ */
+import { ok, type CodedError, type Result } from '../../core/base/index.ts'
+import { MAX_LIGHT_BLOCKS, type PeerName } from '../../network/index.ts'
+import { type Checkpoint, changesValidatorSet } from '../light/light-block.ts'
+import { NO_CHANGES, sharedChanges, trustedStart, verifyChanges } from '../light/checkpoint.ts'
+import { lightBlocksOf, lightBlockQuery } from '../light/verify-skipping.ts'
+import { ADDRESSES_MAX, CHECKPOINT_CHANGES_MAX, READ_PEERS } from '../limits.ts'
+import type { PeerQuery } from '../rpc/peer-set.ts'
+import type { ChainReader } from './certified-reads.ts'
+import type { TrustRoot } from '../types.ts'
+
+/**
+ * Returns the client's checkpoint with the further changes that two peers show; undefined if there are none.
+ */
+export async function fetchNewerCheckpoint(reader: ChainReader): Promise<Checkpoint | undefined> {
+  const { answers } = await reader.peers.query(changesQuery(reader), READ_PEERS)
+  const [one, other] = answers.map(({ value }) => value)
+  if (one === undefined || other === undefined || reader.light.fork() !== undefined) return undefined
+  const shared = sharedChanges(one, other)
+  const known = reader.trust.checkpoint ?? NO_CHANGES
+  return shared > known.changes.length ? upTo(one, shared) : undefined
+}
+
+/**
+ * Asks all peers for their checkpoints, until one begins with the changes for which a person vouches.
+ * Verifies each. `countVouched` returns the number of these changes, or 0 if a checkpoint lacks them.
+ */
+export async function fetchCheckpoints(
+  reader: ChainReader,
+  countVouched: (checkpoint: Checkpoint) => number,
+): Promise<readonly Checkpoint[]> {
+  const { genesis, networkId } = reader.trust
+  const query: PeerQuery<Checkpoint> = {
+    ...changesQuery({ ...reader, trust: { genesis, networkId } }),
+    settles: (all) => all.some((one) => countVouched(one) > 0),
+  }
+  const { answers } = await reader.peers.query(query, ADDRESSES_MAX)
+  // Drop later changes, because the person has not vouched for them.
+  return answers.map(({ value }) => upTo(value, countVouched(value) || value.changes.length))
+}
+
+function upTo({ changes }: Checkpoint, count: number): Checkpoint {
+  return { changes: changes.slice(0, count), addresses: [] }
+}
+
+function changesQuery({ trust, peers }: ChainReader): PeerQuery<Checkpoint> {
+  const requestAfter = (known: TrustRoot) => ({ from: trustedStart(known).height, to: 0 })
+  const check = async (
+    known: TrustRoot,
+    chunks: readonly Uint8Array[],
+    peer: PeerName,
+  ): Promise<Result<Checkpoint, CodedError>> => {
+    const request = requestAfter(known)
+    const response = lightBlocksOf(chunks, request)
+    if (!response.ok) return response
+    // A full answer may lack changes between its last hint and the peer's head.
+    const isFull = response.value.length === MAX_LIGHT_BLOCKS
+    const added = response.value
+      .slice(0, isFull ? -1 : undefined)
+      .filter((block) => changesValidatorSet(block) && block.header.height > request.from)
+      .slice(0, CHECKPOINT_CHANGES_MAX - (known.checkpoint?.changes.length ?? 0))
+    const changes = verifyChanges(known, added)
+    if (!changes.ok) return changes
+    const next = { ...known, checkpoint: { changes: changes.value, addresses: [] } }
+    if (added.length < MAX_LIGHT_BLOCKS - 1 || !isFull) return ok(next.checkpoint)
+    return check(next, await peers.collect(peer, lightBlockQuery(requestAfter(next))), peer)
+  }
+  return { ...lightBlockQuery(requestAfter(trust)), check: (chunks, peer) => check(trust, chunks, peer) }
+}

@@ -1,0 +1,71 @@
+/**
+ * Reads the certified, complete list of an election's valid exchanges. `core/ledger/record/exchange.ts`
+ * defines which exchanges are valid.
+ */
+import { type ExchangeTerms, exchangeIn, exchangeUuid } from '../../core/election/internal.ts'
+import { countingExchanges, type ElectionDraft, isDraftedAfter } from '../../core/ledger/index.ts'
+import { PsephosError } from '../error.ts'
+import { ELECTORATES_AT_ONCE, EXCHANGES_MAX } from '../limits.ts'
+import { electionWithoutVotes, type ChainReader } from './certified-reads.ts'
+import type { CertifiedElection } from '../types.ts'
+
+/**
+ * A certified exchange. An exchange is stored as an election, and the question of that election holds its
+ * parameters.
+ */
+export interface CertifiedExchange extends ExchangeTerms {
+  readonly read: CertifiedElection
+}
+
+/** Reads the exchanges of an election, in order of their numbers. Empty if the election uses no exchange. */
+export async function readExchanges(
+  reader: ChainReader,
+  election: CertifiedElection,
+): Promise<readonly CertifiedExchange[]> {
+  const numbered = await readNumbered(reader, election)
+  return countingExchanges(election.record, numbered).map(({ found, ...stated }) => ({
+    ...stated,
+    read: found,
+  }))
+}
+
+/** Reads an election's exchanges by number, until one is missing or was drafted after the election. */
+async function readNumbered(
+  reader: ChainReader,
+  { record }: CertifiedElection,
+): Promise<readonly CertifiedElection[]> {
+  const { uuid } = record.draft
+  const found: CertifiedElection[] = []
+  // The first request asks for only one exchange, because most elections have no exchange.
+  for (let from = 0, count = 1; from < EXCHANGES_MAX; from += count, count = ELECTORATES_AT_ONCE) {
+    const numbers = Array.from({ length: count }, (_, i) => from + i)
+    const reads = await Promise.all(numbers.map((number) => readIfThere(reader, exchangeUuid(uuid, number))))
+    for (const read of reads) {
+      if (read === undefined || isDraftedAfter(read.record, record)) return found
+      found.push(read)
+    }
+  }
+  return found
+}
+
+/** Reads an election without the votes of a large count; undefined if there is none. */
+export async function readIfThere(reader: ChainReader, uuid: string): Promise<CertifiedElection | undefined> {
+  return electionWithoutVotes(reader, uuid).catch((error: unknown) => {
+    if (error instanceof PsephosError && error.code === 'unknown-election') return undefined
+    throw error
+  })
+}
+
+/**
+ * If the election is an exchange, returns a sentence that says that nobody votes in it. Otherwise returns
+ * undefined.
+ */
+export function noVoteText({
+  uuid,
+  questions,
+}: Pick<ElectionDraft, 'uuid' | 'questions'>): string | undefined {
+  const exchange = exchangeIn(questions)
+  return exchange === undefined
+    ? undefined
+    : `nobody votes in ${uuid}: it exchanges credentials for election ${exchange.election}. Vote there, with the credential that your device made`
+}

@@ -1,0 +1,143 @@
+/**
+ * Reads verdicts, and follows elections and blocks, for the library. Pages load this module on demand.
+ *
+ * The iterators read only when the caller asks for the next value, so nothing piles up behind a slow caller.
+ * After their first read, which shows that the addresses are right, they outlast a lack of peers.
+ */
+import { equalBytes } from '../../core/base/index.ts'
+import { loadArithmetic } from '../../core/crypto/index.ts'
+import { encodeRecord, isPollId, isVoid } from '../../core/ledger/index.ts'
+import type { Election, ElectionDecision } from '../api.ts'
+import { orThrow, PsephosError, type PsephosErrorCode, unlessUnknown } from '../error.ts'
+import { type TrustedHead, trustedFrom } from '../light/light-block.ts'
+import { FOLLOW_PAUSE_MS, POLL_INTERVAL_MAX_MS } from '../limits.ts'
+import { credibleResponses, type ChainReader, readElection, withVotes } from './certified-reads.ts'
+import { pollFigures, recordFigures } from '../records/figures.ts'
+import type { CertifiedElection } from '../types.ts'
+import { decide } from '../verdict/decide.ts'
+import { decisionField } from '../verdict/json.ts'
+import { lookUpElection } from '../voting/look-up.ts'
+import { readPoll, readResult, resultOf } from './results.ts'
+import { correctionOf, toApiElection } from './api-election.ts'
+import { ElectionWatch } from './watch.ts'
+
+/** Returns the client's reader. Throws once the client is closed. */
+type OpenReader = () => ChainReader & { readonly onWarning?: ((warning: string) => void) | undefined }
+
+/** The errors that end when a good peer answers again. */
+const OUTAGES: readonly PsephosErrorCode[] = ['no-peer', 'untrusted-answer']
+
+/** Recomputes the result of an election or a poll, and applies its rules. */
+export async function readDecision(reader: ChainReader, id: string): Promise<ElectionDecision> {
+  const poll = isPollId(id) ? await unlessUnknown(readPoll(reader, id)) : undefined
+  if (poll?.otherQuestions !== undefined) {
+    const why = `the questions, rules or order of answers differ in ${poll.otherQuestions.join(', ')}`
+    throw new PsephosError('not-tallied', `poll ${id} will have no result: ${why}`)
+  }
+  const figures = poll ? pollFigures(poll) : recordFigures((await readResult(reader, id)).record)
+  if (figures === undefined) throw new PsephosError('not-tallied', `no electorate of poll ${id} has a result`)
+  const { decision } = decisionField(decide(figures))
+  if (decision !== undefined) return decision
+  throw new PsephosError('not-tallied', `${id} is an exchange of credentials, which decides nothing`)
+}
+
+/** Yields an election as it is now, and again after each change, until it is declared or void. */
+export async function* followElection(
+  open: OpenReader,
+  uuid: string,
+  signal?: AbortSignal,
+): AsyncGenerator<Election> {
+  const { reader, unlessEnded, patiently } = following(open, signal)
+  let read = await unlessEnded(async () => withVotes(reader, await lookUpElection(reader, uuid)))
+  const watch = new ElectionWatch(reader, 'record', read.height, false)
+  const nextRecord = async (): Promise<void> => {
+    const known = encodeRecord(read.record)
+    while (equalBytes(known, encodeRecord(read.record))) {
+      await watch.next({
+        subjects: [uuid],
+        pauseMs: FOLLOW_PAUSE_MS,
+        isDue: () => watch.changedAt() > read.height,
+      })
+      // A peer that catches up can show an older state, or not have the election yet.
+      const now = await patiently(() => unlessUnknown(readElection(reader, uuid)))
+      if (now !== undefined && now.height > read.height) read = now
+    }
+  }
+  signal?.addEventListener('abort', watch.release)
+  try {
+    for (let last = ''; ; await nextRecord()) {
+      const election = await patiently(() => decidedElection(reader, read))
+      const content = contentOf(election)
+      if (content !== last) yield election
+      if (election.finality === 'declared' || isVoid(read.record)) return
+      last = content
+    }
+  } finally {
+    signal?.removeEventListener('abort', watch.release)
+    watch.release()
+  }
+}
+
+async function decidedElection(reader: ChainReader, read: CertifiedElection): Promise<Election> {
+  const election = Object.assign(toApiElection(read), await correctionOf(reader, read.record))
+  if (read.record.result === undefined) return election
+  await loadArithmetic()
+  return Object.assign(election, resultOf(read) && decisionField(decide(recordFigures(read.record))))
+}
+
+function contentOf({ height, time, ...content }: Election): string {
+  return JSON.stringify(content, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
+}
+
+/** Yields the header of each block from the height `from` on, or else from the newest block on. */
+export async function* followBlocks(
+  open: OpenReader,
+  from?: number,
+  signal?: AbortSignal,
+): AsyncGenerator<TrustedHead> {
+  if (from !== undefined && !(Number.isSafeInteger(from) && from >= 1))
+    throw new RangeError(`"from" is ${from}; give the height of a block, which is a whole number from 1 on`)
+  const { reader, unlessEnded, patiently } = following(open, signal)
+  const sync = async (): Promise<TrustedHead> => orThrow(await reader.light.sync(signal && { signal })).head
+  let head = await unlessEnded(sync)
+  for (let height = from ?? Math.max(1, head.height); ; height++) {
+    for (let pauseMs = FOLLOW_PAUSE_MS; head.height < height; pauseMs = POLL_INTERVAL_MAX_MS) {
+      await reader.sleep(pauseMs)
+      head = await patiently(sync)
+    }
+    yield await patiently(async () => (height === head.height ? head : readHeader(reader, height, signal)))
+  }
+}
+
+async function readHeader(reader: ChainReader, height: number, signal?: AbortSignal): Promise<TrustedHead> {
+  const query = { ...reader.light.headerQuery(height), signal }
+  return trustedFrom(credibleResponses(reader, await reader.peers.query(query, 1))[0]!)
+}
+
+/** Returns a reader whose pauses end with the signal or the client, and two ways to read that end so, too. */
+function following(open: OpenReader, signal: AbortSignal | undefined) {
+  const unlessEnded = <T>(work: () => Promise<T>): Promise<T> =>
+    new Promise((resolve, reject) => {
+      signal?.throwIfAborted()
+      open()
+      const abort = (): void => reject(signal?.reason)
+      signal?.addEventListener('abort', abort)
+      work()
+        .finally(() => signal?.removeEventListener('abort', abort))
+        .then(resolve, reject)
+    })
+  const reader = { ...open(), sleep: (ms: number) => unlessEnded(async () => open().sleep(ms)) }
+  const patiently = async <T>(read: () => Promise<T>): Promise<T> => {
+    for (let isFirst = true; ; isFirst = false) {
+      try {
+        return await unlessEnded(read)
+      } catch (error) {
+        const { onWarning } = open()
+        if (!(error instanceof PsephosError && OUTAGES.includes(error.code))) throw error
+        if (isFirst) onWarning?.(`the client goes on trying, but ${error.message}`)
+      }
+      await reader.sleep(POLL_INTERVAL_MAX_MS)
+    }
+  }
+  return { reader, unlessEnded, patiently }
+}

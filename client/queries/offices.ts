@@ -1,0 +1,86 @@
+/**
+ * Reads who holds the network's offices (validator, trustee, administrator and registrar). The genesis file
+ * names only the first holders, so this module also reads the validators' later decisions, and the motions
+ * that still wait for approvals.
+ */
+import { equalBytes } from '../../core/base/index.ts'
+import {
+  amendedAt,
+  decodeGovernanceProof,
+  decodeValidatorsProof,
+  type Genesis,
+  holdersOf,
+  type Office,
+  type Party,
+  verifyGovernance,
+  verifyValidators,
+} from '../../core/ledger/index.ts'
+import { readOldBlocks } from './blocks.ts'
+import { lonePeriodOf } from '../custody/lone-validator.ts'
+import { queryProved, type ChainReader } from './certified-reads.ts'
+import type { CertifiedGenesis, CertifiedGovernance, CertifiedValidators } from '../types.ts'
+
+/**
+ * Reads the validators of the next block. Also reads which validators have been convicted of signing
+ * conflicting messages.
+ */
+export async function readValidators(reader: ChainReader): Promise<CertifiedValidators> {
+  const { head, value } = await queryProved(reader, 'validators', new Uint8Array(0), {
+    decode: decodeValidatorsProof,
+    verify: ({ header }, proof) => verifyValidators(header, proof),
+  })
+  return { ...value, height: head.header.height, time: head.header.time }
+}
+
+/** Reads the validators' decisions, and the motions that wait for approvals. */
+export async function readGovernance(reader: ChainReader): Promise<CertifiedGovernance> {
+  const { head, value } = await queryProved(reader, 'governance', new Uint8Array(0), {
+    decode: decodeGovernanceProof,
+    verify: ({ header }, proof) => verifyGovernance(header, proof),
+  })
+  return { ...value, height: head.header.height, time: head.header.time }
+}
+
+/**
+ * Reads the current and former holders of each office, including those who joined after the genesis file was
+ * written.
+ */
+export async function readGenesis(reader: ChainReader): Promise<CertifiedGenesis> {
+  return officesAfter(reader, await readGovernance(reader))
+}
+
+/** Like {@link readGenesis}, for amendments that are already proved. */
+export async function officesAfter(
+  reader: ChainReader,
+  governance: Parameters<typeof certifiedGenesis>[1],
+): Promise<CertifiedGenesis> {
+  const offices = certifiedGenesis(reader.trust.genesis, governance)
+  const { lone } = offices
+  if (lone?.endHeight === undefined) return offices
+  const { value: block } = await readOldBlocks(reader, { from: lone.endHeight, count: 1 }).next()
+  return { ...offices, lone: { ...lone, endTime: block.time } }
+}
+
+/** Applies certified amendments to the genesis file. */
+export function certifiedGenesis(
+  genesis: Genesis,
+  { amendments, height, time }: Pick<CertifiedGovernance, 'amendments' | 'height' | 'time'>,
+): CertifiedGenesis {
+  const everyone = (office: Office, of: number): readonly Party[] => {
+    const joined = amendments
+      .filter(({ measure, isAccepted }) => isAccepted && measure.from <= of)
+      .flatMap(({ measure }) => (measure.kind === 'offices' ? measure.changes : []))
+      .flatMap((change) => (change.office === office && change.joining ? [change.joining] : []))
+    return [...holdersOf(genesis, office), ...joined]
+  }
+  return {
+    height,
+    time,
+    next: amendedAt(genesis, amendments, height + 1),
+    lone: lonePeriodOf(genesis, amendments, height),
+    at: (of) => amendedAt(genesis, amendments, of),
+    everyone: (office) => everyone(office, height + 1),
+    nameOf: (office, key, of = height + 1) =>
+      everyone(office, of).findLast(({ publicKey }) => equalBytes(publicKey, key))?.name,
+  }
+}

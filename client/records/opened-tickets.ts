@@ -1,0 +1,149 @@
+/**
+ * Verifies the batches of tickets that trustees have decrypted ("opened") to strike off voters who voted on
+ * paper (`core/ledger/tickets/ticket-batches.ts`). This check does not rely on the validators. It verifies
+ * that:
+ * - each ticket is on the signed lists of enough registrars,
+ * - the ticket's owner signed the ballot that was cast with the ticket in the exchange, and
+ * - the trustees signed each shuffle and decryption.
+ */
+import { fromHex, toHex } from '../../core/base/index.ts'
+import type { AnyBallot } from '../../core/election/index.ts'
+import { groupOf, isReserveOf } from '../../core/election/internal.ts'
+import {
+  hasResult,
+  isStrike,
+  isVoid,
+  provenCiphertexts,
+  provenCredentials,
+  strikesWeight,
+  type Transaction,
+  type TransactionOf,
+  ticketsNamedBy,
+} from '../../core/ledger/index.ts'
+import { PsephosError } from '../error.ts'
+import { readCounting, readVoter } from '../queries/ballots.ts'
+import { type CertifiedExchange, readExchanges } from '../queries/exchanges.ts'
+import { type ChainReader, readTransaction } from '../queries/certified-reads.ts'
+import { signatureIn } from './registrars.ts'
+import { madeStrikes } from './strikes.ts'
+import type { RecordedAct, ElectionRecords } from './types.ts'
+
+/** Maximum number of requests that are sent to peers in parallel. */
+const AT_ONCE = 8
+
+/**
+ * Returns the credentials, in hexadecimal, that were struck off when the trustees decrypted the tickets of
+ * voters who voted on paper. Throws `urn-wrong` if a signature is missing or a proof fails.
+ */
+export async function readOpened(
+  reader: ChainReader,
+  history: Pick<ElectionRecords, 'read' | 'genesis' | 'acts'>,
+): Promise<ReadonlySet<string>> {
+  const { read: election, acts } = history
+  const { uuid } = election.record.draft
+  const exchanges = await readExchanges(reader, election)
+  const listActs = acts.filter(({ by, tickets }) => by?.office === 'registrar' && tickets !== undefined)
+  const lists = await transactionsOf(reader, listActs, 'ticketStrike', 'request')
+  const listOf = new Map(listActs.map((act, i) => [act, signatureIn(lists[i]!, uuid).act]))
+  const struck = madeStrikes(election.record, history, (act) => {
+    const list = listOf.get(act)
+    return list && isStrike(list) ? list.voters.map(toHex) : undefined
+  })
+  const opened = new Set<string>()
+  const tickets = new Set<string>()
+  const isOpen = new Set(election.record.tickets?.open.map(({ number }) => number))
+  const batches = new Set(
+    acts.flatMap(({ batch }) => (batch === undefined || isOpen.has(batch) ? [] : [batch])),
+  )
+  for (const batch of batches) {
+    const own = (kind: RecordedAct['kind']): readonly RecordedAct[] =>
+      acts.filter((act) => act.batch === batch && act.kind === kind)
+    const shuffles = await transactionsOf(reader, own('ticketShuffle'), 'ticketShuffle')
+    const decryptions = await transactionsOf(reader, own('ticketDecryption'), 'ticketDecryption')
+    const named = shuffles[0]?.tickets ?? []
+    for (const ticket of named.map(toHex)) {
+      if (tickets.has(ticket)) throw wrong(batch, `the ticket ${ticket} was opened before`)
+      tickets.add(ticket)
+    }
+    const exchange = await exchangeOf(reader, exchanges, named[0])
+    if (exchange === undefined) throw wrong(batch, 'its tickets are on the roll of no exchange')
+    const place = { networkId: reader.trust.networkId, election: election.record, exchange: exchange.read }
+    const ballots = await ballotsOf(reader, exchange, named)
+    const isNamed = new Set(named.map(toHex))
+    const proven = provenCiphertexts(place, {
+      tickets: named,
+      lists: lists.filter((list) => ticketsNamedBy(list, uuid)?.some((ticket) => isNamed.has(toHex(ticket)))),
+      ballots,
+      shuffles,
+    })
+    const credentials = proven.ok ? provenCredentials(place, proven.value, decryptions) : proven
+    if (!credentials.ok) throw wrong(batch, credentials.error.detail)
+    const lapsed = [...isNamed].find((ticket) => !struck.has(ticket))
+    if (lapsed !== undefined)
+      throw wrong(batch, `signatures for the ticket ${lapsed} were retracted or had lapsed`)
+    await inGroups(credentials.value, async (credential) => {
+      const voter = await readVoter(reader, uuid, credential)
+      if (voter.isOnRoll && strikesWeight(election.record, exchange.read.record, voter.weight))
+        opened.add(toHex(credential))
+    })
+  }
+  return opened
+}
+
+function wrong(batch: number, detail: string): PsephosError {
+  return new PsephosError(
+    'urn-wrong',
+    `batch ${batch} of the tickets of voters who voted on paper: ${detail}`,
+  )
+}
+
+/** Fetches the transactions of acts. Each must have one of these kinds. */
+async function transactionsOf<K extends Transaction['kind']>(
+  reader: ChainReader,
+  acts: readonly RecordedAct[],
+  ...kinds: readonly K[]
+): Promise<readonly TransactionOf<K>[]> {
+  return inGroups(acts, async ({ kind, transaction: id = '', height }) => {
+    const found = await readTransaction(reader, fromHex(id, 32) ?? new Uint8Array(32))
+    if (kinds.some((one) => one === found?.kind)) return found as TransactionOf<K>
+    throw new PsephosError('untrusted-answer', `no peer shows the ${kind} in block ${height}`)
+  })
+}
+
+/**
+ * Finds the exchange whose roll contains the ticket. Like the ledger, it skips a reserve exchange unless the
+ * main exchange was abandoned.
+ */
+async function exchangeOf(
+  reader: ChainReader,
+  exchanges: readonly CertifiedExchange[],
+  ticket: Uint8Array | undefined,
+): Promise<CertifiedExchange | undefined> {
+  for (const exchange of ticket === undefined ? [] : exchanges) {
+    const { record } = exchange.read
+    if (!hasResult(record) || groupOf(ticket!, exchange.groups) !== exchange.group) continue
+    const first = exchanges.find((other) => isReserveOf(exchange, other))
+    if (exchange.isReserve && !isVoid(first?.read.record)) continue
+    if ((await readVoter(reader, record.draft.uuid, ticket!)).isOnRoll) return exchange
+  }
+  return undefined
+}
+
+function ballotsOf(
+  reader: ChainReader,
+  { read }: CertifiedExchange,
+  tickets: readonly Uint8Array[],
+): Promise<readonly AnyBallot[]> {
+  return inGroups(tickets, async (ticket) => {
+    const ballot = await readCounting(reader, read.record.draft.uuid, ticket)
+    if (ballot !== undefined) return ballot
+    throw new PsephosError('urn-wrong', `the ticket ${toHex(ticket)} was opened and has no ballot`)
+  })
+}
+
+async function inGroups<T, R>(all: readonly T[], ask: (one: T) => Promise<R>): Promise<readonly R[]> {
+  const responses: R[] = []
+  for (let from = 0; from < all.length; from += AT_ONCE)
+    responses.push(...(await Promise.all(all.slice(from, from + AT_ONCE).map(ask))))
+  return responses
+}

@@ -1,0 +1,119 @@
+/**
+ * Sends one question (a request) to several peers, so that a slow peer does not delay the result.
+ *
+ * A peer is *late* if it has not answered within a time limit. A question is *settled* once the caller could
+ * manage with the answers so far, even if it asked for more.
+ * - Before the question is settled, the client keeps waiting for a late peer and asks another peer in
+ *   parallel. So a question never fails just because a peer is late.
+ * - After the question is settled, the client stops waiting for a late peer and asks another peer instead.
+ *   If none is left, the question ends, unless the caller insists on a late peer's answer.
+ */
+import { GRACE_MS, LINGER_MS, READ_PEERS } from '../limits.ts'
+
+export type StartTimer = (afterMs: number, callback: () => void) => { cancel(): void }
+
+export const systemTimer: StartTimer = (afterMs, callback) => {
+  const timer = setTimeout(callback, afterMs)
+  return { cancel: () => clearTimeout(timer) }
+}
+
+export interface HedgedRequest<P> {
+  readonly waiting: P[]
+  /** Asks a peer, and calls `onArrival` when the answer has arrived but is not checked yet. Never rejects. */
+  run(peer: P, stop: AbortSignal, onArrival: () => void): Promise<void>
+  /** Returns how many more valid answers are needed. */
+  missing(): number
+  /** Whether the caller could manage with the answers so far, even if some are still missing. */
+  isSettled(): boolean
+  /** Whether a settled question still waits for this late peer if no other peer is left. */
+  isAwaited(peer: P): boolean
+  /** How long to wait for this peer once the question is settled. */
+  graceMs(peer: P): number
+  /** Adds newly found peers to `waiting`. Returns false if it found none. */
+  learn(): Promise<boolean>
+  /** Whether the peers must be asked one after the other, never in parallel. */
+  readonly isSerial: boolean
+  readonly setTimer: StartTimer
+}
+
+interface Runner<P> {
+  readonly peer: P
+  readonly stop: AbortController
+  timer?: ReturnType<StartTimer>
+  isLate?: boolean
+  hasArrived?: boolean
+  /** Whether another peer was asked because this one was late. */
+  isReplaced?: boolean
+}
+
+/**
+ * Asks peers until enough answers have arrived or no peer is left to wait for. Returns the late peers that
+ * have not answered.
+ */
+export async function sendHedged<P>(rules: HedgedRequest<P>): Promise<readonly P[]> {
+  const { waiting, setTimer } = rules
+  const running = new Set<Runner<P>>()
+  let wake = (): void => {}
+  let isSettled = false
+  let isOver = false
+  const wind = (runner: Runner<P>): void => {
+    if (isOver) return
+    runner.timer?.cancel()
+    // Double the time limit if the answer has arrived and is being checked, because the check may itself wait
+    // for another peer.
+    const ms = (isSettled ? rules.graceMs(runner.peer) : GRACE_MS) * (runner.hasArrived ? 2 : 1)
+    runner.timer = setTimer(ms, () => {
+      runner.isLate = true
+      wake()
+    })
+  }
+  const start = (peer: P): void => {
+    const runner: Runner<P> = { peer, stop: new AbortController() }
+    for (const other of running) if (other.isLate) other.isReplaced = true
+    running.add(runner)
+    wind(runner)
+    const onArrival = (): void => {
+      runner.hasArrived = true
+      if (isSettled) runner.isLate = false
+      wind(runner)
+    }
+    void rules.run(peer, runner.stop.signal, onArrival).then(() => {
+      runner.timer?.cancel()
+      // Aborting removes this request's listeners from the caller's signal.
+      runner.stop.abort()
+      running.delete(runner)
+      wake()
+    })
+  }
+  while (rules.missing() > 0) {
+    if (isSettled !== rules.isSettled()) {
+      isSettled = !isSettled
+      for (const runner of running) {
+        // A peer that a later one has overtaken gets no more time, if a further peer can be asked.
+        if (runner.isReplaced && !runner.hasArrived && waiting.length > 0) continue
+        runner.isLate = false
+        wind(runner)
+      }
+    }
+    const late = [...running].filter(({ isLate }) => isLate).length
+    const awaited = running.size - (isSettled ? late : 0)
+    // While waiting for a late peer, ask other peers too, but only until `READ_PEERS` requests are running.
+    // More requests would only compete for a slow connection.
+    const min = late > 0 && !isSettled && !rules.isSerial ? READ_PEERS : 0
+    if (waiting.length > 0 && awaited < Math.max(rules.missing(), min)) start(waiting.shift()!)
+    else if (awaited > 0) await new Promise<void>((resolve) => (wake = resolve))
+    else if (!(await rules.learn())) {
+      if (rules.missing() <= 0 || ![...running].some(({ peer }) => rules.isAwaited(peer))) break
+      await new Promise<void>((resolve) => (wake = resolve))
+    }
+  }
+  isOver = true
+  for (const runner of running) {
+    runner.timer?.cancel()
+    // If answers are still missing, let the request continue: a late answer may reveal a fork, and a
+    // submission must reach its peer.
+    if (rules.missing() > 0) runner.timer = setTimer(LINGER_MS, () => runner.stop.abort())
+    else runner.stop.abort()
+  }
+  return [...running].filter(({ isLate }) => isLate).map(({ peer }) => peer)
+}

@@ -1,0 +1,419 @@
+/**
+ * Manages a client's peers. The client dials peers when it needs them, and asks several at once. If a peer
+ * lies, the client never asks it again.
+ *
+ * Two addresses of the same peer count as one peer, so that a peer cannot confirm its own answer. A peer that
+ * does not answer goes to the back of the queue for the next question. If the peer also kept the client
+ * waiting, it stays at the back for `LATE_FOR_MS`.
+ */
+import type { CodedError, Result } from '../../core/base/index.ts'
+import { NetworkError, type PeerName, PROTOCOL_LIMITS, type Transport } from '../../network/index.ts'
+import type { ClientError } from '../error.ts'
+import { createSemaphore } from './semaphore.ts'
+import { ADDRESSES_MAX, ENDING_REQUESTS, GRACE_MS, LATE_FOR_MS, SHORT_GRACE_MS } from '../limits.ts'
+import { sendHedged, type StartTimer, systemTimer } from './hedged-request.ts'
+import {
+  streamResponse,
+  collectResponse,
+  anySignal,
+  TOO_SLOW,
+  type StreamingQuery,
+  type PeerQuery,
+  type BufferedQuery,
+} from './query.ts'
+
+export type { StreamingQuery, PeerQuery }
+
+/** A peer, and why its answer was not accepted. */
+export interface PeerFailure {
+  readonly peer: string
+  readonly detail: string
+  /** Set if the peer said that it has too much to do. */
+  readonly isBusy?: true
+  /** Set if the peer answered from before the last change of validators. */
+  readonly isBehind?: true
+}
+
+/** An answer that passed its check. */
+export interface PeerResponse<T> {
+  readonly peer: PeerName
+  readonly value: T
+}
+
+/**
+ * The outcome of asking peers: the answers that passed their check, the peers that lied, and the peers that
+ * did not answer.
+ */
+export interface PeerResponses<T> {
+  readonly answers: readonly PeerResponse<T>[]
+  readonly lies: readonly PeerFailure[]
+  readonly silent: readonly PeerFailure[]
+  /**
+   * Set if the network uses a protocol version that this release does not know. In that case, none of the
+   * answers count.
+   */
+  readonly unknownVersion?: string
+}
+
+/** The peers that a client talks to. */
+export interface PeerSet {
+  /**
+   * Asks up to `enough` peers in parallel. Ends when `enough` answers have passed their check, or when no
+   * remaining peer answers in time.
+   */
+  query<T>(query: PeerQuery<T> | StreamingQuery<T>, enough: number): Promise<PeerResponses<T>>
+  /** Returns the peers' addresses, in the order in which to ask them now. */
+  addresses(): readonly string[]
+  /** Asks the peer at one of these addresses, unless its name is in `asked`. Adds its name to `asked`. */
+  queryAt<T>(address: string, query: PeerQuery<T>, asked: Set<PeerName>): Promise<PeerResult<T>>
+  /** Looks for further addresses, if the client may do so. Never fails. */
+  learn(): Promise<unknown>
+  /** Asks this peer first from now on, unless the client rotates through its peers. */
+  prefer(peer: PeerName): void
+  /**
+   * Collects the answer of one peer. Queues the request if too many requests to this peer are already
+   * running.
+   */
+  collect(peer: PeerName, query: BufferedQuery): Promise<readonly Uint8Array[]>
+  /**
+   * Connects to this many peers, so that a later question need not wait for the connections. Returns at once
+   * and never fails.
+   */
+  preconnect(count: number): void
+  /** Excludes this peer from all future questions. */
+  ban(peer: PeerName, detail: string): void
+  /**
+   * Discards this peer's answer to the current question, because the peer did not send what is needed to
+   * verify that answer. Returns a function that makes the answer count again.
+   */
+  discardResponse(peer: PeerName, detail: string): () => void
+  /**
+   * Waits for a short answer from one peer. The client needs such an answer when it checks what another peer
+   * has sent. Rejects after `GRACE_MS` plus twice the recent response time, but does not abort the request.
+   */
+  promptly<T>(response: Promise<T>): Promise<T>
+}
+
+interface KnownPeer {
+  readonly address: string
+  name?: PeerName
+  /** Whether the peer did not answer the last question. It is then asked after the others. */
+  isSilent?: boolean
+  /** When the peer last kept the client waiting without answering. */
+  lateAt?: number
+  /** Whether the last request that ended has failed after a long wait. */
+  hasTimedOut?: boolean
+  /** Set if the client has found the address itself. */
+  readonly isLearned?: true
+}
+
+export interface PeerSetOptions {
+  /** Whether each question starts with a different peer. */
+  readonly rotates?: boolean | undefined
+  /**
+   * Finds more addresses when there are too few known peers for a question. Normally called at most once.
+   * With `rotates`, it may be called again after each full rotation through the peers.
+   */
+  readonly more?: (() => Promise<readonly string[]>) | undefined
+  readonly now?: (() => number) | undefined
+  readonly setTimer?: StartTimer | undefined
+}
+
+/**
+ * The outcome of asking one peer. `ahead` means that the peer's certified head has an unknown protocol
+ * version. `again` means that the peer was already asked, at another address or before.
+ */
+export type PeerResult<T> =
+  | ({ readonly kind: 'answer' } & PeerResponse<T>)
+  | { readonly kind: 'lie' | 'silent' | 'ahead'; readonly fault: PeerFailure }
+  | { readonly kind: 'again' }
+
+/** Creates a `PeerSet` object for these addresses. The peers are asked in the given order. */
+export function createPeerSet(
+  addresses: readonly string[],
+  transport: Transport,
+  warn: ((warning: string) => void) | undefined,
+  { rotates = false, more, now = () => performance.now(), setTimer = systemTimer }: PeerSetOptions = {},
+): PeerSet {
+  let entries: KnownPeer[] = [...new Set(addresses)].slice(0, ADDRESSES_MAX).map((address) => ({ address }))
+  const left = new Map<PeerName, string>()
+  const doubted = new Map<PeerName, Set<string>>()
+  /** The peers that did not know a protocol of this release. */
+  const older = new Set<PeerName>()
+  const inTurn = createSemaphore()
+  let turn = 0
+  let hasLearned = false
+  let isLearning = false
+  /**
+   * How long the latest request waited for its first sufficient answer. Used to estimate the speed of the
+   * connection.
+   */
+  let paceMs = 0
+  const wasLate = ({ lateAt }: KnownPeer): boolean => lateAt !== undefined && now() - lateAt < LATE_FOR_MS
+
+  /**
+   * Returns the peers in the order in which to ask them the next question. With `rotates`, silent peers get
+   * another chance whenever the rotation starts over.
+   */
+  const inOrder = (askedLast: ReadonlySet<PeerName> = new Set()): KnownPeer[] => {
+    const first = rotates && entries.length > 0 ? turn++ % entries.length : 0
+    if (rotates && first === 0) {
+      for (const entry of entries) entry.isSilent = false
+      if (!isLearning) hasLearned = false
+    }
+    const order = [...entries.slice(first), ...entries.slice(0, first)]
+    const lateness = (entry: KnownPeer): number =>
+      (entry.isSilent ? 1 : 0) + (askedLast.has(entry.name ?? '') ? 2 : 0) + (wasLate(entry) ? 4 : 0)
+    return order.sort((a, b) => lateness(a) - lateness(b))
+  }
+
+  const leaveOut = (peer: PeerName, detail: string): void => {
+    if (left.has(peer)) return
+    left.set(peer, detail)
+    warn?.(`peer ${peer} is left out: ${detail}`)
+  }
+
+  const reach = async (entry: KnownPeer, signal?: AbortSignal): Promise<PeerName> => {
+    const known = entry.name
+    if (known !== undefined && transport.peers().some((peer) => peer.id === known)) return known
+    entry.name = await transport.dial(entry.address, signal)
+    return entry.name
+  }
+
+  const collected = (peer: PeerName, query: BufferedQuery): Promise<readonly Uint8Array[]> => {
+    const { protocol, signal } = query
+    const max = Math.max(1, PROTOCOL_LIMITS[protocol].streamsPerPeer - ENDING_REQUESTS)
+    return inTurn(`${peer} ${protocol}`, max, () => collectResponse(transport, peer, query, now), signal)
+  }
+
+  const answerOf = async <T>(
+    peer: PeerName,
+    query: PeerQuery<T>,
+    onArrival: () => void,
+  ): Promise<Result<T, CodedError>> => {
+    const { ofOlderNode, received, signal } = query
+    if (ofOlderNode !== undefined && older.has(peer)) return ofOlderNode(peer, signal)
+    let chunks: readonly Uint8Array[]
+    try {
+      chunks = received?.peer === peer ? received.chunks : await collected(peer, query)
+    } catch (error) {
+      if (ofOlderNode === undefined || !(error instanceof NetworkError)) throw error
+      if (error.why === 'unsupported') older.add(peer)
+      // A browser hides the status 404 of another site, so an older node can also look unreachable. A proxy may
+      // refuse what it does not know, and a node refuses `voter` if the election is large.
+      else if (error.why === 'busy' || !['unreachable', 'refused'].includes(error.code)) throw error
+      return ofOlderNode(peer, signal)
+    }
+    onArrival()
+    return query.check(chunks, peer)
+  }
+
+  const askOne = async <T>(
+    entry: KnownPeer,
+    query: PeerQuery<T> | StreamingQuery<T>,
+    asked: Set<PeerName>,
+    onArrival: () => void,
+  ): Promise<PeerResult<T>> => {
+    let peer = entry.name ?? entry.address
+    try {
+      peer = await reach(entry, query.signal)
+      const lie = left.get(peer)
+      if (lie !== undefined) return { kind: 'lie', fault: { peer, detail: lie } }
+      if (asked.has(peer)) return { kind: 'again' }
+      asked.add(peer)
+      doubted.delete(peer)
+      query.onAsk?.(peer)
+      if ('read' in query) onArrival()
+      const checked = await ('read' in query
+        ? streamResponse(transport, peer, query)
+        : answerOf(peer, query, onArrival))
+      if (checked.ok) return { kind: 'answer', peer, value: checked.value }
+      const { code, detail } = checked.error
+      if (code === 'upgrade-needed') return { kind: 'ahead', fault: { peer, detail } }
+      if (code === 'behind') return { kind: 'silent', fault: { peer, detail, isBehind: true } }
+      leaveOut(peer, detail)
+      return { kind: 'lie', fault: { peer, detail } }
+    } catch (error) {
+      // Strip the address, peer and protocol prefixes from the transport's error message. The fault already
+      // names the peer, and the protocol's name means nothing to users.
+      const reason = error instanceof Error ? error.message : 'does not answer'
+      const detail = [entry.address, peer, query.protocol].reduce(
+        (text, name) => text.replace(`${name}: `, ''),
+        reason,
+      )
+      const isBusy = error instanceof NetworkError && error.why === 'busy'
+      return { kind: 'silent', fault: { peer, detail, ...(isBusy && { isBusy }) } }
+    }
+  }
+
+  /**
+   * Finds, adds and returns further peers. The search itself asks only the peers that are already
+   * known. Forgets learned addresses that are no longer listed, so that a validator cannot fill the list.
+   */
+  const learn = async (): Promise<readonly KnownPeer[]> => {
+    if (more === undefined || hasLearned) return []
+    hasLearned = true
+    isLearning = true
+    try {
+      const found = new Set(await more())
+      if (found.size > 0)
+        entries = entries.filter(({ address, isLearned }) => found.delete(address) || !isLearned)
+      const learned = [...found]
+        .slice(0, ADDRESSES_MAX - entries.length)
+        .map((address): KnownPeer => ({ address, isLearned: true }))
+      entries.push(...learned)
+      return learned
+    } finally {
+      isLearning = false
+    }
+  }
+
+  const ask = async <T>(query: PeerQuery<T> | StreamingQuery<T>, enough: number): Promise<PeerResponses<T>> => {
+    /** The outcome for each peer, in the order of asking; undefined until the peer has answered. */
+    const outcomes = new Map<KnownPeer, PeerResult<T> | undefined>()
+    const asked = new Set(query.except)
+    const sender = 'read' in query ? undefined : query.received?.peer
+    const isSender = ({ name }: KnownPeer): number => Number(sender !== undefined && name === sender)
+    const waiting = inOrder(query.askedLast).sort((a, b) => isSender(b) - isSender(a))
+    const { settles = (values) => values.length > 0, suffices } = query
+    const found = (): PeerResponses<T> => summary([...outcomes.values()], left, doubted)
+    const isSettled = (): boolean => settles(found().answers.map(({ value }) => value))
+    const wanted = (): number =>
+      suffices && found().answers.every(({ value, peer }) => suffices(value, peer)) ? 1 : enough
+    const askedAt = new Map<KnownPeer, number>()
+    /**
+     * How long the first sufficient answer took. Another peer counts as late only if it takes longer than
+     * that.
+     */
+    let firstMs: number | undefined
+    const late = await sendHedged({
+      waiting,
+      setTimer,
+      isSerial: 'read' in query,
+      missing: () => (found().unknownVersion === undefined ? wanted() - found().answers.length : 0),
+      isSettled,
+      isAwaited: (entry) => query.awaitsLate === true && !entry.hasTimedOut,
+      graceMs: (entry) => (wasLate(entry) ? SHORT_GRACE_MS : GRACE_MS) + 2 * (firstMs ?? 0),
+      learn: async () => waiting.push(...(await learn())) > 0,
+      run: async (entry, stop, onArrival) => {
+        const since = now()
+        askedAt.set(entry, since)
+        outcomes.set(entry, undefined)
+        const signal = anySignal(stop, query.signal)
+        const outcome = await askOne(entry, { ...query, signal }, asked, onArrival)
+        if (stop.aborted) return
+        outcomes.set(entry, outcome)
+        entry.isSilent = outcome.kind === 'silent'
+        entry.hasTimedOut = entry.isSilent && now() - since > GRACE_MS
+        if (entry.hasTimedOut) entry.lateAt = now()
+        if (outcome.kind !== 'answer' || firstMs !== undefined) return
+        if (!isSettled() && found().answers.length < wanted()) return
+        firstMs = now() - since
+        if (!('read' in query)) paceMs = firstMs
+      },
+    })
+    for (const entry of late) {
+      if (firstMs !== undefined && now() - askedAt.get(entry)! > firstMs) entry.lateAt = now()
+      if (outcomes.get(entry) === undefined)
+        outcomes.set(entry, { kind: 'silent', fault: { peer: entry.name ?? entry.address, detail: TOO_SLOW } })
+    }
+    for (const entry of entries) if (doubted.get(entry.name ?? '')?.size) entry.isSilent = true
+    return found()
+  }
+
+  const promptly = <T>(response: Promise<T>): Promise<T> =>
+    new Promise((resolve, reject) => {
+      const timer = setTimer(GRACE_MS + 2 * paceMs, () => reject(new Error(TOO_SLOW)))
+      response.then(resolve, reject).finally(() => timer.cancel())
+    })
+
+  const greet = (count: number): void => {
+    for (const entry of entries.slice(0, count)) reach(entry).catch(() => undefined)
+  }
+
+  const doubt = (peer: PeerName, detail: string): (() => void) => {
+    const details = doubted.get(peer) ?? new Set()
+    doubted.set(peer, details.add(detail))
+    return () => details.delete(detail)
+  }
+
+  const askAt: PeerSet['queryAt'] = (address, query, asked) =>
+    askOne(entries.find((entry) => entry.address === address) ?? { address }, query, asked, () => {})
+
+  const prefer = (peer: PeerName): void => {
+    const index = entries.findIndex(({ name }) => name === peer)
+    if (!rotates && index > 0) entries.unshift(...entries.splice(index, 1))
+  }
+
+  const ordered = (): readonly string[] => inOrder().map(({ address }) => address)
+
+  return {
+    query: ask,
+    queryAt: askAt,
+    addresses: ordered,
+    learn,
+    prefer,
+    collect: collected,
+    preconnect: greet,
+    ban: leaveOut,
+    promptly,
+    discardResponse: doubt,
+  }
+}
+
+/**
+ * Groups the outcomes so far into answers, lies and silent peers. An answer does not count if its peer was
+ * later found to be at fault.
+ */
+function summary<T>(
+  outcomes: readonly (PeerResult<T> | undefined)[],
+  left: ReadonlyMap<PeerName, string>,
+  doubted: ReadonlyMap<PeerName, ReadonlySet<string>>,
+): PeerResponses<T> {
+  const [answers, lies, silent]: [PeerResponse<T>[], PeerFailure[], PeerFailure[]] = [[], [], []]
+  for (const outcome of outcomes) {
+    if (outcome?.kind === 'ahead')
+      return { answers: [], lies: [], silent: [], unknownVersion: outcome.fault.detail }
+    if (outcome?.kind === 'lie') lies.push(outcome.fault)
+    if (outcome?.kind === 'silent') silent.push(outcome.fault)
+    if (outcome?.kind !== 'answer') continue
+    const { peer, value } = outcome
+    const [doubt] = doubted.get(peer) ?? []
+    if (left.has(peer)) lies.push({ peer, detail: left.get(peer)! })
+    else if (doubt !== undefined) silent.push({ peer, detail: doubt })
+    else answers.push({ peer, value })
+  }
+  return { answers, lies, silent }
+}
+
+/** Explains why no peer gave an answer that passed its check. */
+export function noResponseError({ lies, silent, unknownVersion }: PeerResponses<unknown>): ClientError {
+  if (unknownVersion !== undefined) return { code: 'upgrade-needed', detail: unknownVersion }
+  if (lies.length > 0)
+    return {
+      code: 'untrusted-answer',
+      detail: `no peer gave an answer with valid proofs: ${peerFailuresText(lies)}`,
+    }
+  const tried = peerFailuresText(silent) || 'no address was given'
+  if (silent.some(({ isBehind }) => isBehind))
+    return {
+      code: 'untrusted-answer',
+      detail:
+        'the peers are behind, or this client knows a false change of validators; try again, name other ' +
+        `peers, or give a checkpoint from an institution that you trust: ${tried}`,
+    }
+  return { code: 'no-peer', detail: `no peer answers; check the connection and the addresses: ${tried}` }
+}
+
+/**
+ * Formats faults for people, in one line. Groups peers with the same fault, and omits the peer ids at the end
+ * of addresses.
+ */
+export function peerFailuresText(faults: readonly PeerFailure[]): string {
+  const peers = new Map<string, string[]>()
+  for (const { peer, detail } of faults) {
+    const name = peer.replace(/(?<=.)\/p2p\/\w+$/, '')
+    peers.set(detail, [...(peers.get(detail) ?? []), name])
+  }
+  return [...peers].map(([detail, names]) => `${names.join(', ')}: ${detail}`).join('; ')
+}

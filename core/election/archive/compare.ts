@@ -1,0 +1,197 @@
+/**
+ * Compares two copies of one archive (specification 3.5.1; T25). The later copy must begin with the earlier
+ * copy. Unlike the official tool's `verify-diff`, the comparison lists every event that is missing, changed,
+ * moved or inserted. Events are matched by type and payload alone, because a single missing event changes the
+ * heights and parents of all later events.
+ */
+import { fromUtf8, ok, type CodedError, type Result, refuse, toBase64, toHex } from '../../base/index.ts'
+import { type ArchiveFile, archiveParts, isNamedByItsHash } from './archive.ts'
+import { type BoardEvent, type OwnedPayload, parseEvent, parseOwned } from './events.ts'
+import { MAX_ARCHIVE_TEXT_BYTES, MAX_COMPARISON_LINES } from '../limits.ts'
+import { type ByteSource, sourceOf } from './tar.ts'
+
+type Malformed = CodedError<'archive-malformed'>
+
+/**
+ * Lists the parts of `earlier` that are missing, changed or moved in `later`, one line per part. The list is
+ * empty if `later` only appends to `earlier`.
+ */
+export function compareArchives(
+  earlier: Uint8Array | ByteSource,
+  later: Uint8Array | ByteSource,
+): Result<readonly string[], Malformed> {
+  const errors: Malformed[] = []
+  const before = partsOf(earlier, 'the earlier archive', errors)
+  const after = partsOf(later, 'the later archive', errors)
+  const next = (): [Part | undefined, Part | undefined] => [before.next().value, after.next().value]
+  const [from, to] = next().map((header) => header?.name ?? '')
+  const lines = from === to ? [] : [`the timestamp was ${from} and is ${to}`]
+  let [was, is] = next()
+  while (was !== undefined && was.name === is?.name) [was, is] = next()
+  const lost = was === undefined ? [] : [was, ...before]
+  // Read the rest of the later archive even if the earlier archive has ended, because both archives must be
+  // valid.
+  const found = is === undefined ? [] : [is, ...after]
+  const [error] = errors
+  if (error !== undefined) return { ok: false, error }
+  return ok(lost.length === 0 ? lines : shortened([...lines, ...differences(lost, found)]))
+}
+
+interface Part {
+  readonly kind: 'header' | ArchiveFile['kind']
+  /** The file's hash and kind. For the archive's header, the timestamp instead. */
+  readonly name: string
+  readonly event?: BoardEvent
+  /**
+   * For a shuffle or decryption event: the trustee's number, and the hash of the data file that holds the
+   * shuffle or decryption.
+   */
+  readonly owned?: OwnedPayload
+}
+
+/**
+ * Yields the parts of an archive, and checks that each file's name is the hash of its content. At the first
+ * fault, adds the fault to `errors` and stops.
+ */
+function* partsOf(
+  archive: Uint8Array | ByteSource,
+  which: string,
+  errors: Malformed[],
+): Generator<Part, undefined> {
+  const fail = (what: string): void => {
+    errors.push(refuse('archive-malformed', `${which}: ${what}`).error)
+  }
+  /** The payloads of shuffle and decryption events that were read since the last event, by hash. */
+  const payloads = new Map<string, OwnedPayload>()
+  for (const part of archiveParts(archive instanceof Uint8Array ? sourceOf(archive) : archive)) {
+    if (!part.ok) return void fail(part.error.detail)
+    if (part.value.kind === 'header') {
+      yield { kind: 'header', name: String(part.value.timestamp) }
+      continue
+    }
+    const { kind, hash, content } = part.value
+    const name = `${hash}.${kind}`
+    // A long shuffle does not fit into a string, and only its hash is compared.
+    const text = content.length > MAX_ARCHIVE_TEXT_BYTES ? '' : fromUtf8(content)
+    const json = isNamedByItsHash(part.value) ? text : undefined
+    if (json === undefined) return void fail(`${name}.json: not a text whose hash is its name`)
+    const event = kind === 'event' ? parseEvent(json) : undefined
+    const payload = kind === 'data' && json.startsWith('{"owner":') ? parseOwned(json) : undefined
+    if (payload?.ok) payloads.set(hash, payload.value)
+    const owned = event?.ok && event.value.payload && payloads.get(toHex(event.value.payload))
+    if (event !== undefined) payloads.clear()
+    yield { kind, name, ...(event?.ok && { event: event.value }), ...(owned && { owned }) }
+  }
+  return undefined
+}
+
+/**
+ * A part with a `key` that identifies it regardless of its position. `index` counts from the first part in
+ * which the two archives differ.
+ */
+interface Known {
+  readonly part: Part
+  readonly key: string
+  readonly index: number
+}
+
+function known(parts: readonly Part[]): readonly Known[] {
+  const times = new Map<string, number>()
+  return parts.map((part, index) => {
+    const { event } = part
+    const what = event === undefined ? part.name : `${event.type} ${event.payload && toHex(event.payload)}`
+    const time = (times.get(what) ?? 0) + 1
+    times.set(what, time)
+    return { part, key: `${what} ${time}`, index }
+  })
+}
+
+function differences(earlier: readonly Part[], later: readonly Part[]): readonly string[] {
+  const [before, after] = [known(earlier), known(later)]
+  const now = new Map(after.map((one) => [one.key, one]))
+  const then = new Set(before.map(({ key }) => key))
+  const missing = before.filter(({ key }) => !now.has(key))
+  const fresh = after.filter(({ key }) => !then.has(key))
+  const kept = before.flatMap((was) => {
+    const is = now.get(was.key)
+    return is === undefined ? [] : [{ was: was.part, is }]
+  })
+  const end = kept.reduce((last, { is }) => Math.max(last, is.index), -1)
+  const freshAt = new Map(fresh.map(({ part }) => [part.event?.height, part]))
+  const instead = new Set<Part>()
+  const lost = withoutPayloads(missing).map(({ part }) => {
+    const other = part.event && freshAt.get(part.event.height)
+    if (other === undefined) return `${describe(part)} is missing`
+    instead.add(other)
+    return `${describe(part)} was replaced by ${describe(other)}`
+  })
+  // New parts are only allowed after all parts of the earlier archive.
+  const between = fresh.filter(({ part, index }) => index < end && !instead.has(part))
+  const put = withoutPayloads(between, fresh).map(
+    ({ part }) => `${describe(part)} was inserted before older files`,
+  )
+  const moved = outOfOrder(kept.map(({ is }) => is.index)).map((at) => {
+    const { was, is } = kept[at]!
+    const where = is.part.event === undefined ? '' : `, but at height ${is.part.event.height}`
+    return `${describe(was)} is no longer in its place${where}`
+  })
+  const lines = [...lost, ...put, ...moved]
+  // If no file is missing or moved, an event must have a wrong height or parent.
+  return lines.length > 0 ? lines : [`${describe(before[0]!.part)} has other content`]
+}
+
+/**
+ * Removes from `parts` the data files that are payloads of `events`. The report already has a line for such
+ * an event, so the payload needs no line of its own.
+ */
+function withoutPayloads(parts: readonly Known[], events: readonly Known[] = parts): readonly Known[] {
+  const named = new Set(
+    events.flatMap(({ part: { event, owned } }) =>
+      [event?.payload, owned?.payload].flatMap((hash) => (hash === undefined ? [] : [toHex(hash)])),
+    ),
+  )
+  return parts.filter(({ part }) => part.kind !== 'data' || !named.has(part.name.slice(0, HASH_DIGITS)))
+}
+
+const HASH_DIGITS = 64
+
+function describe({ kind, name, event, owned }: Part): string {
+  if (event === undefined) return `the ${kind} file ${name.slice(0, HASH_DIGITS)}`
+  const { height, type, payload } = event
+  const what =
+    payload === undefined
+      ? ''
+      : type === 'Ballot'
+        ? ` with tracker ${toBase64(payload)}`
+        : ` of ${toHex(payload)}`
+  const by = owned === undefined ? '' : ` by trustee ${owned.owner}`
+  return `the ${type} event at height ${height}${by}${what}`
+}
+
+function shortened(lines: readonly string[]): readonly string[] {
+  const more = lines.length - MAX_COMPARISON_LINES
+  return more <= 0 ? lines : [...lines.slice(0, MAX_COMPARISON_LINES), `and ${more} more`]
+}
+
+/**
+ * Returns the indexes of the fewest numbers that must be removed to leave the rest in increasing order
+ * (Schensted 1961). All numbers must be different.
+ */
+function outOfOrder(numbers: readonly number[]): readonly number[] {
+  /** For each length, the index of the smallest number that ends an increasing subsequence of that length. */
+  const ends: number[] = []
+  const before: (number | undefined)[] = []
+  for (const [index, number] of numbers.entries()) {
+    let [low, high] = [0, ends.length]
+    while (low < high) {
+      const middle = (low + high) >> 1
+      if (numbers[ends[middle]!]! < number) low = middle + 1
+      else high = middle
+    }
+    before.push(low === 0 ? undefined : ends[low - 1])
+    ends[low] = index
+  }
+  const kept = new Set<number>()
+  for (let at = ends.at(-1); at !== undefined; at = before[at]) kept.add(at)
+  return [...numbers.keys()].filter((index) => !kept.has(index))
+}

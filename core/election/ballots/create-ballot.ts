@@ -1,0 +1,204 @@
+/**
+ * Encrypts and signs ballots with questions of any type (specification 4.11, 4.16, 4.17).
+ *
+ * Whichever answer the voter chooses, encryption takes the same steps, uses the same number of random bytes,
+ * and produces a ballot of the same length (T35). The one exception is the time needed to encode rankings and
+ * grades, which varies slightly (`core/election/numbers/points.ts`).
+ *
+ * The secret credential is needed only for the last step, the signature. Before that step, the voter can
+ * choose to audit the encryption instead of casting the ballot (`opening.ts`).
+ */
+import { assert, ok, type CodedError, type Result, refuse, toHex } from '../../base/index.ts'
+import {
+  eighthOf,
+  encodeCoordinates,
+  GENERATOR,
+  hashToScalar,
+  modOrder,
+  multiplySecrets,
+  octupled,
+  type Point,
+  pointToHex,
+  precompute,
+  type Random,
+  randomScalar,
+} from '../../crypto/index.ts'
+import { publicCredential } from '../voters/credentials.ts'
+import { signatureText } from '../formats/ballot-json.ts'
+import { byList } from '../formats/rows.ts'
+import { choicesError, encryptChoices } from '../homomorphic/encrypt.ts'
+import { ballotText } from '../homomorphic/proofs.ts'
+import { encryptLists, listsError } from '../lists/encrypt.ts'
+import { encryptNumbers, numbersError } from '../numbers/encrypt.ts'
+import { encodeNumbers } from '../numbers/points.ts'
+import {
+  type AnyAnswer,
+  type AnyBallot,
+  type AnyElection,
+  type AnyQuestion,
+  isLists,
+  isNumbers,
+  type UnsignedAnyBallot,
+} from '../question-types.ts'
+import { proveKnowledge } from '../proofs/schnorr.ts'
+import type { Ballot, Election, UnsignedBallot } from '../types.ts'
+
+type Created<T> = Result<T, CodedError<'answers-invalid'>>
+
+export interface AcceleratedBallot {
+  readonly ballot: Ballot
+  readonly accelerator: Uint8Array
+}
+
+/**
+ * An unsigned ballot, with the data for its accelerator (`core/election/batch-verification/accelerator.ts`). `eighths` holds the points of the
+ * ballot's ciphertexts and commitments, each divided by 8.
+ */
+export interface EncryptedBallot {
+  readonly unsigned: UnsignedBallot
+  readonly eighths: readonly Point[]
+}
+
+/**
+ * A voter's answer to one question: a 0 or 1 for each choice, or a rank or grade for each option. In a
+ * question with lists, each list has a 0 or 1 for the list itself, followed by a 0 or 1 for each of its
+ * candidates. These numbers may be given in one flat array or in one array per list.
+ */
+export type PlainAnswer = readonly number[] | readonly (readonly number[])[]
+
+/**
+ * Encrypts and signs a ballot. `answers` has a 0 or 1 for each choice of each question. If a question allows
+ * a blank vote, its first choice stands for "blank".
+ */
+export function createBallot(
+  election: Election,
+  secret: bigint,
+  answers: readonly (readonly number[])[],
+  random: Random,
+): Result<Ballot, CodedError<'answers-invalid'>> {
+  const created = createAcceleratedBallot(election, secret, answers, random)
+  return created.ok ? ok(created.value.ballot) : created
+}
+
+/**
+ * Like {@link createBallot}, but also returns the accelerator. The same random bytes give the same ballot.
+ */
+export function createAcceleratedBallot(
+  election: Election,
+  secret: bigint,
+  answers: readonly (readonly number[])[],
+  random: Random,
+): Result<AcceleratedBallot, CodedError<'answers-invalid'>> {
+  const encrypted = encryptBallot(election, publicCredential(secret), answers, random)
+  return encrypted.ok ? ok(signBallot(encrypted.value, secret, random)) : encrypted
+}
+
+/**
+ * Encrypts and signs a ballot with questions of any type. Throws if an answer is not valid for its question.
+ */
+export function createAnyBallot(
+  election: AnyElection,
+  secret: bigint,
+  answers: readonly PlainAnswer[],
+  random: Random,
+): AnyBallot {
+  const flat = answers.map((answer) => answer.flat())
+  const encrypted = encryptAnyBallot(election, publicCredential(secret), flat, random)
+  assert(encrypted.ok, 'the answers of a ballot are allowed')
+  return signAnyBallot(encrypted.value, secret, random)
+}
+
+/** Encrypts a ballot whose questions are all homomorphic, and keeps the points for its accelerator. */
+export function encryptBallot(
+  election: Election,
+  credential: Uint8Array,
+  answers: readonly (readonly number[])[],
+  random: Random,
+): Result<EncryptedBallot, CodedError<'answers-invalid'>> {
+  return encrypt(election, credential, answers, random) as Created<EncryptedBallot>
+}
+
+/** Encrypts a ballot with questions of any type. `answers` has one flat array for each question. */
+export function encryptAnyBallot(
+  election: AnyElection,
+  credential: Uint8Array,
+  answers: readonly (readonly number[])[],
+  random: Random,
+): Created<UnsignedAnyBallot> {
+  const encrypted = encrypt(election, credential, answers, random)
+  return encrypted.ok ? ok(encrypted.value.unsigned) : encrypted
+}
+
+function encrypt(
+  election: AnyElection,
+  credential: Uint8Array,
+  answers: readonly (readonly number[])[],
+  random: Random,
+): Created<{ readonly unsigned: UnsignedAnyBallot; readonly eighths: readonly Point[] }> {
+  const { questions, uuid, hash: electionHash } = election
+  if (answers.length !== questions.length)
+    return refuse('answers-invalid', `${answers.length} answers to ${questions.length} questions`)
+  for (const [index, question] of questions.entries()) {
+    const error = answerError(question, answers[index]!)
+    if (error !== undefined) return refuse('answers-invalid', `question ${index + 1}: ${error}`)
+  }
+  const s0 = ballotText(election.fingerprint, toHex(credential))
+  const key = precompute(election.publicKey)
+  const encrypted = questions.map((question, index) =>
+    encryptAnswer(key, question, s0, answers[index]!, random),
+  )
+  return ok({
+    unsigned: { uuid, electionHash, credential, answers: encrypted.map(({ answer }) => answer) },
+    eighths: encrypted.flatMap((answer) => answer.eighths),
+  })
+}
+
+function answerError(question: AnyQuestion, answer: readonly number[]): string | undefined {
+  if (isLists(question)) return listsError(question, answer)
+  return isNumbers(question) ? numbersError(question, answer) : choicesError(question, answer)
+}
+
+/**
+ * Encrypts one answer. `eighths` is empty unless the question is homomorphic, because other types of question
+ * have no accelerator.
+ */
+function encryptAnswer(
+  key: Point,
+  question: AnyQuestion,
+  s0: string,
+  answer: readonly number[],
+  random: Random,
+): { readonly answer: AnyAnswer; readonly eighths: readonly Point[] } {
+  if (isLists(question))
+    return { answer: encryptLists(key, s0, byList(question.answers, answer), random), eighths: [] }
+  if (isNumbers(question))
+    return { answer: encryptNumbers(key, s0, encodeNumbers(answer), random), eighths: [] }
+  return encryptChoices(key, question, s0, answer, random)
+}
+
+/**
+ * Signs an encrypted ballot (Schnorr, 4.16), and completes its accelerator. `secret` must be the secret of
+ * the ballot's public credential.
+ */
+export function signBallot(
+  { unsigned, eighths }: EncryptedBallot,
+  secret: bigint,
+  random: Random,
+): AcceleratedBallot {
+  const nonce = randomScalar(random)
+  const [credentialEighth, eighth] = multiplySecrets([
+    [[GENERATOR, eighthOf(secret)]],
+    [[GENERATOR, eighthOf(nonce)]],
+  ]) as [Point, Point]
+  const challenge = hashToScalar(signatureText(unsigned) + pointToHex(octupled(eighth)))
+  return {
+    ballot: { ...unsigned, signature: { challenge, response: modOrder(nonce - secret * challenge) } },
+    accelerator: encodeCoordinates([credentialEighth, eighth, ...eighths]),
+  }
+}
+
+/** Makes the same signature as {@link signBallot}, for a ballot of any type and without an accelerator. */
+export function signAnyBallot(unsigned: UnsignedAnyBallot, secret: bigint, random: Random): AnyBallot {
+  const text = signatureText(unsigned)
+  return { ...unsigned, signature: proveKnowledge(secret, (commitment) => text + commitment, random) }
+}

@@ -1,0 +1,141 @@
+/**
+ * Lets a voter open a ballot instead of casting it, to detect a device that shows one answer but encrypts
+ * another (Benaloh, "Simple verifiable elections", 2006; T39).
+ *
+ * The device commits to a ballot before it learns whether the voter will cast it or open it. To open the
+ * ballot, the device reveals all the random bytes that it used to encrypt. Any other device can then repeat
+ * the encryption and compare the results. The random bytes used for the signature are never kept, because
+ * they would reveal the voter's secret key.
+ */
+import { assert, concatAll, equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../base/index.ts'
+import { type Random, randomScalars } from '../../crypto/index.ts'
+import { encryptAnyBallot } from './create-ballot.ts'
+import { anyBallotCommitment } from '../formats/ballot-json.ts'
+import { answerStatements } from '../homomorphic/proofs.ts'
+import { listsLayout } from '../lists/proofs.ts'
+import { ballotDifference } from './opening-difference.ts'
+import {
+  type AnyBallot,
+  type AnyElection,
+  type AnyQuestion,
+  ciphertextsOf,
+  isLists,
+  isNumbers,
+  type UnsignedAnyBallot,
+} from '../question-types.ts'
+import { choiceCount } from '../setup/questions.ts'
+import type { Question } from '../types.ts'
+
+/**
+ * The data that opens a ballot: the answers that the device claims to have encrypted, and all random bytes of
+ * the encryption.
+ */
+export interface Opening {
+  /**
+   * One flat row per question. A row has a 0 or 1 for each choice, or for each list and candidate. For a
+   * question with ranks or grades, it has a number for each answer.
+   */
+  readonly answers: readonly (readonly number[])[]
+  /** The random bytes, as concatenated draws of {@link DRAW_BYTES} bytes each. */
+  readonly randomness: Uint8Array
+}
+
+export const DRAW_BYTES = 64
+
+/**
+ * Returns the number of random bytes needed to encrypt a ballot. The number does not depend on the answers.
+ */
+export function encryptionBytes(questions: readonly AnyQuestion[]): number {
+  return DRAW_BYTES * questions.reduce((sum, question) => sum + drawsFor(question), 0)
+}
+
+/**
+ * Counts the random scalars needed to encrypt an answer: one for each ciphertext, two for each branch of a
+ * proof, three for the proof that at least one candidate is chosen, and one for a proof of knowledge.
+ */
+function drawsFor(question: AnyQuestion): number {
+  if (isNumbers(question)) return 2
+  const statements = isLists(question)
+    ? listsLayout(question.answers.map((list) => list.length)).statements
+    : answerStatements(question)
+  const branches = statements.reduce((sum, statement) => sum + statement.branches.length, 0)
+  return choiceCount(question) + 2 * branches + (isLists(question) ? 3 : 0)
+}
+
+/** Returns the r of each ciphertext of each question. An answer draws these before those of its proofs. */
+export function choiceRandomness(
+  questions: readonly Question[],
+  randomness: Uint8Array,
+): readonly (readonly bigint[])[] {
+  return questions.map((question, index) => {
+    const drawn = randomness.subarray(encryptionBytes(questions.slice(0, index)))
+    return randomScalars(replayed(drawn), choiceCount(question))
+  })
+}
+
+/** Wraps a random source; `drawn` returns all bytes that the source has returned so far. */
+export function recorded(random: Random): { readonly random: Random; readonly drawn: () => Uint8Array } {
+  const draws: Uint8Array[] = []
+  return {
+    random: (length) => {
+      const bytes = random(length)
+      draws.push(bytes.slice())
+      return bytes
+    },
+    drawn: () => concatAll(draws),
+  }
+}
+
+function replayed(bytes: Uint8Array): Random {
+  let at = 0
+  return (length) => {
+    assert(at + length <= bytes.length, 'as much is drawn again as was recorded')
+    at += length
+    return bytes.subarray(at - length, at)
+  }
+}
+
+export type OpeningRefusalCode = 'wrong-election' | 'answers-invalid' | 'randomness' | 'other-ballot'
+
+/**
+ * Verifies that encrypting these answers with these random bytes produces exactly this ballot. If not, the
+ * refusal names the first difference.
+ */
+export function verifyOpening(
+  election: AnyElection,
+  ballot: UnsignedAnyBallot,
+  { answers, randomness }: Opening,
+): Result<void, CodedError<OpeningRefusalCode>> {
+  if (ballot.uuid !== election.uuid || !equalBytes(ballot.electionHash, election.hash))
+    return refuse('wrong-election', 'the ballot was made for another election')
+  const expected = encryptionBytes(election.questions)
+  if (randomness.length !== expected)
+    return refuse('randomness', `${randomness.length} bytes were drawn, encrypting takes ${expected}`)
+  if (drawsOf(randomness).size * DRAW_BYTES !== randomness.length)
+    return refuse('randomness', 'the device drew the same number twice, so others may guess what it draws')
+  const again = encryptAnyBallot(election, ballot.credential, answers, replayed(randomness))
+  if (!again.ok) return again
+  return equalBytes(anyBallotCommitment(ballot), anyBallotCommitment(again.value))
+    ? ok(undefined)
+    : refuse('other-ballot', ballotDifference(ballot, again.value, answers))
+}
+
+function drawsOf(randomness: Uint8Array): ReadonlySet<string> {
+  const draws = new Set<string>()
+  for (let at = 0; at < randomness.length; at += DRAW_BYTES)
+    draws.add(toHex(randomness.subarray(at, at + DRAW_BYTES)))
+  return draws
+}
+
+type AnyAnswers = Pick<AnyBallot, 'answers'>
+
+/**
+ * Whether two ballots use the same randomness in any ciphertext. If so, opening one ballot lets anyone
+ * decrypt that ciphertext in the other ballot.
+ */
+export function shareRandomness(some: AnyAnswers, others: AnyAnswers): boolean {
+  const alphas = ({ answers }: AnyAnswers): readonly string[] =>
+    answers.flatMap((answer) => ciphertextsOf(answer).map(({ alpha }) => toHex(alpha)))
+  const known = new Set(alphas(some))
+  return alphas(others).some((alpha) => known.has(alpha))
+}

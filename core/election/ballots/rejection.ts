@@ -1,0 +1,37 @@
+/** Builds the errors that say why a ballot is refused. */
+import { refuse } from '../../base/index.ts'
+import { MALFORMED_POINT, type PointValidity } from '../../crypto/index.ts'
+import type { BallotRefusal, BallotRefusalCode, Place } from '../types.ts'
+
+/** Refuses a ballot, and names the place of its fault. */
+export function refuseBallot(
+  code: BallotRefusalCode,
+  detail: string,
+  place: Place,
+): { readonly ok: false; readonly error: BallotRefusal } {
+  const where = [
+    ...(place.question === undefined ? [] : [`question ${place.question + 1}`]),
+    ...(place.choice === undefined ? [] : [`choice ${place.choice + 1}`]),
+    ...(place.proof === undefined ? [] : [place.proof]),
+  ].join(', ')
+  const { error } = refuse(code, where === '' ? detail : `${where}: ${detail}`)
+  return { ok: false, error: { ...error, place } }
+}
+
+/**
+ * Describes a fault in an answer with lists, rankings or grades, or an answer of the wrong type. Only
+ * `detail` names the question. `place` stays empty for compatibility with released versions, which return
+ * these refusals without a place.
+ */
+export function answerRejection(question: number, code: BallotRefusalCode, detail: string): BallotRefusal {
+  return { code, detail: `question ${question + 1}: ${detail}`, place: {} }
+}
+
+/** Describes an invalid point in an answer with lists, rankings or grades. */
+export function pointRejection(question: number): BallotRefusal {
+  return answerRejection(question, 'point-malformed', 'a ciphertext has no valid points')
+}
+
+export function pointCode(validity: PointValidity): BallotRefusalCode {
+  return validity === MALFORMED_POINT ? 'point-malformed' : 'point-outside-subgroup'
+}

@@ -1,0 +1,62 @@
+/**
+ * Signs and verifies *replacements*. A replacement travels beside a voter's further ballot, and names the
+ * ballot that it replaces. So a ballot that a node held back no longer fits once another ballot counts (T27).
+ *
+ * Belenios has no such thing, and an archive has no replacements. The signature is a Schnorr proof like that
+ * of a ballot (specification 4.5), but its text has a tag of its own. A ballot's id covers its election.
+ */
+import { bigEndian, concat, ok, type Result, toBigEndian, toHex } from '../../base/index.ts'
+import { decodePoint, ORDER, type Random } from '../../crypto/index.ts'
+import { ballotId } from './tracker.ts'
+import { refuseBallot } from './rejection.ts'
+import type { AnyBallot } from '../question-types.ts'
+import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
+import type { BallotRefusal } from '../types.ts'
+
+/** A voter's statement that a ballot replaces another one. */
+export interface BallotReplacement {
+  /** The id of the ballot that counts until then. */
+  readonly replaced: Uint8Array
+  /** Challenge and response, each in 32 big-endian bytes. */
+  readonly signature: Uint8Array
+}
+
+const SCALAR_BYTES = 32
+
+function textOf(ballot: AnyBallot, replaced: Uint8Array): (commitment: string) => string {
+  const parts = [ballot.credential, ballotId(ballot), replaced].map(toHex).join('|')
+  return (commitment) => `psephos/replacement/1|${parts}|${commitment}`
+}
+
+/**
+ * Signs that `ballot` replaces the ballot with the id `replaced`. `secret` belongs to the ballot's
+ * credential.
+ */
+export function signReplacement(
+  ballot: AnyBallot,
+  replaced: Uint8Array,
+  secret: bigint,
+  random: Random,
+): BallotReplacement {
+  const { challenge, response } = proveKnowledge(secret, textOf(ballot, replaced), random)
+  const signature = concat(toBigEndian(challenge, SCALAR_BYTES), toBigEndian(response, SCALAR_BYTES))
+  return { replaced, signature }
+}
+
+/** Verifies that the holder of a ballot's credential signed its replacement. */
+export function verifyReplacement(
+  ballot: AnyBallot,
+  { replaced, signature }: BallotReplacement,
+): Result<void, BallotRefusal> {
+  const key = decodePoint(ballot.credential)
+  const challenge = bigEndian(signature.subarray(0, SCALAR_BYTES))
+  const response = bigEndian(signature.subarray(SCALAR_BYTES))
+  // Scalars must be reduced. Otherwise a stranger could derive further valid transactions from one.
+  const isSigned =
+    key.ok &&
+    challenge < ORDER &&
+    response < ORDER &&
+    verifyKnowledge(key.value, { challenge, response }, textOf(ballot, replaced))
+  const detail = 'the voter has not signed that this ballot replaces the other one'
+  return isSigned ? ok(undefined) : refuseBallot('bad-signature', detail, {})
+}

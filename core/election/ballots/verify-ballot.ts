@@ -1,0 +1,130 @@
+/**
+ * Verifies ballots with questions of any type (specification 4.11 to 4.17), except for the checks that need
+ * the roll.
+ *
+ * The checks run in this order, with the cheap ones first (T10):
+ * - The election that the ballot names, and the ballot's shape.
+ * - The credential and the signature. Only the credential's owner can make a valid signature.
+ * - The ciphertexts and their proofs.
+ *
+ * No result that depends on a point is used until that point is known to be canonical, on the curve and in
+ * the subgroup (T05, T06). Many ballots are verified together, so that they can share computations. Each
+ * ballot gets the same result as if it were verified alone.
+ */
+import { ok, type Result, toHex } from '../../base/index.ts'
+import { type GroupArithmetic, arithmetic, GOOD_POINT, hashToScalar } from '../../crypto/index.ts'
+import { pointCode, refuseBallot } from './rejection.ts'
+import { checkShape } from './check-shape.ts'
+import { signatureText } from '../formats/ballot-json.ts'
+import { ballotText } from '../homomorphic/proofs.ts'
+import { choicesRejections } from '../homomorphic/verify.ts'
+import { listsRejections } from '../lists/verify.ts'
+import { numbersRejections } from '../numbers/verify.ts'
+import { type AnyBallot, type AnyElection, isListsAnswer, isNumbersAnswer } from '../question-types.ts'
+import type { Ballot, BallotRefusal, Election, Place, Question } from '../types.ts'
+
+type ValidationResult = Result<void, BallotRefusal>
+const GOOD: ValidationResult = ok(undefined)
+
+/** One list of faults for each ballot, or for each answer. */
+type Rejections = readonly (readonly BallotRefusal[])[]
+
+/**
+ * Verifies a ballot's election, shape, points, proofs and signature. Does not check that its credential is on
+ * the roll.
+ */
+export function verifyBallot(election: Election, ballot: Ballot): ValidationResult {
+  return verifyBallots(election, [ballot])[0]!
+}
+
+/**
+ * Verifies many ballots and returns one result per ballot, in order. `by` defaults to the fastest
+ * `GroupArithmetic` implementation; tests and benchmarks can pass another one.
+ */
+export function verifyBallots(
+  election: Election,
+  ballots: readonly Ballot[],
+  by: GroupArithmetic = arithmetic(),
+): readonly ValidationResult[] {
+  return validationResults(election, ballots, by)
+}
+
+/** Verifies ballots with questions of any type, and returns one result per ballot, in order. */
+export function verifyAnyBallots(
+  election: AnyElection,
+  ballots: readonly AnyBallot[],
+): readonly Result<void, BallotRefusal>[] {
+  return validationResults(election, ballots, arithmetic())
+}
+
+/**
+ * Lists every fault of each ballot. If a ballot names the wrong election or has the wrong shape, only that
+ * fault is reported.
+ */
+export function anyBallotRejections(election: AnyElection, ballots: readonly AnyBallot[]): Rejections {
+  return rejections(election, ballots, true, arithmetic())
+}
+
+function validationResults(election: AnyElection, ballots: readonly AnyBallot[], by: GroupArithmetic): readonly ValidationResult[] {
+  return rejections(election, ballots, false, by).map(([first]) =>
+    first === undefined ? GOOD : { ok: false, error: first },
+  )
+}
+
+/**
+ * Finds each ballot's faults in this order: shape, signature, homomorphic answers, answers to list questions,
+ * answers with numbers. The first fault is reported as the reason for refusing the ballot. If a ballot's
+ * signature is bad, its costly proofs are skipped unless `isEveryFault` is set.
+ */
+function rejections(
+  election: AnyElection,
+  ballots: readonly AnyBallot[],
+  isEveryFault: boolean,
+  by: GroupArithmetic,
+): Rejections {
+  const { publicKey, questions, fingerprint } = election
+  const found: BallotRefusal[][] = ballots.map((ballot) => {
+    const shape = checkShape(election, ballot)
+    return shape.ok ? [] : [shape.error]
+  })
+  const add = (checked: readonly { readonly index: number }[], more: Rejections): void => {
+    for (const [i, { index }] of checked.entries()) found[index]!.push(...more[i]!)
+  }
+  const formed = ballots.flatMap((ballot, index) => (found[index]!.length === 0 ? [{ ballot, index }] : []))
+  add(formed, signatureRejections(formed, by))
+  const rest = isEveryFault ? formed : formed.filter(({ index }) => found[index]!.length === 0)
+  const choices = []
+  const lists = []
+  const numbers = []
+  for (const { ballot, index } of rest) {
+    const s0 = ballotText(fingerprint, toHex(ballot.credential))
+    // `checkShape` has ensured that each answer has the type of its question.
+    for (const [at, answer] of ballot.answers.entries())
+      if (isListsAnswer(answer)) lists.push({ index, at, s0, answer })
+      else if (isNumbersAnswer(answer)) numbers.push({ index, at, s0, answer })
+      else choices.push({ index, at, s0, answer, question: questions[at] as Question })
+  }
+  add(choices, choicesRejections(publicKey, choices, by))
+  add(
+    lists,
+    lists.map((stated) => listsRejections(publicKey, stated, by)),
+  )
+  add(numbers, numbersRejections(publicKey, numbers, by))
+  return found
+}
+
+/** Checks the signatures (4.16): A = g^response credential^challenge, and challenge = H("sig|hash|A"). */
+function signatureRejections(ballots: readonly { readonly ballot: AnyBallot }[], by: GroupArithmetic): Rejections {
+  const place: Place = { proof: 'signature' }
+  const commitments = by.schnorrCommitments(
+    ballots.map(({ ballot }) => ({ point: ballot.credential, ...ballot.signature })),
+  )
+  return ballots.map(({ ballot }, index) => {
+    const { verdict, commitment } = commitments[index]!
+    if (verdict !== GOOD_POINT)
+      return [refuseBallot(pointCode(verdict), 'the credential is no valid point', place).error]
+    return hashToScalar(signatureText(ballot) + toHex(commitment)) === ballot.signature.challenge
+      ? []
+      : [refuseBallot('bad-signature', 'the signature does not verify', place).error]
+  })
+}

@@ -1,0 +1,315 @@
+/**
+ * Builds the plan that `core/crypto/batch.ts` follows to verify an election's ballots. This works for any
+ * binary format of the ballots.
+ *
+ * The plan needs the offset of every value in a ballot. To find these offsets, this module encodes a dummy
+ * ballot with the same code that encodes real ballots. In this *marked ballot*, each point and each scalar is
+ * a unique number, called a *mark*. Wherever a mark appears in the output, every real ballot has the
+ * corresponding value. The ballot's JSON and the texts to hash are split at their marks in the same way.
+ *
+ * An administrator chooses the uuid, and could make it equal to a mark. So the election's uuid, hash and
+ * fingerprint are inserted only after the search for marks. The searched bytes hold nothing but marks and the
+ * format's fixed words.
+ */
+import { assert, bigEndian, concatAll, toBase64, toBigEndian, toHex, utf8 } from '../../base/index.ts'
+import {
+  type BatchEquation,
+  type BatchMessage,
+  type BatchPlan,
+  type BatchProof,
+  type MessagePart,
+  modOrder,
+  POINT_BYTES,
+  sha256,
+} from '../../crypto/index.ts'
+import { type AnswerLayout, acceleratorLayout, CREDENTIAL_INDEX, SIGNATURE_INDEX } from './accelerator.ts'
+import { ballotCommitment, ballotJson, signatureText, unsignedBallotJson } from '../formats/ballot-json.ts'
+import { encodeBallot } from '../formats/ballot-ssz.ts'
+import { textShape } from '../formats/json.ts'
+import { answerOf, ballotText, firstCounted, proofsOfAnswer, statementTexts } from '../homomorphic/proofs.ts'
+import { MAX_UUID_LENGTH } from '../limits.ts'
+import { choiceCount } from '../setup/questions.ts'
+import type { Ballot, Election, EncryptedAnswer, Proof } from '../types.ts'
+
+const SCALAR_BYTES = 32
+
+interface MarkedBallot {
+  readonly ballot: Ballot
+  /**
+   * Maps the text of each mark that is not a point or a scalar to its real value. These marks stand for the
+   * uuid, the election hash, the fingerprint and the hash that the voter signs.
+   */
+  readonly others: ReadonlyMap<string, string | MessagePart>
+  /**
+   * Maps each point's mark, in hexadecimal, to the point's place (its index among the ballot's points).
+   * Includes points that are hashed but not written in the ballot.
+   */
+  readonly points: ReadonlyMap<string, number>
+  readonly markAt: (place: number) => Uint8Array
+}
+
+type Offsets = ReadonlyMap<string, number>
+
+/**
+ * The batch plan of an election's ballots. `text` describes their JSON, and `fixed` lists the bytes that are
+ * the same in all these ballots.
+ */
+export interface BallotPlan extends BatchPlan {
+  readonly text: readonly MessagePart[]
+  readonly fixed: readonly { readonly at: number; readonly bytes: Uint8Array }[]
+  /**
+   * For each ciphertext in order, the place (point index) and byte offset of its alpha. Each beta directly
+   * follows its alpha.
+   */
+  readonly choices: BatchPlan['written']
+}
+
+/**
+ * Builds the batch plan for an election's ballots. `encode` turns a ballot into bytes (a *record*), which
+ * must contain each of the ballot's values exactly once.
+ */
+export function planBallots(election: Election, encode: (ballot: Ballot) => Uint8Array): BallotPlan {
+  const { answers, points } = acceleratorLayout(election.questions)
+  const hashed = answers.filter(({ isSumHashed }) => isSumHashed)
+  const marked = markBallot(election, answers, points + 2 * hashed.length)
+  const bytes = encode({ ...marked.ballot, uuid: election.uuid, electionHash: election.hash })
+  const neutral = encode({ ...marked.ballot, uuid: '-'.repeat(utf8(election.uuid).length) })
+  assert(neutral.length === bytes.length, 'only the length of the uuid moves the values of a record')
+  const offsets = offsetsOf(neutral, marked)
+  const written = [...marked.points].flatMap(([mark, place]) => {
+    const at = offsets.get(mark)
+    return at === undefined ? [] : [{ place, at }]
+  })
+  return {
+    recordBytes: bytes.length,
+    points,
+    sums: hashed.map(countedOf),
+    fixed: fixedParts(bytes, [...offsets.values()]),
+    written,
+    choices: written.filter(({ place }) => place !== CREDENTIAL_INDEX && place % 2 === 0),
+    messages: messagesOf(answers, marked, points, offsets),
+    signature: proofAt(marked.ballot.signature, offsets),
+    equations: equationsOf(marked.ballot, answers, offsets),
+    text: cutAtMarks(ballotJson(marked.ballot), marked, offsets),
+  }
+}
+
+const plans = new WeakMap<Election, BallotPlan>()
+
+export function ballotPlan(election: Election): BallotPlan {
+  let plan = plans.get(election)
+  if (plan === undefined) {
+    plan = planBallots(election, encodeBallot)
+    plans.set(election, plan)
+  }
+  return plan
+}
+
+/**
+ * Whether `bytes` has the length and the fixed parts of a ballot for this election. Does not check the points
+ * and scalars.
+ */
+export function isRecord({ recordBytes, fixed }: BallotPlan, bytes: Uint8Array): boolean {
+  return bytes.length === recordBytes && fixed.every((part) => isPart(part.bytes, bytes, part.at))
+}
+
+/** Whether `bytes` contains `part` at offset `at`. A plain loop is faster here than `every` or `subarray`. */
+function isPart(part: Uint8Array, bytes: Uint8Array, at: number): boolean {
+  for (let i = 0; i < part.length; i++) if (bytes[at + i] !== part[i]) return false
+  return true
+}
+
+/**
+ * Returns the range of places that holds an answer's ciphertexts, without the ciphertext for a blank vote.
+ * The alphas are at from, from + 2, ... below `to`.
+ */
+function countedOf({ question, choices }: AnswerLayout): readonly [from: number, to: number] {
+  return [choices + 2 * firstCounted(question), choices + 2 * choiceCount(question)]
+}
+
+// ---- marks ------------------------------------------------------------------------------------------------
+
+function mark(kind: string, index: number): Uint8Array {
+  return sha256(`psephos mark of ${kind} ${index}`)
+}
+
+const FINGERPRINT_MARK = 'fingerprint'.repeat(4)
+
+function markBallot(election: Election, answers: readonly AnswerLayout[], places: number): MarkedBallot {
+  const markAt = (place: number): Uint8Array => mark('point', place)
+  let scalars = 0
+  const aScalar = (): bigint => modOrder(bigEndian(mark('scalar', scalars++)))
+  const proofs = (count: number): readonly Proof[] =>
+    Array.from({ length: count }, () => ({ challenge: aScalar(), response: aScalar() }))
+  const ballot = {
+    uuid: toHex(mark('uuid', 0)),
+    electionHash: mark('election', 0),
+    credential: markAt(CREDENTIAL_INDEX),
+    signature: proofs(1)[0]!,
+    answers: answers.map(({ question, choices, statements }): EncryptedAnswer => {
+      const ciphertexts = Array.from({ length: choiceCount(question) }, (_, choice) => {
+        return { alpha: markAt(choices + 2 * choice), beta: markAt(choices + 2 * choice + 1) }
+      })
+      return answerOf(
+        ciphertexts,
+        statements.map(({ branches }) => proofs(branches.length)),
+      )
+    }),
+  }
+  const points = new Map(Array.from({ length: places }, (_, place) => [toHex(markAt(place)), place]))
+  const others = new Map<string, string | MessagePart>([
+    [ballot.uuid, textShape(MAX_UUID_LENGTH).write(election.uuid).slice(1, -1)],
+    [toBase64(ballot.electionHash), toBase64(election.hash)],
+    [FINGERPRINT_MARK, election.fingerprint],
+    // The signature covers the hash of the plan's first message, which is the JSON of the unsigned ballot.
+    [toBase64(ballotCommitment(ballot)), { hash: 0 }],
+  ])
+  return { ballot, others, points, markAt }
+}
+
+function scalarsOf({ answers, signature }: Ballot): readonly bigint[] {
+  const proofs = [signature, ...answers.flatMap((answer) => proofsOfAnswer(answer).flat())]
+  return proofs.flatMap(({ challenge, response }) => [challenge, response])
+}
+
+/**
+ * Concatenates all points and scalars of a ballot. This is the record format for ballots that are read from
+ * JSON.
+ */
+export function ballotValues(ballot: Ballot): Uint8Array {
+  const choices = ballot.answers.flatMap((answer) =>
+    answer.choices.flatMap(({ alpha, beta }) => [alpha, beta]),
+  )
+  const scalars = scalarsOf(ballot).map((scalar) => toBigEndian(scalar, SCALAR_BYTES).reverse())
+  return concatAll([ballot.credential, ...choices, ...scalars])
+}
+
+function offsetsOf(bytes: Uint8Array, { ballot, points }: MarkedBallot): Offsets {
+  const scalars = scalarsOf(ballot)
+  const written = new Map<string, string>([...points.keys()].map((text) => [text, text]))
+  for (const scalar of scalars)
+    written.set(toHex(toBigEndian(scalar, SCALAR_BYTES).reverse()), scalar.toString())
+  const offsets = new Map<string, number>()
+  for (let at = 0; at + SCALAR_BYTES <= bytes.length; ) {
+    const text = written.get(toHex(bytes.subarray(at, at + SCALAR_BYTES)))
+    if (text !== undefined) {
+      assert(!offsets.has(text), 'a mark appears only once')
+      offsets.set(text, at)
+    }
+    at += text === undefined ? 1 : SCALAR_BYTES
+  }
+  const isComplete = scalars.every((scalar) => offsets.has(scalar.toString()))
+  assert(isComplete, 'every scalar has a place')
+  return offsets
+}
+
+function fixedParts(bytes: Uint8Array, offsets: readonly number[]): BallotPlan['fixed'] {
+  const parts: { at: number; bytes: Uint8Array }[] = []
+  let from = 0
+  for (const at of [...[...offsets].sort((a, b) => a - b), bytes.length]) {
+    if (at > from) parts.push({ at: from, bytes: bytes.subarray(from, at) })
+    from = at + SCALAR_BYTES
+  }
+  return parts
+}
+
+// ---- messages ---------------------------------------------------------------------------------------------
+
+function messagesOf(
+  answers: readonly AnswerLayout[],
+  marked: MarkedBallot,
+  sumsFrom: number,
+  offsets: Offsets,
+): readonly BatchMessage[] {
+  const { ballot, markAt } = marked
+  const cut = (text: string): readonly MessagePart[] => cutAtMarks(text, marked, offsets)
+  const textOf = (place: number, count: number): string =>
+    Array.from({ length: count }, (_, index) => toHex(markAt(place + index))).join(',')
+  const challengesOf = (proofs: readonly Proof[]): readonly number[] =>
+    proofs.map(({ challenge }) => offsets.get(challenge.toString())!)
+  const messages: BatchMessage[] = [
+    { parts: cut(unsignedBallotJson(ballot)), challenges: [] },
+    {
+      parts: cut(signatureText(ballot) + textOf(SIGNATURE_INDEX, 1)),
+      challenges: challengesOf([ballot.signature]),
+    },
+  ]
+  const s0 = ballotText(FINGERPRINT_MARK, textOf(CREDENTIAL_INDEX, 1))
+  let sum = sumsFrom
+  for (const [index, { question, choices, statements, isSumHashed }] of answers.entries()) {
+    const proofs = proofsOfAnswer(ballot.answers[index]!)
+    const ciphertexts = Array.from({ length: choiceCount(question) }, (_, choice) =>
+      textOf(choices + 2 * choice, 2),
+    )
+    const texts = statementTexts(question, s0, ciphertexts, () => textOf(isSumHashed ? sum : choices, 2))
+    for (const [i, { branches, commitments }] of statements.entries())
+      messages.push({
+        parts: cut(texts[i]! + textOf(commitments, 2 * branches.length)),
+        challenges: challengesOf(proofs[i]!),
+      })
+    if (isSumHashed) sum += 2
+  }
+  return messages
+}
+
+/**
+ * Matches a mark in a text: 32 bytes in base64, hexadecimal or decimal. The format's field names and fixed
+ * words are too short to match.
+ */
+const MARK = /([0-9A-Za-z+/]{43,})/
+
+function cutAtMarks(text: string, marked: MarkedBallot, offsets: Offsets): readonly MessagePart[] {
+  const parts: MessagePart[] = []
+  let literal = ''
+  for (const [index, piece] of text.split(MARK).entries()) {
+    const part = index % 2 === 0 ? piece : meaningOf(piece, marked, offsets)
+    if (typeof part === 'string') {
+      literal += part
+      continue
+    }
+    if (literal !== '') parts.push({ bytes: utf8(literal) })
+    literal = ''
+    parts.push(part)
+  }
+  if (literal !== '') parts.push({ bytes: utf8(literal) })
+  return parts
+}
+
+function meaningOf(text: string, { others, points }: MarkedBallot, offsets: Offsets): string | MessagePart {
+  const point = points.get(text)
+  if (point !== undefined) return { point }
+  const scalar = offsets.get(text)
+  if (scalar !== undefined) return { scalar }
+  const other = others.get(text)
+  assert(other !== undefined, 'the texts of a marked ballot have no other values than marks')
+  return other
+}
+
+// ---- equations --------------------------------------------------------------------------------------------
+
+function equationsOf(
+  ballot: Ballot,
+  answers: readonly AnswerLayout[],
+  offsets: Offsets,
+): readonly BatchEquation[] {
+  return answers.flatMap((answer, index) => {
+    const proofs = proofsOfAnswer(ballot.answers[index]!)
+    return answer.statements.flatMap(({ branches, commitments }, statement) =>
+      branches.map(({ of, value }, branch): BatchEquation => {
+        const alpha = of === 'sum' ? 0 : answer.choices + 2 * of
+        return {
+          commitment: commitments + 2 * branch,
+          of: of === 'sum' ? countedOf(answer) : [alpha, alpha + 2],
+          ...proofAt(proofs[statement]![branch]!, offsets),
+          value,
+        }
+      }),
+    )
+  })
+}
+
+function proofAt({ challenge, response }: Proof, offsets: Offsets): BatchProof {
+  return { challenge: offsets.get(challenge.toString())!, response: offsets.get(response.toString())! }
+}
+
+assert(POINT_BYTES === SCALAR_BYTES, 'marks of points and scalars have one length')

@@ -1,0 +1,191 @@
+/**
+ * Verifies many ballots in one batch, even if they belong to different elections. It uses each ballot's
+ * accelerator: extra data that makes the ballot's proofs faster to check. The equations of all proofs are
+ * combined into two randomly weighted sums. This is the small exponents test of Bellare, Garay and Rabin
+ * 1998, with the sparse exponents of Cheon and Lee 2006. docs/specification/accelerators.md explains why this
+ * is sound.
+ *
+ * If a ballot passes the batch check, `verifyBallot` would accept it. A ballot that fails the batch check may
+ * still be valid; only `verifyBallot` decides that.
+ */
+import { assert, ok, type Result } from '../../base/index.ts'
+import {
+  type BatchGroup,
+  type BatchRecord,
+  batchPoints,
+  COORDINATES_BYTES,
+  MAX_BATCH_POINTS,
+  type Random,
+  type WithProofBatch,
+} from '../../crypto/index.ts'
+import { accelerateBallot } from './accelerator.ts'
+import { ballotPlan, isRecord } from './batch-plan.ts'
+import { decodeBallot } from '../formats/ballot-ssz.ts'
+import { type BisectionResult, findInvalid } from './bisection.ts'
+import { MAX_BATCH_BALLOTS, MAX_SEARCH_PASSES } from '../limits.ts'
+import type { Ballot, BallotRefusal, Election } from '../types.ts'
+import { verifyBallots } from '../ballots/verify-ballot.ts'
+
+/**
+ * A ballot in its compact form, with the accelerator that came with it. `encoded` must already be known to
+ * decode without error.
+ */
+export interface SentBallot {
+  readonly election: Election
+  readonly encoded: Uint8Array
+  readonly accelerator?: Uint8Array
+  /** Whether to create an accelerator if none came with the ballot, so that this node can forward it. */
+  readonly wantsAccelerator?: boolean
+}
+
+export interface BallotOutcome {
+  readonly verdict: Result<void, BallotRefusal>
+  /**
+   * Whether an accelerator came with the ballot and, if so, whether it was correct. A wrong accelerator
+   * wastes this node's time, so its sender should lose priority. An invalid ballot's accelerator always
+   * counts as wrong.
+   */
+  readonly accelerator: 'none' | 'right' | 'wrong'
+  /**
+   * The accelerator that this node computed. Present only if the ballot is valid, came without an
+   * accelerator, and `wantsAccelerator` was set.
+   */
+  readonly made?: Uint8Array
+}
+
+export interface BatchTools {
+  readonly withBatch: WithProofBatch
+  /** The system's random source. An attacker who can predict its output can make invalid ballots pass. */
+  readonly random: Random
+}
+
+/**
+ * Verifies many ballots, with the same results as `verifyBallot`. Ballots with a correct accelerator are
+ * verified faster.
+ */
+export function verifySentBallots(all: readonly SentBallot[], tools: BatchTools): readonly BallotOutcome[] {
+  const sent = all.map(withAccelerator)
+  const found = verifyAccelerated(sent, tools)
+  const exact = verifyExactly(sent.filter((_, index) => found[index] !== 'right'))
+  let next = 0
+  return sent.map(({ accelerator }, index): BallotOutcome => {
+    const isMade = all[index]!.accelerator === undefined && accelerator !== undefined
+    const validation = found[index] === 'right' ? ok(undefined) : exact[next++]!
+    // `unknown` means that the accelerator passed every other check, but the search for invalid ballots
+    // stopped before it could decide on this ballot's equations. Such an accelerator is right if the ballot
+    // is valid.
+    const isRight = found[index] === 'right' || (validation.ok && found[index] === 'unknown')
+    if (isMade) return { verdict: validation, accelerator: 'none', ...(isRight ? { made: accelerator } : {}) }
+    if (accelerator === undefined) return { verdict: validation, accelerator: 'none' }
+    return { verdict: validation, accelerator: isRight ? 'right' : 'wrong' }
+  })
+}
+
+/**
+ * Computes an accelerator if the ballot has none and `wantsAccelerator` is set. The batch then checks the
+ * computed accelerator in the same way as a received one.
+ */
+function withAccelerator(sent: SentBallot): SentBallot {
+  if (sent.accelerator !== undefined || sent.wantsAccelerator !== true) return sent
+  const accelerator = accelerateBallot(sent.election, decoded(sent))
+  return accelerator.ok ? { ...sent, accelerator: accelerator.value } : sent
+}
+
+function decoded({ encoded }: SentBallot): Ballot {
+  const ballot = decodeBallot(encoded)
+  assert(ballot.ok, 'a ballot is decoded before it is verified')
+  return ballot.value
+}
+
+/**
+ * Verifies ballots by recomputing every commitment, instead of using accelerators. Consecutive ballots of the
+ * same election are verified together.
+ */
+function verifyExactly(sent: readonly SentBallot[]): readonly BallotOutcome['verdict'][] {
+  const verdicts: BallotOutcome['verdict'][] = []
+  for (let from = 0; from < sent.length; ) {
+    const { election } = sent[from]!
+    const end = sent.findIndex((one, index) => index > from && one.election !== election)
+    const some = sent.slice(from, end === -1 ? sent.length : end)
+    verdicts.push(...verifyBallots(election, some.map(decoded)))
+    from += some.length
+  }
+  return verdicts
+}
+
+/**
+ * Verifies ballots using only their accelerators. `wrong` means that the accelerator is missing or wrong, or
+ * the ballot is invalid. `unknown` means that the search for invalid ballots reached its limit before it
+ * could decide on this ballot.
+ */
+export function verifyAccelerated(
+  sent: readonly SentBallot[],
+  { withBatch, random }: BatchTools,
+): readonly BisectionResult[] {
+  const found: BisectionResult[] = sent.map(() => 'wrong')
+  for (const groups of batchesOf(sent)) {
+    const indexes = groups.flatMap(({ records }) => records.map(({ index }) => index))
+    withBatch(groups, random, (batch) => {
+      const faithful = [...indexes.keys()].filter((number) => batch.isFaithful[number] === true)
+      // The random weights are drawn here, after all contents of the batch are fixed.
+      const results = findInvalid(faithful, (part) => batch.vanishes(part), MAX_SEARCH_PASSES)
+      for (const [i, number] of faithful.entries()) found[indexes[number]!] = results[i]!
+    })
+  }
+  return found
+}
+
+/**
+ * A ballot that can join a batch, because it has the right shape and an accelerator of the right length.
+ * `index` is its position in `sent`.
+ */
+type Candidate = BatchRecord & { readonly index: number }
+
+/** The ballots of one election that can join a batch. */
+interface Candidates extends BatchGroup {
+  readonly records: Candidate[]
+}
+
+/**
+ * Divides the ballots into batches that stay within MAX_BATCH_BALLOTS and MAX_BATCH_POINTS. A batch may mix
+ * ballots of different elections, because a ballot takes several times as long to verify alone as in a large
+ * batch.
+ */
+function batchesOf(sent: readonly SentBallot[]): readonly (readonly Candidates[])[] {
+  const batches: Candidates[][] = []
+  let [ballots, points] = [MAX_BATCH_BALLOTS, 0]
+  for (const { plan, key, records } of candidatesOf(sent)) {
+    const [empty, more] = [batchPoints(plan, 0), batchPoints(plan, 1) - batchPoints(plan, 0)]
+    let own: Candidate[] | undefined
+    for (const record of records) {
+      const needed = more + (own === undefined ? empty : 0)
+      if (ballots === MAX_BATCH_BALLOTS || points + needed > MAX_BATCH_POINTS) {
+        batches.push([])
+        own = undefined
+        ballots = points = 0
+      }
+      if (own === undefined) {
+        own = []
+        batches.at(-1)!.push({ plan, key, records: own })
+        points += empty
+      }
+      own.push(record)
+      ballots++
+      points += more
+    }
+  }
+  return batches
+}
+
+function candidatesOf(sent: readonly SentBallot[]): Iterable<Candidates> {
+  const byElection = new Map<Election, Candidates>()
+  for (const [index, { election, encoded, accelerator }] of sent.entries()) {
+    if (accelerator === undefined) continue
+    const plan = ballotPlan(election)
+    if (accelerator.length !== plan.points * COORDINATES_BYTES || !isRecord(plan, encoded)) continue
+    const candidates = byElection.get(election) ?? { plan, key: election.publicKey, records: [] }
+    byElection.set(election, candidates)
+    candidates.records.push({ index, bytes: encoded, eighths: accelerator })
+  }
+  return byElection.values()
+}

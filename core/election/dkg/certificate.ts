@@ -1,0 +1,96 @@
+/**
+ * Creates and verifies the certificates of the key ceremony, in which a group of trustees (the *members*)
+ * generates a key together (specification 4.6.2). A certificate holds a member's two public keys. The member
+ * signs them together with the ceremony's size, the threshold and the member's index, so the certificate is
+ * invalid for any other size, threshold or index. Unlike the specification, this module refuses a key that is
+ * the neutral element.
+ *
+ * A certificate does not prove that the member knows the decryption key. So a member could publish another
+ * member's encryption key as its own. It would then be unable to read the shares sent to it, or to complain
+ * about them. It would also gain nothing, because every share is signed and is valid for only one member's
+ * index.
+ */
+import { assert, bigEndian } from '../../base/index.ts'
+import { GENERATOR, modOrder, multiplySecrets, type Point, type Random, sha256 } from '../../crypto/index.ts'
+import { compactForm, type CompactDecode, type CompactEncode } from '../formats/compact.ts'
+import { base58Digits } from '../voters/credentials.ts'
+import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES } from '../limits.ts'
+import { signMessage, verifyMessage } from '../proofs/schnorr.ts'
+import { certificateText } from './messages.ts'
+import type { CeremonyContext, CeremonyKeys, TrusteeCertificate } from './types.ts'
+
+const FORM = compactForm('certificate', 'certificate-malformed', {
+  verification: 'point',
+  encryption: 'point',
+  signature: 'proof',
+})
+
+const SEED_CHARACTERS = 22
+const SEED_SOURCE_BYTES = 64
+
+/**
+ * Derives a seed of 22 base58 characters from 64 uniformly random secret bytes. The bytes are read as a
+ * 512-bit number, and the seed is that number's lowest 22 base58 digits, lowest first. The resulting bias is
+ * below 2^-380.
+ */
+export function trusteeSeedOf(bytes: Uint8Array): string {
+  assert(bytes.length === SEED_SOURCE_BYTES, 'a seed is made of 64 bytes')
+  return [...base58Digits(bigEndian(bytes), SEED_CHARACTERS)].reverse().join('')
+}
+
+/**
+ * Derives a member's private keys from its seed (specification 4.6.1). Use a new seed for every attempt at a
+ * ceremony, because a complaint reveals messages that were encrypted to the member's key.
+ */
+export function ceremonyKeys(seed: string): CeremonyKeys {
+  const derived = (purpose: 'sk' | 'dk'): bigint => modOrder(bigEndian(sha256(`${purpose}|${seed}`)))
+  return { signing: derived('sk'), decryption: derived('dk') }
+}
+
+export function createCertificate(
+  context: CeremonyContext,
+  index: number,
+  keys: CeremonyKeys,
+  random: Random,
+): TrusteeCertificate {
+  const [verification, encryption] = multiplySecrets([
+    [[GENERATOR, keys.signing]],
+    [[GENERATOR, keys.decryption]],
+  ]) as [Point, Point]
+  const text = certificateText(context, index, { verification, encryption })
+  return { verification, encryption, signature: signMessage(keys.signing, text, random) }
+}
+
+/**
+ * Whether a ceremony of this size and threshold is allowed: 1 <= threshold <= size, and both are within the
+ * limits that an audit accepts (`limits.ts`). Never throws.
+ */
+export function isCeremonyContext({ size, threshold }: CeremonyContext): boolean {
+  return (
+    isIntegerUpTo(size, MAX_TRUSTEES) &&
+    isIntegerUpTo(threshold, size) &&
+    size * threshold <= MAX_THRESHOLD_COEFFICIENTS
+  )
+}
+
+const isIntegerUpTo = (value: number, max: number): boolean =>
+  Number.isSafeInteger(value) && value >= 1 && value <= max
+
+/**
+ * Verifies that the context and index are in range, that neither key is the neutral element, and that the
+ * member's signature is valid. Never throws.
+ */
+export function verifyCertificate(
+  context: CeremonyContext,
+  index: number,
+  certificate: TrusteeCertificate,
+): boolean {
+  const { verification, encryption, signature } = certificate
+  if (!isCeremonyContext(context) || !isIntegerUpTo(index, context.size)) return false
+  if (verification.is0() || encryption.is0()) return false
+  return verifyMessage(verification, certificateText(context, index, certificate), signature)
+}
+
+/** Encodes a certificate in 128 bytes: verification key, encryption key and signature. */
+export const encodeTrusteeCertificate: CompactEncode<TrusteeCertificate> = FORM.encode
+export const decodeTrusteeCertificate: CompactDecode<TrusteeCertificate, 'certificate-malformed'> = FORM.decode

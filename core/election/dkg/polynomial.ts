@@ -1,0 +1,106 @@
+/**
+ * Creates, verifies and encodes the public part of a dealer's polynomial (specification 4.6.4). A dealer is a
+ * trustee that sends out shares in the key ceremony. The public part has the commitments to the coefficients,
+ * and two signatures. The first signs the commitments. The second signs the commitments and all members'
+ * certificates, so the members can check that they all saw the same certificates.
+ *
+ * This differs from the specification in two ways:
+ * - A dealer does not publish the field `polynomial`, which holds the polynomial encrypted with the dealer's
+ *   own key. The dealer can derive the polynomial again from its seed.
+ * - A commitment must not be the neutral element.
+ */
+import { assert, concat, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
+import { decodePoint, POINT_BYTES, type Point, type Random } from '../../crypto/index.ts'
+import { compactForm } from '../formats/compact.ts'
+import { MAX_TRUSTEES } from '../limits.ts'
+import { signMessage, verifyMessage } from '../proofs/schnorr.ts'
+import { coefficientBytes, coefficientPoints } from './coefficients.ts'
+import { certificateMessages, certificatesText, coefficientsText } from './messages.ts'
+import type { CeremonyKeys, PolynomialPlace, PublicPolynomial } from './types.ts'
+
+const SIGNATURES = compactForm('pair of signatures', 'polynomial-malformed', {
+  signature: 'proof',
+  certificatesSignature: 'proof',
+})
+
+/**
+ * Creates the public part of a polynomial. `polynomial` has `threshold` coefficients in 1..q-1, the constant
+ * coefficient first.
+ */
+export function createPublicPolynomial(
+  { context, certificates, index }: PolynomialPlace,
+  keys: CeremonyKeys,
+  polynomial: readonly bigint[],
+  random: Random,
+): PublicPolynomial {
+  assert(certificates.length === context.size && index >= 1 && index <= context.size, 'a dealer is a member')
+  assert(polynomial.length === context.threshold, 'a polynomial has threshold many coefficients')
+  assert(
+    polynomial.every((coefficient) => coefficient > 0n),
+    'no coefficient is zero',
+  )
+  const coefficients = coefficientPoints(polynomial)
+  const messages = certificateMessages(context, certificates)
+  return {
+    coefficients,
+    signature: signMessage(keys.signing, coefficientsText(coefficients), random),
+    certificatesSignature: signMessage(keys.signing, certificatesText(messages, coefficients), random),
+  }
+}
+
+/**
+ * Verifies that there are `threshold` coefficients, none of them neutral, and that the dealer made both
+ * signatures. Never throws.
+ */
+export function verifyPublicPolynomial(
+  { context, certificates, index }: PolynomialPlace,
+  polynomial: PublicPolynomial,
+): Result<void, CodedError<'polynomial-invalid'>> {
+  const { coefficients, signature, certificatesSignature } = polynomial
+  const dealer = certificates[index - 1]
+  if (dealer === undefined || certificates.length !== context.size)
+    return refuse('polynomial-invalid', `no dealer ${index} among ${certificates.length} certificates`)
+  if (coefficients.length !== context.threshold)
+    return refuse(
+      'polynomial-invalid',
+      `${coefficients.length} coefficients for threshold ${context.threshold}`,
+    )
+  if (coefficients.some((point) => point.is0()))
+    return refuse('polynomial-invalid', 'a coefficient is the neutral element')
+  if (!verifyMessage(dealer.verification, coefficientsText(coefficients), signature))
+    return refuse('polynomial-invalid', "the coefficients' signature does not verify")
+  const text = certificatesText(certificateMessages(context, certificates), coefficients)
+  return verifyMessage(dealer.verification, text, certificatesSignature)
+    ? ok(undefined)
+    : refuse('polynomial-invalid', 'the signature over certificates and coefficients does not verify')
+}
+
+/** Encodes a polynomial in 128 + 32 * threshold bytes: both signatures, then the coefficients. */
+export function encodePublicPolynomial(polynomial: PublicPolynomial): Uint8Array {
+  return concat(SIGNATURES.encode(polynomial), coefficientBytes(polynomial.coefficients))
+}
+
+/**
+ * Decodes a polynomial. Checks that its points are in the group and that its scalars are less than the group
+ * order. Does not verify its signatures.
+ */
+export function decodePublicPolynomial(
+  bytes: Uint8Array,
+): Result<PublicPolynomial, CodedError<'polynomial-malformed'>> {
+  const count = (bytes.length - SIGNATURES.bytes) / POINT_BYTES
+  if (!Number.isInteger(count) || count < 1 || count > MAX_TRUSTEES)
+    return refuse(
+      'polynomial-malformed',
+      `${bytes.length} bytes are not those of 1 to ${MAX_TRUSTEES} points`,
+    )
+  const signatures = SIGNATURES.decode(bytes.subarray(0, SIGNATURES.bytes))
+  if (!signatures.ok) return signatures
+  const coefficients: Point[] = []
+  for (let at = SIGNATURES.bytes; at < bytes.length; at += POINT_BYTES) {
+    const point = decodePoint(bytes.subarray(at, at + POINT_BYTES))
+    if (!point.ok)
+      return refuse('polynomial-malformed', `coefficient ${coefficients.length + 1}: ${point.error.detail}`)
+    coefficients.push(point.value)
+  }
+  return ok({ coefficients, ...signatures.value })
+}

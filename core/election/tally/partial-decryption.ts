@@ -1,0 +1,163 @@
+/**
+ * Creates and verifies partial decryptions (specification 4.20). A trustee with private key x publishes
+ * alpha^x for every ciphertext of the tally. Each value comes with a proof that x matches the trustee's
+ * public key. If a proof fails, the refusal names the ciphertext, and the public key identifies the trustee
+ * at fault (T19).
+ */
+import { assert, ok, type CodedError, type Result, memoize, toHex } from '../../base/index.ts'
+import {
+  arithmetic,
+  decodePoint,
+  encodePoint,
+  encodePoints,
+  GENERATOR,
+  hashToScalar,
+  multiplySecret,
+  multiplySecrets,
+  POINT_BYTES,
+  type Point,
+  type PowerStatement,
+  pointsToHex,
+  pointToHex,
+  type Random,
+} from '../../crypto/index.ts'
+import { arrayShape, decodeJson, named, objectShape, type Shape } from '../formats/json.ts'
+import { encodedPointShape, proofShape } from '../formats/json-values.ts'
+import { MAX_CHOICES, MAX_DECRYPTION_JSON, MAX_QUESTIONS } from '../limits.ts'
+import { type RecordChunk, chunksOf, wordAt } from '../mixnet/record-list.ts'
+import { proveSamePowers } from '../proofs/schnorr.ts'
+import type { Election, EncryptedTally, PartialDecryption, Place } from '../types.ts'
+
+/** The fingerprint is the only field of an election that decryption proofs hash. */
+type Decrypted = Pick<Election, 'fingerprint'>
+
+export type DecryptionRejection = CodedError<
+  'wrong-shape' | 'point-malformed' | 'point-outside-subgroup' | 'decryption-proof'
+> & { readonly place: Place }
+
+const table = <T>(element: Shape<T>): Shape<readonly (readonly T[])[]> =>
+  arrayShape(arrayShape(element, MAX_CHOICES), MAX_QUESTIONS)
+const decryptionShape = (): Shape<PartialDecryption> =>
+  objectShape({
+    factors: named('decryption_factors', table(encodedPointShape)),
+    proofs: named('decryption_proofs', table(proofShape)),
+  })
+
+/**
+ * Creates a trustee's partial decryption of the whole tally. `privateKey` is in 1..q-1. For a member of a
+ * threshold group, it is the member's share S_j.
+ */
+export function createPartialDecryption(
+  election: Decrypted,
+  tally: EncryptedTally,
+  privateKey: bigint,
+  random: Random,
+): PartialDecryption {
+  assert(privateKey > 0n, 'a private key is not zero')
+  const publicKey = multiplySecret(GENERATOR, privateKey)
+  const prefix = decryptionPrefix(election, publicKey)
+  const text = (commitments: readonly Point[]): string => prefix + pointsToHex(commitments).join(',')
+  const alphas = tally.ciphertexts.flatMap((row) => row.map(({ alpha }) => alpha))
+  const factors = multiplySecrets(alphas.map((alpha) => [[alpha, privateKey]]))
+  const proofs = proveSamePowers(privateKey, alphas, text, random)
+  /** Splits a flat list into the rows of the tally. */
+  const inRows = <T>(list: readonly T[]): readonly (readonly T[])[] => {
+    let at = 0
+    return tally.ciphertexts.map((row) => row.map(() => list[at++]!))
+  }
+  return { factors: inRows(factors.map(encodePoint)), proofs: inRows(proofs) }
+}
+
+/** Returns the prefix of the text that each proof hashes. The proof's commitments follow the prefix. */
+export function decryptionPrefix({ fingerprint }: Decrypted, key: Point): string {
+  return `decrypt|${fingerprint}|${pointToHex(key)}|`
+}
+
+export function verifyPartialDecryption(
+  election: Decrypted,
+  tally: EncryptedTally,
+  publicKey: Point,
+  decryption: PartialDecryption,
+): Result<void, DecryptionRejection> {
+  const { factors, proofs } = decryption
+  const alphas = encodedAlphas(tally)
+  const lengthsOf = (rows: readonly (readonly unknown[])[]): readonly number[] =>
+    rows.map(({ length }) => length)
+  const [powers, allProofs] = [factors.flat(), proofs.flat()]
+  const [first] = decryptionRejections(election, publicKey, {
+    ciphertexts: lengthsOf(tally.ciphertexts),
+    factors: lengthsOf(factors),
+    proofs: lengthsOf(proofs),
+    statements: ([from, to]) =>
+      allProofs
+        .slice(from, to)
+        .map((proof, i) => ({ ...proof, base: wordAt(alphas, from + i), power: powers[from + i]! })),
+  })
+  return first === undefined ? ok(undefined) : { ok: false, error: first }
+}
+
+/** Encodes the alphas of a tally. Cached, because every trustee's proofs need them. */
+export const encodedAlphas: (tally: EncryptedTally) => Uint8Array = memoize((tally: EncryptedTally) =>
+  encodePoints(tally.ciphertexts.flatMap((row) => row.map(({ alpha }) => alpha))),
+)
+
+/** Number of ciphertexts whose proofs are verified together, so that they share one field inversion. */
+const VERIFIED_AT_ONCE = 256
+
+/** A partial decryption with its tally: the lengths of their rows, and any piece of their proofs. */
+export interface StatedDecryption
+  extends Readonly<Record<'ciphertexts' | 'factors' | 'proofs', readonly number[]>> {
+  /** Counts through all rows. It is called only if the lengths agree. */
+  readonly statements: (chunk: RecordChunk) => readonly PowerStatement[]
+}
+
+/**
+ * Yields every fault of a partial decryption, in order. Verification is lazy, so a caller that stops early
+ * skips the remaining proofs.
+ */
+export function* decryptionRejections(
+  election: Decrypted,
+  publicKey: Point,
+  { ciphertexts, factors, proofs, statements }: StatedDecryption,
+): Generator<DecryptionRejection> {
+  if (factors.join() !== ciphertexts.join() || proofs.join() !== ciphertexts.join()) {
+    const detail = `${factors.join()} factors and ${proofs.join()} proofs for ${ciphertexts.join()} ciphertexts`
+    yield { code: 'wrong-shape', detail, place: {} }
+    return
+  }
+  const text = decryptionPrefix(election, publicKey)
+  const count = ciphertexts.reduce((sum, length) => sum + length, 0)
+  for (const chunk of chunksOf(count, VERIFIED_AT_ONCE)) {
+    const some = statements(chunk)
+    const commitments = arithmetic().powerCommitments(publicKey, some)
+    for (const [i, { power, challenge }] of some.entries()) {
+      const place = { question: 0, choice: chunk[0] + i }
+      while (place.choice >= ciphertexts[place.question]!) place.choice -= ciphertexts[place.question++]!
+      const where = `question ${place.question + 1}, choice ${place.choice + 1}`
+      const factor = commitments[i]!.length === 0 ? decodePoint(power) : undefined
+      const [first, second] = [
+        commitments[i]!.subarray(0, POINT_BYTES),
+        commitments[i]!.subarray(POINT_BYTES),
+      ]
+      if (factor?.ok === false)
+        yield { code: factor.error.code, detail: `${where}: the factor is ${factor.error.detail}`, place }
+      else if (hashToScalar(`${text}${toHex(first)},${toHex(second)}`) !== challenge)
+        yield {
+          code: 'decryption-proof',
+          detail: `${where}: the proof of the factor does not verify`,
+          place: { ...place, proof: 'decryption' },
+        }
+    }
+  }
+}
+
+export function partialDecryptionJson(decryption: PartialDecryption): string {
+  return decryptionShape().write(decryption)
+}
+
+/** Parses a partial decryption from canonical JSON. Checks neither its points nor its proofs. */
+export function parsePartialDecryption(
+  json: string,
+): Result<PartialDecryption, CodedError<'decryption-malformed'>> {
+  return decodeJson(decryptionShape(), json, MAX_DECRYPTION_JSON, 'decryption-malformed')
+}

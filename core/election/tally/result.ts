@@ -1,0 +1,228 @@
+/**
+ * Computes the result of an election (specification 4.21). For each ciphertext, the partial decryptions
+ * combine to the point [m]G, and the vote count m is that point's discrete logarithm. Rankings and grades are
+ * read directly from the decrypted point instead.
+ *
+ * A `Single` trustee's decryption factor is used as it is. A threshold group's (`Pedersen`) factor is
+ * interpolated from the factors of `threshold` members. This code picks the lowest-numbered members who have
+ * decrypted, but any other choice would give the same factor.
+ */
+import { assert, concatAll, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
+import { arithmetic, modOrder, ORDER, type Point } from '../../crypto/index.ts'
+import { arrayShape, decodeJson, objectShape, type Shape } from '../formats/json.ts'
+import { naturalShape } from '../formats/json-values.ts'
+import type { AnyResult, DecryptedValue } from '../formats/tally-json.ts'
+import { MAX_CHOICES, MAX_QUESTIONS, MAX_TOTAL_WEIGHT } from '../limits.ts'
+import { numbersIn } from '../numbers/points.ts'
+import { type AnyQuestion, isNumbers } from '../question-types.ts'
+import type { Counts, EncryptedTally, PartialDecryption, TrusteeKind } from '../types.ts'
+
+/** A VERIFIED partial decryption, with the number of the trustee who made it (counted from 1). */
+export interface OwnedDecryption {
+  readonly owner: number
+  readonly decryption: PartialDecryption
+}
+
+type Counted<T> = Result<T, CodedError<'not-enough-decryptions' | 'logarithm-not-found'>>
+
+const resultShape = (): Shape<{ readonly result: Counts }> =>
+  objectShape({
+    result: arrayShape(arrayShape(naturalShape(MAX_TOTAL_WEIGHT), MAX_CHOICES), MAX_QUESTIONS),
+  })
+
+export function canCombine(trustees: readonly TrusteeKind[], owners: ReadonlySet<number>): boolean {
+  return missingDecryptions(trustees, owners).length === 0
+}
+
+/** Returns how many members of a threshold group must lack their keys so that the others cannot decrypt. */
+export function fewestToBlock(members: number, threshold: number): number {
+  return members === 0 ? 0 : members - threshold + 1
+}
+
+/**
+ * Returns one message for each single trustee or threshold group that has not supplied enough partial
+ * decryptions. `owners` holds the numbers of the trustees that have decrypted. Returns an empty list if the
+ * tally can be decrypted.
+ */
+export function missingDecryptions(
+  trustees: readonly TrusteeKind[],
+  owners: ReadonlySet<number>,
+): readonly string[] {
+  return items(trustees).flatMap(({ members, threshold }, index) => {
+    const count = present(members, owners).length
+    const who = members.length === 1 ? `trustee ${members[0]}` : `trustees ${members[0]} to ${members.at(-1)}`
+    return count >= threshold ? [] : [`item ${index + 1} (${who}): ${count} of ${threshold} decryptions`]
+  })
+}
+
+/**
+ * Combines VERIFIED partial decryptions, using Lagrange interpolation within each threshold group. Then finds
+ * each choice's vote count by searching for a discrete logarithm between 0 and `totalWeight`.
+ */
+export function computeResult(
+  trustees: readonly TrusteeKind[],
+  tally: EncryptedTally,
+  decryptions: readonly OwnedDecryption[],
+  totalWeight: bigint,
+): Result<Counts, CodedError<'not-enough-decryptions' | 'logarithm-not-found'>> {
+  const noCount = (question: number, choice: number): string =>
+    `question ${question}, choice ${choice}: no count up to ${totalWeight}`
+  return decryptTally([], trustees, tally, decryptions, totalWeight, noCount) as Counted<Counts>
+}
+
+/** Like {@link computeResult}, for questions of any type. Rankings and grades must have been shuffled. */
+export function computeAnyResult(
+  questions: readonly AnyQuestion[],
+  trustees: readonly TrusteeKind[],
+  tally: EncryptedTally,
+  decryptions: readonly OwnedDecryption[],
+  totalWeight: bigint,
+): Counted<AnyResult> {
+  const noCount = (question: number): string => `question ${question}: no count up to ${totalWeight}`
+  return decryptTally(questions, trustees, tally, decryptions, totalWeight, noCount)
+}
+
+/**
+ * Decrypts a tally. Each row becomes vote counts, unless its entry in `questions` has rankings or grades.
+ * `noCount` words the refusal if a choice has no count. It gets numbers that begin at 1.
+ */
+export function decryptTally(
+  questions: readonly AnyQuestion[],
+  trustees: readonly TrusteeKind[],
+  tally: EncryptedTally,
+  decryptions: readonly OwnedDecryption[],
+  totalWeight: bigint,
+  noCount: (question: number, choice: number) => string,
+): Counted<AnyResult> {
+  if (totalWeight > MAX_TOTAL_WEIGHT)
+    return refuse('logarithm-not-found', `total weight ${totalWeight}, at most ${MAX_TOTAL_WEIGHT}`)
+  const points = combineDecryptions(trustees, tally, decryptions)
+  if (!points.ok) return points
+  const logarithms = arithmetic().logarithms(totalWeight, Math.max(1, points.value.flat().length))
+  const result: (readonly DecryptedValue[])[] = []
+  for (const [at, row] of points.value.entries()) {
+    const question = questions[at]
+    if (question !== undefined && isNumbers(question)) {
+      result.push(numbersIn(question, row))
+      continue
+    }
+    const counts: bigint[] = []
+    for (const [choice, point] of row.entries()) {
+      const votes = logarithms.find(point)
+      if (votes === undefined) return refuse('logarithm-not-found', noCount(at + 1, choice + 1))
+      counts.push(votes)
+    }
+    result.push(counts)
+  }
+  return ok(result)
+}
+
+/**
+ * Computes [m]G for every ciphertext of the tally, where m is the plaintext. It subtracts the combined
+ * decryption factors from each beta.
+ */
+export function combineDecryptions(
+  trustees: readonly TrusteeKind[],
+  tally: EncryptedTally,
+  decryptions: readonly OwnedDecryption[],
+): Result<readonly (readonly Point[])[], CodedError<'not-enough-decryptions'>> {
+  const shares = sharesOf(trustees, decryptions)
+  if (!shares.ok) return shares
+  const betas = tally.ciphertexts.flatMap((row) => row.map(({ beta }) => beta))
+  const rows = shares.value.map(({ decryption, coefficient }) => ({
+    points: concatAll(decryption.factors.flat()),
+    weight: -coefficient,
+  }))
+  const points = arithmetic().addWeighted(betas, rows)
+  assert(points !== undefined, 'the factors of a verified decryption are points')
+  let next = 0
+  return ok(tally.ciphertexts.map((row) => row.map(() => points[next++]!)))
+}
+
+interface Lagrange {
+  readonly coefficient: bigint
+  /** A denominator of the coefficient as a fraction of integers. It is 1 for a whole number. */
+  readonly denominator: bigint
+}
+
+/** Picks the decryptions to combine, each with the coefficient of its factors. */
+export function sharesOf<T>(
+  trustees: readonly TrusteeKind[],
+  decryptions: readonly { readonly owner: number; readonly decryption: T }[],
+): Result<readonly (Lagrange & { readonly decryption: T })[], CodedError<'not-enough-decryptions'>> {
+  const byOwner = new Map<number, T>()
+  for (const { owner, decryption } of decryptions) if (!byOwner.has(owner)) byOwner.set(owner, decryption)
+  const available = new Set(byOwner.keys())
+  const missing = missingDecryptions(trustees, available)
+  if (missing.length > 0) return refuse('not-enough-decryptions', missing.join('; '))
+  return ok(
+    items(trustees).flatMap(({ members, threshold }) => {
+      const chosen = present(members, available).slice(0, threshold)
+      const numbers = chosen.map((owner) => owner - members[0]! + 1)
+      return chosen.map((owner, at) => ({
+        decryption: byOwner.get(owner)!,
+        ...lagrange(numbers, numbers[at]!),
+      }))
+    }),
+  )
+}
+
+/** Computes the Lagrange coefficient at 0 for member `own` among the members `numbers` (4.21). */
+export function lagrange(numbers: readonly number[], own: number): Lagrange {
+  let [numerator, denominator] = [1n, 1n]
+  for (const other of numbers) {
+    if (other === own) continue
+    numerator *= BigInt(other)
+    denominator *= BigInt(other - own)
+  }
+  return {
+    coefficient: modOrder(numerator * invert(denominator, ORDER)),
+    denominator: numerator % denominator === 0n ? 1n : denominator,
+  }
+}
+
+/**
+ * Inverts a nonzero number modulo a prime. Use it only on public numbers, because its running time depends on
+ * the input.
+ */
+export function invert(value: bigint, modulus: bigint): bigint {
+  let [a, b, u, v] = [((value % modulus) + modulus) % modulus, modulus, 1n, 0n]
+  while (a !== 0n) {
+    const quotient = b / a
+    ;[a, b, u, v] = [b - quotient * a, a, v - quotient * u, u]
+  }
+  assert(b === 1n, 'only a number that is not zero modulo the prime is inverted')
+  return ((v % modulus) + modulus) % modulus
+}
+
+interface Item {
+  readonly members: readonly number[]
+  readonly threshold: number
+}
+
+function items(trustees: readonly TrusteeKind[]): readonly Item[] {
+  let next = 1
+  return trustees.map((item) => {
+    const size = item.kind === 'single' ? 1 : item.parameters.verificationKeys.length
+    const members = Array.from({ length: size }, (_, index) => next + index)
+    next += size
+    return { members, threshold: item.kind === 'single' ? 1 : item.parameters.threshold }
+  })
+}
+
+const present = (members: readonly number[], owners: ReadonlySet<number>): readonly number[] =>
+  members.filter((member) => owners.has(member))
+
+/** Adds two results for the same questions, choice by choice. */
+export function addCounts(some: Counts, more: Counts): Counts {
+  return some.map((row, i) => row.map((count, k) => count + (more[i]?.[k] ?? 0n)))
+}
+
+export function resultJson(counts: Counts): string {
+  return resultShape().write({ result: counts })
+}
+
+export function parseResult(json: string): Result<Counts, CodedError<'result-malformed'>> {
+  const result = decodeJson(resultShape(), json, MAX_CHOICES * 32, 'result-malformed')
+  return result.ok ? ok(result.value.result) : result
+}

@@ -1,0 +1,117 @@
+/**
+ * Decides how long the network may rest after a block, and how slow its heartbeat may be while it is awake
+ * (docs/specification/blocks.md, "Rests"). The answers depend only on the state, so all validators can tell
+ * a rest from a standstill. An earlier block is always valid.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - An election records standstills of about 20 seconds or more, but no outage of the pages. During a rest,
+ *   ten minutes can go unrecorded. Each faulty validator can hide ten more minutes.
+ * - Even one validator can cause a standstill that delays the count.
+ * - Any officer can keep the network from resting.
+ */
+import { openRequests } from '../changes/allowed.ts'
+import { waitsIn } from '../count/closed.ts'
+import { nearBlocks } from '../governance/measure-rules.ts'
+import { applies, longestHeartbeatMs, NEWEST_VERSION, type RestTimes } from '../protocol-version.ts'
+import { companionOf } from '../record/companion.ts'
+import { statusOf } from '../record/status.ts'
+import { genesisAt } from '../state/amendments.ts'
+import { asLive, type ElectionState, recordsIn } from '../state/election-state.ts'
+import { nextTurnOf } from '../state/lifecycle.ts'
+import type { State } from '../state/state.ts'
+import { finderIn, governance, nextBlock, nextRules } from '../state/state.ts'
+import { elementAt } from '../trees/vector.ts'
+import type { ElectionRecord } from '../types.ts'
+
+/** Returns the times of rests, or undefined if the next block's protocol version has no rests. */
+export function restTimesOf(state: State): RestTimes | undefined {
+  return nextRules(state)?.rest
+}
+
+/** Returns the time at which the next block is due, or undefined if it is due after a heartbeat. */
+export function restsUntil(state: State): number | undefined {
+  const times = restTimesOf(state)
+  if (times === undefined || isGoverning(state) || hasOutdatedWait(state)) return undefined
+  const { head, inside } = state
+  let until = head.time + times.restMs
+  for (const index of inside.live) {
+    const election = asLive(elementAt(inside.elections, index))
+    if (isBusy(election, head.time) || expectsBallots(election, head.time, times)) return undefined
+    // Wake a whole rest early, so that the chain shows every standstill shortly before a deadline.
+    until = Math.min(until, nextDeadlineOf(election) - times.restMs)
+  }
+  return until > head.time + genesisAt(state, head.height + 1).parameters.heartbeatMs ? until : undefined
+}
+
+/**
+ * Returns the milliseconds after which an empty block is due if the network does not rest. A slow heartbeat is
+ * so much shorter than a standstill that it hides none.
+ */
+export function heartbeatAfter(state: State): number {
+  const { head, inside } = state
+  const { parameters } = genesisAt(state, head.height + 1)
+  const times = restTimesOf(state)
+  if (times === undefined || !applies('slowHeartbeat', nextBlock(state))) return parameters.heartbeatMs
+  const isUrgent = (index: number): boolean => {
+    const election = asLive(elementAt(inside.elections, index))
+    return nextDeadlineOf(election) <= head.time + times.quietMs || isBusy(election, head.time)
+  }
+  const isQuick = isGoverning(state) || inside.live.some(isUrgent) || hasOutdatedWait(state)
+  return isQuick ? parameters.heartbeatMs : longestHeartbeatMs(parameters, NEWEST_VERSION)
+}
+
+/**
+ * Whether a motion or a decision waits for its height. A rest would stretch its notice, which counts blocks.
+ * From protocol version 6 on, a distant motion counts only once a second validator has approved it.
+ */
+export function isGoverning(state: State): boolean {
+  const { motions, upgrade } = governance(state)
+  const isAhead = state.inside.amendments.some(({ measure }) => measure.from > state.head.height)
+  const next = state.head.height + 1
+  const isMoved = motions.some(
+    ({ measure, approvals }) =>
+      approvals.length > 1 ||
+      !applies('overtaking', nextBlock(state)) ||
+      measure.from <= next + nearBlocks(genesisAt(state, next)),
+  )
+  return isMoved || upgrade !== undefined || isAhead
+}
+
+/** Whether the last block has changed why a count waits, so that the next block must note that or count. */
+export function hasOutdatedWait(state: State): boolean {
+  const waitOf = waitsIn(recordsIn(finderIn(state)), { time: state.head.time, stalledMs: 0 })
+  return state.inside.live.some((index) => {
+    const { record } = elementAt(state.inside.elections, index)
+    return statusOf(record) === 'closed' && waitOf(record).awaits !== record.ending?.awaits
+  })
+}
+
+function isBusy({ record }: ElectionState, time: number): boolean {
+  const { phase, mixing } = record
+  if (phase === 'sorting') return true
+  if (phase === 'decrypting') return mixing !== undefined
+  // A standstill voids the signatures under a request to close, so a rest must not hide one.
+  return openRequests(record, time).some(({ request }) => request.change.kind === 'close')
+}
+
+function expectsBallots({ record, recent }: ElectionState, time: number, { quietMs }: RestTimes): boolean {
+  const { phase, draft } = record
+  // A meeting dates its motions by the newest block, and its hall screen warns if that block is old.
+  if (phase !== 'decrypting' && companionOf(record).series?.kind === 'meeting') return true
+  // The state knows only the minute of the last ballot, so the minute after it must pass, too.
+  return phase === 'open' && time < Math.max(draft.opensAt + quietMs, recent.minute * 60_000 + 2 * quietMs)
+}
+
+/** Returns the time at which a count stops waiting because of a standstill, if it does wait for that. */
+function calmOf({ ending, course }: ElectionRecord): number {
+  return ending?.awaits === 'standstill'
+    ? Math.max(ending.calmAt ?? 0, course?.reopenUntil ?? 0)
+    : Number.POSITIVE_INFINITY
+}
+
+function nextDeadlineOf({ record, ceremony }: ElectionState): number {
+  const isKeying = record.phase === 'draft' && ceremony.step !== 'done'
+  return isKeying
+    ? Math.min(ceremony.deadline, record.draft.opensAt)
+    : Math.min(nextTurnOf(record), calmOf(record))
+}

@@ -1,0 +1,253 @@
+/**
+ * Defines the six kinds of transaction of a key ceremony. ceremony.ts has the steps that they go through, and
+ * verify-ceremony.ts their proofs.
+ */
+
+import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
+import { POINT_BYTES } from '../../crypto/index.ts'
+import { POLYNOMIAL_OVERHEAD_BYTES } from '../limits.ts'
+import { allTrustees, trusteeName, trusteePlace } from '../record/trustees.ts'
+import { asLoaded, type ElectionState } from '../state/election-state.ts'
+import type { ChangeLog } from '../state/image.ts'
+import { failed, frozen } from '../state/lifecycle.ts'
+import { withoutRolls } from '../state/update.ts'
+import type { Decoded } from '../transactions/decoded.ts'
+import type { ApplyResult, ApplyContext, CeremonySize, KindRules, StateContext, KindProofs } from '../transactions/kind.ts'
+import { cappedCost, inElection, polynomialsPoints } from '../transactions/kind.ts'
+import type { CeremonyAct, Checked, RejectionCode, TransactionOf } from '../transactions/transaction.ts'
+import type { CeremonyMember, CeremonyStep } from '../types.ts'
+import type { CeremonyOutcome } from './ceremony.ts'
+import { leaveOut, memberNumber, sharesRoot, withPart } from './ceremony.ts'
+import { withGrace } from './grace-period.ts'
+import {
+  authorIndex,
+  convictedBy,
+  certificateError,
+  complaintError,
+  dealingError,
+  mandatoryKeyError,
+  memberKeyError,
+} from './verify-proofs.ts'
+
+export const CEREMONY_CERTIFICATE: KindRules<'ceremonyCertificate'> = {
+  since: 1,
+  phases: ['draft'],
+  check: (election, act) =>
+    checkStepContext(election, act, {
+      by: 'member',
+      step: 'certificates',
+      part: 'certificate',
+      name: 'certificate',
+    }),
+  proofs: proofsOf('ceremony-invalid', certificateError),
+  apply: applyCertificate,
+  cost: 'none',
+}
+
+export const CEREMONY_COMMITMENT: KindRules<'ceremonyCommitment'> = {
+  since: 1,
+  phases: ['draft'],
+  check: (election, act) =>
+    checkStepContext(election, act, { by: 'both', step: 'commitments', part: 'commitment', name: 'commitment' }),
+  proofs: 'none',
+  apply: (election, act, block) => published(election, act, { commitment: act.commitment }, block),
+  cost: 'none',
+}
+
+export const CEREMONY_DEALING: KindRules<'ceremonyDealing'> = {
+  since: 1,
+  phases: ['draft'],
+  check: checkDealing,
+  proofs: proofsOf('ceremony-invalid', dealingError),
+  apply: applyDealing,
+  cost: ({ shares, polynomial }) => 2 * shares.length + Math.floor(polynomial.length / POINT_BYTES),
+}
+
+export const TRUSTEE_KEY: KindRules<'trusteeKey'> = {
+  since: 1,
+  phases: ['draft'],
+  check: (election, act) =>
+    checkStepContext(election, act, { by: 'mandatory', step: 'dealings', part: 'key', name: 'key' }),
+  proofs: proofsOf('key-invalid', mandatoryKeyError),
+  apply: (election, act, block) => published(election, act, { key: act.key }, block),
+  cost: 'none',
+}
+
+export const CEREMONY_KEY: KindRules<'ceremonyKey'> = {
+  since: 1,
+  phases: ['draft'],
+  check: (election, act) =>
+    checkStepContext(election, act, { by: 'member', step: 'keys', part: 'key', name: 'key share' }),
+  proofs: proofsOf('ceremony-invalid', memberKeyError),
+  apply: (election, act, block) => published(election, act, { key: act.key }, block),
+  cost: ({ uuid }, { ceremonyOf }) => {
+    const size = ceremonyOf(uuid)
+    if (size === undefined) return 0
+    const isFirstOrLast = size.keys === 0 || size.keys + 1 === size.members
+    return cappedCost(memberPoints(size) + (isFirstOrLast ? polynomialsPoints(size) : 0))
+  },
+}
+
+export const CEREMONY_COMPLAINT: KindRules<'ceremonyComplaint'> = {
+  since: 1,
+  phases: ['draft'],
+  check: checkComplaint,
+  proofs: proofsOf('ceremony-invalid', complaintError),
+  apply: applyComplaint,
+  cost: ({ uuid }, { ceremonyOf }) => {
+    const size = ceremonyOf(uuid)
+    return size === undefined ? 0 : memberPoints(size)
+  },
+}
+
+/** Returns the cost of checking a member's key or complaint against one polynomial. */
+function memberPoints({ threshold }: CeremonySize): number {
+  return 8 + Math.floor(threshold / 4)
+}
+
+type Parts = Omit<CeremonyMember, 'place'>
+
+/** Says which trustees send a kind of transaction in which step. */
+interface StepContext {
+  readonly by: 'member' | 'mandatory' | 'both'
+  readonly step: CeremonyStep
+  /** The part that ends a trustee's turn, and its name in a refusal. */
+  readonly part: keyof Parts
+  readonly name: string
+}
+
+/** Checks author, attempt and step, and that the author has not published this part before. */
+function checkStepContext(
+  { record: { draft }, ceremony }: ElectionState,
+  { trustee, attempt }: CeremonyAct,
+  { by, step, part, name }: StepContext,
+): Checked {
+  const place = trusteePlace(draft, trustee)
+  const role = place !== undefined && place < draft.mandatoryTrustees.length ? 'mandatory' : 'member'
+  if (place === undefined || (by !== 'both' && by !== role)) {
+    const wanted = by === 'mandatory' ? 'mandatory trustee' : 'threshold trustee'
+    return refuse('unknown-trustee', `the election has no ${wanted} with the key ${toHex(trustee)}`)
+  }
+  const parts: Parts | undefined =
+    ceremony.mandatory[place] ?? ceremony.members.find((one) => one.place === place)
+  if (parts === undefined)
+    return refuse('trustee-excluded', `${trusteeName(draft, place)} was left out of the ceremony`)
+  if (attempt !== ceremony.attempt)
+    return refuse('wrong-attempt', `the ceremony is in attempt ${ceremony.attempt}, not ${attempt}`)
+  if (step !== ceremony.step)
+    return refuse('wrong-step', `the ceremony is at its step "${ceremony.step}", this belongs to "${step}"`)
+  return parts[part] === undefined
+    ? ok(undefined)
+    : refuse('step-done', `${trusteeName(draft, place)} has published its ${name} already`)
+}
+
+/** Checks the size of a dealing early, because verifying it costs a subgroup check for each point. */
+function checkDealing(election: ElectionState, act: TransactionOf<'ceremonyDealing'>): Checked {
+  const turn = checkStepContext(election, act, { by: 'member', step: 'dealings', part: 'dealing', name: 'dealing' })
+  if (!turn.ok) return turn
+  const { polynomial, shares } = act
+  const size = election.ceremony.members.length
+  if (shares.length !== size) return refuse('ceremony-invalid', `${shares.length} shares for ${size} members`)
+  const length = POLYNOMIAL_OVERHEAD_BYTES + POINT_BYTES * election.record.draft.trusteeThreshold
+  return polynomial.length === length
+    ? ok(undefined)
+    : refuse('ceremony-invalid', `a polynomial of ${polynomial.length} bytes, not ${length}`)
+}
+
+function checkComplaint(election: ElectionState, act: TransactionOf<'ceremonyComplaint'>): Checked {
+  const name = 'key share, and with it accepted all shares,'
+  const turn = checkStepContext(election, act, { by: 'member', step: 'keys', part: 'key', name })
+  if (!turn.ok) return turn
+  const { draft } = election.record
+  const { dealer } = act
+  if (memberNumber(election.ceremony, dealer) === undefined)
+    return refuse('ceremony-invalid', `place ${dealer} is not that of a member; complained of can be members`)
+  return dealer === trusteePlace(draft, act.trustee)
+    ? refuse('ceremony-invalid', `${allTrustees(draft)[dealer]?.name ?? ''} complains of itself`)
+    : ok(undefined)
+}
+
+/**
+ * Makes the proofs of a kind from a function that describes their fault. A refusal names the author (T19).
+ */
+function proofsOf<T extends CeremonyAct>(
+  code: RejectionCode,
+  faultOf: (election: ElectionState, act: T, networkId: Uint8Array) => string | undefined,
+): KindProofs<T> {
+  const verify = (act: T, known: StateContext): Checked =>
+    inElection(act.uuid, known, (entry) => {
+      const election = asLoaded(entry)
+      const error = faultOf(election, act, known.state.networkId)
+      if (error === undefined) return ok(undefined)
+      return refuse(code, `of ${trusteeName(election.record.draft, authorIndex(election, act))}: ${error}`)
+    })
+  return { verify, isLasting: true }
+}
+
+/** Adds a trustee's part to the ceremony. Freezes the election if nothing else is missing. */
+function published(
+  election: ElectionState,
+  act: CeremonyAct,
+  part: Parts,
+  { find, moment }: ApplyContext,
+): ApplyResult {
+  const place = authorIndex(election, act)
+  const ceremony = withPart(election.record.draft, election.ceremony, place, part, moment)
+  return ok(withGrace(frozen({ ...election, ceremony }), find, moment))
+}
+
+function applyCertificate(
+  election: ElectionState,
+  act: TransactionOf<'ceremonyCertificate'>,
+  block: ApplyContext,
+): ApplyResult {
+  const { certificate } = act
+  const twin = election.ceremony.members.find((other) => hasSameSigner(other.certificate, certificate))
+  return twin === undefined
+    ? published(election, act, { certificate }, block)
+    : refuse('ceremony-invalid', `the verification key of ${trusteeName(election.record.draft, twin.place)}`)
+}
+
+/**
+ * Whether two trustees' certificates have the same verification key. If so, one party is acting as both
+ * trustees, because each certificate's signature proves knowledge of the private key.
+ *
+ * Two certificates are allowed to have the same encryption key, because a certificate does not prove
+ * knowledge of that key's private half. If duplicates were refused, a party could publish another trustee's
+ * encryption key first and so lock that trustee out. A party gains nothing else by copying an encryption key
+ * (core/election/dkg/certificate.ts).
+ */
+function hasSameSigner(one: Uint8Array | undefined, other: Uint8Array): boolean {
+  return one !== undefined && equalBytes(one.subarray(0, POINT_BYTES), other.subarray(0, POINT_BYTES))
+}
+
+function applyDealing(
+  election: ElectionState,
+  act: TransactionOf<'ceremonyDealing'>,
+  block: ApplyContext,
+  { hash }: Decoded,
+): ApplyResult {
+  const { polynomial, shares } = act
+  const dealing = { polynomial, sharesRoot: sharesRoot(shares), transaction: hash }
+  return published(election, act, { dealing }, block)
+}
+
+/** Ends the attempt, and leaves out the trustee that the complaint convicts. */
+function applyComplaint(
+  election: ElectionState,
+  act: TransactionOf<'ceremonyComplaint'>,
+  { moment, log }: ApplyContext,
+): ApplyResult {
+  const error = convictedBy(election, act)
+  return ok(afterAttempt(election, leaveOut(election.record.draft, election.ceremony, [error], moment), log))
+}
+
+/** Stores the changed ceremony, and ends the election if the ceremony has failed. */
+export function afterAttempt(
+  election: ElectionState,
+  { ceremony, failure }: CeremonyOutcome,
+  log: ChangeLog,
+): ElectionState {
+  const next = { ...election, ceremony }
+  return failure === undefined ? next : failed(withoutRolls(next, log), failure)
+}

@@ -1,0 +1,97 @@
+/**
+ * Encodes and decodes the proofs of answers.ts in SSZ, for use in peers' answers and in receipts. The
+ * decoders check only the format, and answers.ts verifies the content.
+ */
+import * as ssz from '../../base/ssz/index.ts'
+import * as limits from '../limits.ts'
+import { RECORD_BRANCH_LENGTH, STATE_DEPTH } from '../state/state.ts'
+import { MAX_BUCKET_IDS, MAX_TRIE_SIBLINGS } from '../trees/id-trie.ts'
+import type { RollEntryProof } from './absence.ts'
+import type { BallotProof, BoardGrowthProof, ElectionProof, SummaryProof } from './queries.ts'
+import { OUTLINE } from './outline.ts'
+import type { GovernanceProof, ValidatorsProof } from './proofs.ts'
+
+const hashes = (limit: number): ssz.SszSchema<readonly Uint8Array[]> => ssz.listOf(ssz.BYTES32, limit)
+
+const PATH = { siblings: hashes(MAX_TRIE_SIBLINGS), bucket: hashes(MAX_BUCKET_IDS) }
+const ENTRY = { credential: ssz.BYTES32, weight: ssz.BIG_UINT64 }
+const NEIGHBOUR = ssz.optional(
+  ssz.container<RollEntryProof>({ ...ENTRY, branch: hashes(limits.ROLL_DEPTH + 1) }),
+)
+const OUTLINED: ssz.SszFields<SummaryProof> = {
+  outline: ssz.optional(OUTLINE),
+  absence: ssz.optional(ssz.container({ ...PATH, branch: hashes(STATE_DEPTH) })),
+}
+
+const elections: ssz.SszCodec<ElectionProof> = ssz.codecOf(
+  ssz.container({
+    record: ssz.optional(
+      ssz.container({
+        record: ssz.bytesUpTo(limits.MAX_RECORD_BYTES),
+        index: ssz.UINT32,
+        branch: hashes(RECORD_BRANCH_LENGTH),
+      }),
+    ),
+    ceremony: ssz.optional(ssz.bytesUpTo(limits.MAX_CEREMONY_BYTES)),
+    absence: OUTLINED.absence,
+  }),
+  limits.MAX_ELECTION_PROOF_BYTES,
+)
+const summaries: ssz.SszCodec<SummaryProof> = ssz.codecOf(ssz.container(OUTLINED), limits.MAX_SMALL_PROOF_BYTES)
+const ballots: ssz.SszCodec<BallotProof> = ssz.codecOf(
+  ssz.container({
+    ...OUTLINED,
+    onBoard: ssz.optional(
+      ssz.container({ ballotId: ssz.BYTES32, position: ssz.UINT32, branch: hashes(limits.BOARD_DEPTH + 1) }),
+    ),
+    notOnBoard: ssz.optional(ssz.container(PATH)),
+    counting: ssz.optional(
+      ssz.container({
+        entry: ssz.container(ENTRY),
+        place: ssz.UINT32,
+        rollBranch: hashes(limits.ROLL_DEPTH + 1),
+        ballotId: ssz.BYTES32,
+        countingBranch: hashes(limits.ROLL_DEPTH + 1),
+      }),
+    ),
+    notOnRoll: ssz.optional(ssz.container({ place: ssz.UINT32, before: NEIGHBOUR, behind: NEIGHBOUR })),
+  }),
+  limits.MAX_SMALL_PROOF_BYTES,
+)
+const growths: ssz.SszCodec<BoardGrowthProof> = ssz.codecOf(
+  ssz.container({
+    ...OUTLINED,
+    growth: ssz.optional(ssz.container({ ballotId: ssz.BYTES32, branch: hashes(limits.BOARD_DEPTH + 1) })),
+  }),
+  limits.MAX_SMALL_PROOF_BYTES,
+)
+const validators: ssz.SszCodec<ValidatorsProof> = ssz.codecOf(
+  ssz.container({
+    keys: hashes(limits.MAX_VALIDATORS),
+    convictions: ssz.bytesUpTo(limits.MAX_SMALL_PROOF_BYTES),
+    branch: hashes(STATE_DEPTH),
+  }),
+  limits.MAX_SMALL_PROOF_BYTES,
+)
+const governances: ssz.SszCodec<GovernanceProof> = ssz.codecOf(
+  ssz.container({
+    keys: hashes(limits.MAX_VALIDATORS),
+    governance: ssz.bytesUpTo(limits.MAX_GOVERNANCE_BYTES),
+    amendments: ssz.bytesUpTo(limits.MAX_AMENDMENTS_BYTES),
+    branch: hashes(STATE_DEPTH - 1),
+  }),
+  limits.MAX_GOVERNANCE_PROOF_BYTES,
+)
+
+export const encodeElectionProof: ssz.SszEncode<ElectionProof> = elections.encode
+export const decodeElectionProof: ssz.SszDecode<ElectionProof> = elections.decode
+export const encodeSummaryProof: ssz.SszEncode<SummaryProof> = summaries.encode
+export const decodeSummaryProof: ssz.SszDecode<SummaryProof> = summaries.decode
+export const encodeBallotProof: ssz.SszEncode<BallotProof> = ballots.encode
+export const decodeBallotProof: ssz.SszDecode<BallotProof> = ballots.decode
+export const encodeBoardGrowthProof: ssz.SszEncode<BoardGrowthProof> = growths.encode
+export const decodeBoardGrowthProof: ssz.SszDecode<BoardGrowthProof> = growths.decode
+export const encodeValidatorsProof: ssz.SszEncode<ValidatorsProof> = validators.encode
+export const decodeValidatorsProof: ssz.SszDecode<ValidatorsProof> = validators.decode
+export const encodeGovernanceProof: ssz.SszEncode<GovernanceProof> = governances.encode
+export const decodeGovernanceProof: ssz.SszDecode<GovernanceProof> = governances.decode

@@ -1,0 +1,264 @@
+/**
+ * Defines the queries that a client can make about elections, and creates and verifies the proofs that answer
+ * them. A proof shows either the requested value or its absence. Each proof names its election and is
+ * verified against one certified state root. If a query needs only some fields of the election's record, the
+ * proof contains only those fields (outline.ts), so that it stays small.
+ *
+ * The verifiers are safe to call with hostile input. They return undefined if the proof shows that the
+ * election does not exist.
+ */
+import { equalBytes, ok, present, LruMap, refuse, memoize } from '../../base/index.ts'
+import type { State } from '../state/state.ts'
+import type { AbsenceProof } from '../trees/id-trie.ts'
+import type { ProofResult } from '../trees/merkle.ts'
+import type { BoardProof, Ceremony, CountingProof, ElectionRecord, RecordProof } from '../types.ts'
+import {
+  type NoElectionProof,
+  type NotOnRollProof,
+  proveNoElection,
+  proveNotOnBoard,
+  proveNotOnRoll,
+  verifyNoElection,
+  verifyNotOnBoard,
+  verifyNotOnRoll,
+} from './absence.ts'
+import { type BoardSize, type GrowthProof, proveExtends, verifyExtends } from './consistency.ts'
+import {
+  type ElectionSummary,
+  type Outline,
+  type OutlineField,
+  type OutlineProof,
+  proveOutline,
+  SUMMARY_FIELDS,
+  verifyOutline,
+} from './outline.ts'
+import {
+  proveCeremony,
+  proveCounting,
+  proveOnBoard,
+  proveRecord,
+  verifyCeremony,
+  verifyCounting,
+  verifyOnBoard,
+  verifyRecord,
+} from './proofs.ts'
+
+// ---- an election, whole -----------------------------------------------------------------------------------
+
+export interface ElectionProof {
+  readonly record?: RecordProof
+  readonly ceremony?: Uint8Array
+  readonly absence?: NoElectionProof
+}
+
+export function proveElection(state: State, uuid: string): ElectionProof {
+  const absence = proveNoElection(state, uuid)
+  if (absence !== undefined) return { absence }
+  return present({ record: proveRecord(state, uuid), ceremony: proveCeremony(state, uuid) })
+}
+
+export function verifyElection(
+  stateRoot: Uint8Array,
+  uuid: string,
+  proof: ElectionProof,
+): ProofResult<{ readonly record: ElectionRecord; readonly ceremony: Ceremony } | undefined> {
+  if (proof.record === undefined) return absent(stateRoot, uuid, proof.absence)
+  const record = verifyRecord(stateRoot, proof.record)
+  if (!record.ok) return refuse('bad-proof', `record: ${record.error.detail}`)
+  if (record.value.draft.uuid !== uuid)
+    return refuse('bad-proof', `the record is of election ${record.value.draft.uuid}`)
+  if (proof.ceremony === undefined) return refuse('bad-proof', 'a record without its ceremony')
+  const ceremony = verifyCeremony(record.value, proof.ceremony)
+  return ceremony.ok
+    ? ok({ record: record.value, ceremony: ceremony.value })
+    : refuse('bad-proof', `ceremony: ${ceremony.error.detail}`)
+}
+
+function absent(
+  stateRoot: Uint8Array,
+  uuid: string,
+  proof: NoElectionProof | undefined,
+): ProofResult<undefined> {
+  if (proof === undefined) return refuse('bad-proof', 'neither an election nor a proof that there is none')
+  const verified = verifyNoElection(stateRoot, uuid, proof)
+  return verified.ok ? ok(undefined) : verified
+}
+
+// ---- an election, in outline ------------------------------------------------------------------------------
+
+export interface SummaryProof {
+  readonly outline?: OutlineProof
+  readonly absence?: NoElectionProof
+}
+
+export function proveSummary(state: State, uuid: string): SummaryProof {
+  return proveFields(state, uuid, SUMMARY_FIELDS)
+}
+
+export function verifySummary(
+  stateRoot: Uint8Array,
+  uuid: string,
+  proof: SummaryProof,
+): ProofResult<ElectionSummary | undefined> {
+  return verifyFields(stateRoot, uuid, proof, SUMMARY_FIELDS)
+}
+
+function proveFields(state: State, uuid: string, fields: readonly OutlineField[]): SummaryProof {
+  const absence = proveNoElection(state, uuid)
+  if (absence !== undefined) return { absence }
+  return present({ outline: proveOutline(state, uuid, fields) })
+}
+
+function verifyFields<F extends OutlineField>(
+  stateRoot: Uint8Array,
+  uuid: string,
+  { outline, absence }: SummaryProof,
+  fields: readonly (F | 'uuid')[],
+): ProofResult<Outline<F | 'uuid'> | undefined> {
+  if (outline === undefined) return absent(stateRoot, uuid, absence)
+  const verified = verifyOutline(stateRoot, outline, fields)
+  if (!verified.ok) return refuse('bad-proof', `outline: ${verified.error.detail}`)
+  const { uuid: found } = verified.value as Outline<'uuid'>
+  return found === uuid ? verified : refuse('bad-proof', `the outline is of election ${found}`)
+}
+
+// ---- a ballot and a credential ----------------------------------------------------------------------------
+
+const BALLOT_FIELDS = [
+  'uuid',
+  'reconciliation',
+  'phase',
+  'roll',
+  'electionHash',
+  'ballotsRoot',
+  'ballots',
+  'idsRoot',
+  'countingRoot',
+] as const
+type BallotField = (typeof BALLOT_FIELDS)[number]
+
+export interface BallotQuestion {
+  readonly uuid: string
+  readonly ballotId?: Uint8Array
+  readonly credential?: Uint8Array
+}
+
+/** Proves the presence or absence of the ballot and of the credential in a {@link BallotQuestion}. */
+export interface BallotProof extends SummaryProof {
+  readonly onBoard?: BoardProof
+  readonly notOnBoard?: AbsenceProof
+  readonly counting?: CountingProof
+  readonly notOnRoll?: NotOnRollProof
+}
+
+/** The verified answer to a {@link BallotQuestion} about an election that exists. */
+export interface BallotStanding {
+  readonly election: Outline<BallotField>
+  /** Undefined if the proof shows that the ballot is not on the board, or if the query named no ballot. */
+  readonly onBoard?: BoardProof
+  /**
+   * Undefined if the proof shows that the credential is not on the roll, or if the query named no credential.
+   */
+  readonly counting?: CountingProof
+}
+
+/** Maximum number of elections whose outline for ballots is kept with a state. */
+const MAX_CACHED_OUTLINES = 8
+/** All voters of an election get the same outline, so it is proved once a block. */
+const outlinesOf = memoize((_: State) => new LruMap<SummaryProof>(MAX_CACHED_OUTLINES))
+
+export function proveBallot(state: State, { uuid, ballotId, credential }: BallotQuestion): BallotProof {
+  const election = outlinesOf(state).get(uuid) ?? proveFields(state, uuid, BALLOT_FIELDS)
+  outlinesOf(state).set(uuid, election)
+  if (election.outline === undefined) return election
+  const counting = credential && proveCounting(state, uuid, credential)
+  return present({
+    ...election,
+    onBoard: ballotId && proveOnBoard(state, uuid, ballotId),
+    notOnBoard: ballotId && proveNotOnBoard(state, uuid, ballotId),
+    counting,
+    notOnRoll: counting ? undefined : credential && proveNotOnRoll(state, uuid, credential),
+  })
+}
+
+export function verifyBallot(
+  stateRoot: Uint8Array,
+  { uuid, ballotId, credential }: BallotQuestion,
+  proof: BallotProof,
+): ProofResult<BallotStanding | undefined> {
+  const election = verifyFields(stateRoot, uuid, proof, BALLOT_FIELDS)
+  if (!election.ok || election.value === undefined) return election as ProofResult<undefined>
+  const { value } = election
+  const onBoard =
+    ballotId === undefined
+      ? ok(undefined)
+      : presence('a ballot', proof.onBoard, proof.notOnBoard, {
+          isThere: (place) =>
+            equalBytes(place.ballotId, ballotId)
+              ? verifyOnBoard(value, place)
+              : refuse('bad-proof', 'the answer is about another ballot'),
+          isAbsent: (path) => verifyNotOnBoard(value, ballotId, path),
+        })
+  if (!onBoard.ok) return refuse('bad-proof', `board: ${onBoard.error.detail}`)
+  const counting =
+    credential === undefined
+      ? ok(undefined)
+      : presence('a credential', proof.counting, proof.notOnRoll, {
+          isThere: (place) =>
+            equalBytes(place.entry.credential, credential)
+              ? verifyCounting(value, place)
+              : refuse('bad-proof', 'the answer is about another credential'),
+          isAbsent: (neighbours) => verifyNotOnRoll(value, credential, neighbours),
+        })
+  if (!counting.ok) return refuse('bad-proof', `roll: ${counting.error.detail}`)
+  return ok(present({ election: value, onBoard: onBoard.value, counting: counting.value }))
+}
+
+function presence<P, A>(
+  what: string,
+  place: P | undefined,
+  absence: A | undefined,
+  verify: { readonly isThere: (place: P) => ProofResult; readonly isAbsent: (absence: A) => ProofResult },
+): ProofResult<P | undefined> {
+  if (place === undefined && absence === undefined)
+    return refuse('bad-proof', `neither ${what} nor a proof that it is not there`)
+  const verified = place === undefined ? verify.isAbsent(absence!) : verify.isThere(place)
+  return verified.ok ? ok(place) : verified
+}
+
+// ---- a board that grew ------------------------------------------------------------------------------------
+
+const BOARD_FIELDS: readonly ('uuid' | keyof BoardSize)[] = ['uuid', 'ballotsRoot', 'ballots']
+
+/**
+ * The current size of a board, with a proof that shows whether the board extends an earlier version of
+ * itself. `growth` is present only if the board has more ballots than the earlier version.
+ */
+export interface BoardGrowthProof extends SummaryProof {
+  readonly growth?: GrowthProof
+}
+
+export function proveBoardGrowth(state: State, uuid: string, ballots: number): BoardGrowthProof {
+  return present({ ...proveFields(state, uuid, BOARD_FIELDS), growth: proveExtends(state, uuid, ballots) })
+}
+
+export interface BoardGrowth {
+  readonly board: BoardSize
+  readonly doesExtend: boolean
+}
+
+/**
+ * Verifies a proof of whether a board extends `earlier`, a previous version of that board. `stateRoot` must
+ * not be older than the state from which `earlier` was read.
+ */
+export function verifyBoardGrowth(
+  stateRoot: Uint8Array,
+  uuid: string,
+  earlier: BoardSize,
+  { growth, ...proof }: BoardGrowthProof,
+): ProofResult<BoardGrowth | undefined> {
+  const board = verifyFields(stateRoot, uuid, proof, BOARD_FIELDS)
+  if (!board.ok || board.value === undefined) return board as ProofResult<undefined>
+  const doesExtend = verifyExtends(earlier, board.value, growth)
+  return doesExtend.ok ? ok({ board: board.value, doesExtend: doesExtend.value }) : doesExtend
+}

@@ -1,0 +1,44 @@
+/**
+ * Measures the size of an election in a unit called *places*, and counts the places that each administrator
+ * has used. `draft-quota.ts` enforces the limits.
+ */
+
+import { toHex, utf8 } from '../../base/index.ts'
+import { choiceCount } from '../../election/index.ts'
+import type { ElectionRecord } from '../types.ts'
+import { memoizeByDraft, type WithCompanion } from './companion.ts'
+import { draftCodec } from './record.ts'
+import { allTrustees } from './trustees.ts'
+
+/** The parts of a record that decide its size. */
+export type SizedRecord = WithCompanion & Pick<ElectionRecord, 'pieces'>
+
+/**
+ * Measures an election in places: one, and more for files and a large draft, companion, tally or ceremony.
+ */
+export function quotaCostOf(election: SizedRecord): number {
+  return memoryCostOf(election) + (election.pieces?.own ?? 0)
+}
+
+const memoryCostOf = memoizeByDraft(({ draft, companion }) => {
+  const bytes = draftCodec.encode(draft).length + utf8(companion ?? '').length
+  const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)
+  const coefficients = draft.trustees.length * draft.trusteeThreshold
+  const parts = [bytes / 4096, choices / 16, allTrustees(draft).length / 8, coefficients / 256]
+  return parts.reduce((sum, part) => sum + Math.floor(part), 1)
+})
+
+/**
+ * Maps each administrator's key, in hexadecimal, to the total size in places of all the elections that it has
+ * ever drafted.
+ */
+export type QuotaUsage = ReadonlyMap<string, number>
+
+/** Adds the size of a new election to its administrator's total. */
+export function withQuotaUsed(
+  used: QuotaUsage,
+  { administrator, places }: { readonly administrator: Uint8Array; readonly places: number },
+): QuotaUsage {
+  const key = toHex(administrator)
+  return new Map(used).set(key, (used.get(key) ?? 0) + places)
+}

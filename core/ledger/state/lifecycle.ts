@@ -1,0 +1,255 @@
+/**
+ * Defines the life of an election: the moves between its statuses, and when the clock makes them. No other
+ * file changes a status. docs/specification/life.md draws the same table.
+ */
+
+import { assert, copyWith } from '../../base/index.ts'
+import { encodePoint } from '../../crypto/index.ts'
+import type { Counts } from '../../election/index.ts'
+import { electionKey, emptyTally, nextEvent } from '../../election/index.ts'
+import { applies } from '../protocol-version.ts'
+import { type Cause, causeOf, cutCause, cutReason, causeSentence } from '../reasons.ts'
+import { electionWith } from '../record/belenios-election.ts'
+import { closingOf, countMsOf } from '../record/course.ts'
+import { awaitsTickets, fatalShortage, lacksReturnKey, mixedQuestions } from '../record/preconditions.ts'
+import { type ElectionStatus, statusOf } from '../record/status.ts'
+import { structureError, trusteesOf } from '../record/trustees.ts'
+import { listRoot } from '../trees/list-tree.ts'
+import type { Declaration, ElectionRecord, Mixing, Phase } from '../types.ts'
+import { type ElectionEntry, type ElectionState, setupHead, withRecord } from './election-state.ts'
+import { NO_RECENT_BALLOTS } from './recent-ballots.ts'
+import { withCourse, withEnding, withReconciliation, withSpent } from './update.ts'
+
+export type LifecycleMove =
+  | 'freeze'
+  | 'open'
+  | 'close'
+  | 'hold'
+  | 'resume'
+  | 'sort'
+  | 'count'
+  | 'tally'
+  | 'declare'
+  | 'cancel'
+  | 'void'
+  | 'abandon'
+  | 'fail'
+
+/** `hold` belongs to protocol version 4. `close`, `declare` and `fail` came with 5, and `void` with 6. */
+export const LIFECYCLE: Readonly<
+  Record<LifecycleMove, { readonly from: readonly ElectionStatus[]; readonly to: ElectionStatus }>
+> = {
+  freeze: { from: ['draft'], to: 'frozen' },
+  open: { from: ['frozen'], to: 'open' },
+  close: { from: ['open'], to: 'closed' },
+  hold: { from: ['open'], to: 'on-hold' },
+  resume: { from: ['closed', 'on-hold'], to: 'open' },
+  sort: { from: ['open', 'closed'], to: 'sorting' },
+  count: { from: ['open', 'closed', 'sorting'], to: 'decrypting' },
+  tally: { from: ['decrypting'], to: 'tallied' },
+  declare: { from: ['tallied'], to: 'declared' },
+  cancel: { from: ['draft', 'frozen', 'open', 'closed', 'on-hold', 'sorting'], to: 'cancelled' },
+  void: { from: ['tallied'], to: 'cancelled' },
+  abandon: { from: ['draft', 'frozen', 'decrypting'], to: 'abandoned' },
+  fail: { from: ['closed', 'sorting', 'decrypting'], to: 'failed' },
+}
+
+/** The phase that a record stores for each status. */
+const PHASES: Readonly<Record<ElectionStatus, Phase>> = {
+  draft: 'draft',
+  frozen: 'frozen',
+  open: 'open',
+  'on-hold': 'open',
+  closed: 'open',
+  sorting: 'sorting',
+  decrypting: 'decrypting',
+  tallied: 'tallied',
+  declared: 'tallied',
+  cancelled: 'abandoned',
+  abandoned: 'abandoned',
+  failed: 'abandoned',
+}
+
+/** Makes a move. `update` sets the fields that tell the new status from others of its phase. */
+function moved<E extends ElectionEntry>(
+  election: E,
+  move: LifecycleMove,
+  update: (election: E) => E = (same) => same,
+): E {
+  const { from, to } = LIFECYCLE[move]
+  assert(from.includes(statusOf(election.record)), 'an election makes only the moves of its life')
+  const updated = update(election.record.course?.heldUntil === undefined ? election : withoutWait(election))
+  const record = copyWith(updated.record, { phase: PHASES[to] })
+  assert(statusOf(record) === to, 'a move leads to its status')
+  return copyWith(updated, { record } as Partial<E>)
+}
+
+function withoutWait<E extends ElectionEntry>(election: E): E {
+  return withEnding(withCourse(election, { heldUntil: undefined }), { awaits: undefined, calmAt: undefined })
+}
+
+/** A move that the clock makes in the first block whose time is at least `at`. */
+interface Transition {
+  readonly at: number
+  readonly move: 'open' | 'sort' | 'count' | 'abandon' | 'fail'
+}
+
+/** Says what time does next to an election; undefined if only transactions can move it. */
+function transitionOf(record: ElectionRecord, hasKey: boolean): Transition | undefined {
+  const { phase, draft, course } = record
+  const opensByHand = course?.awaitsOpening === true
+  switch (phase) {
+    case 'draft':
+      // If an election opens by hand, only its key must be ready at `opensAt`. Its roll can come later.
+      return { at: opensByHand && hasKey ? closingOf(record) : draft.opensAt, move: 'abandon' }
+    case 'frozen':
+      return opensByHand ? { at: closingOf(record), move: 'abandon' } : { at: draft.opensAt, move: 'open' }
+    case 'open':
+      // The deadline of a member that is ready may have passed. Only the turns of the others matter then.
+      if (record.ending?.awaits === 'others') return undefined
+      if (record.ending?.awaits === 'release' && record.reconciliation?.hasNoDeadline) return undefined
+      return { at: course?.heldUntil ?? closingOf(record), move: firstMoveOfCount(record) }
+    case 'sorting':
+    case 'decrypting':
+      return record.ending?.count && { at: record.ending.count.failsAt, move: 'fail' }
+    default:
+      return undefined
+  }
+}
+
+/** Says how a count begins. One that will fail for lack of ballots opens no tickets first. */
+export function firstMoveOfCount(record: ElectionRecord): 'sort' | 'count' {
+  const needsSorting = (record.paper?.withdrawn ?? 0) > 0 || awaitsTickets(record)
+  return needsSorting && fatalShortage(record) === undefined ? 'sort' : 'count'
+}
+
+type Living = Pick<ElectionState, 'record' | 'ceremony'>
+
+/** Returns the move that is due at `time`. None is due while a count waits: see closed.ts and hold.ts. */
+export function dueMove({ record, ceremony }: Living, time: number): Transition['move'] | undefined {
+  if (record.course?.heldUntil !== undefined) return undefined
+  const turn = transitionOf(record, ceremony.step === 'done')
+  return turn !== undefined && time >= turn.at ? turn.move : undefined
+}
+
+/** Returns an election's phase after the moves that are due at `time`, even if no block has made them yet. */
+export function phaseAt(election: Living, time: number): Phase {
+  const { record, ceremony } = election
+  const move = dueMove(election, time)
+  if (move === undefined) return record.phase
+  return phaseAt({ record: { ...record, phase: PHASES[LIFECYCLE[move].to] }, ceremony }, time)
+}
+
+/** Returns the time of the clock's next move or hold, assuming that the key ceremony ends in time. */
+export function nextTurnOf(record: ElectionRecord): number {
+  return transitionOf(record, true)?.at ?? Number.POSITIVE_INFINITY
+}
+
+/**
+ * Freezes the election once its roll is accepted, its key ceremony is done, and any return codes have their
+ * key. The ledger computes the election's key and hash itself (T16).
+ */
+export function frozen(election: ElectionState): ElectionState {
+  const { roll, ceremony, record } = election
+  if (roll === undefined || ceremony.step !== 'done' || lacksReturnKey(record)) return election
+  const error = structureError(record.draft, ceremony)
+  // Only colluding trustees can make the keys impossible to combine. Abandon the election instead of stopping
+  // the network.
+  if (error !== undefined) return failed(election, error)
+  const publicKey = electionKey(trusteesOf(record.draft, ceremony))
+  const computed = electionWith(record.draft, publicKey)
+  const fields = { electionKey: encodePoint(publicKey), electionHash: computed.hash }
+  return moved(withRecord({ ...election, election: computed }, fields), 'freeze')
+}
+
+/** Opens the election, and starts its board with the Setup event. Its definition is now fixed (T12). */
+export function opened(election: ElectionState): ElectionState {
+  const tally = emptyTally(election.record.draft.questions)
+  const mixing = newMixing(election)
+  const fields = { board: setupHead(election), ...(mixing && { mixing }) }
+  return moved(withRecord({ ...election, tally }, fields), 'open')
+}
+
+/** Returns the initial `mixing` field of an election's record, or undefined if no question needs a mixnet. */
+function newMixing(election: ElectionState): Mixing | undefined {
+  return mixedQuestions(election.record.draft) === 0
+    ? undefined
+    : {
+        numbersRoot: listRoot(election.numbersHashes),
+        turn: 0,
+        deadline: 0,
+        shuffles: [],
+        faults: [],
+        publications: [],
+      }
+}
+
+/** Ends the voting, and lets the count wait until `heldUntil` at the latest. May also move that time. */
+export function waiting(election: ElectionState, heldUntil: number): ElectionState {
+  const { course, ending } = election.record
+  if (course?.heldUntil === heldUntil) return election
+  const wait = (one: ElectionState): ElectionState => withCourse(one, { heldUntil })
+  return course?.heldUntil === undefined ? moved(election, ending ? 'close' : 'hold', wait) : wait(election)
+}
+
+/** Ends the wait of a count, if it waits. The closing then decides whether the election takes ballots. */
+export function resumed(election: ElectionState): ElectionState {
+  return election.record.course?.heldUntil === undefined ? election : moved(election, 'resume')
+}
+
+/** Ends the voting, and starts the board anew, so that sorting.ts can leave ballots out. */
+export function sortingBegun(election: ElectionState, time: number): ElectionState {
+  return moved(withRecord(counting(election, time), { board: setupHead(election) }), 'sort')
+}
+
+/** Hands the election to its trustees. From now on, the ballots that count are fixed. */
+export function decryptingBegun(election: ElectionState, time: number): ElectionState {
+  return moved(counting(election, time), 'count')
+}
+
+function counting(election: ElectionState, time: number): ElectionState {
+  const { record } = election
+  const count = record.ending?.count ?? { begunAt: time, failsAt: time + countMsOf(record) }
+  return withEnding({ ...election, recent: NO_RECENT_BALLOTS }, { count })
+}
+
+/** Gives the election its result. `file` is the hash of the result's JSON. */
+export function tallied(election: ElectionState, result: Counts, file: Uint8Array): ElectionState {
+  const board = nextEvent(election.record.board, 'Result', file).head
+  const next = moved(withRecord(election, { result, board }), 'tally')
+  // A signature for a cancellation must not help to void a result that its signer has not seen.
+  return applies('reconciliation', next.record) ? withSpent(next, ({ kind }) => kind === 'cancel') : next
+}
+
+/** Makes the result final. */
+export function declared<E extends ElectionEntry>(
+  election: E,
+  declaration: Declaration,
+  isAccepted?: true,
+): E {
+  const noted = isAccepted ? withReconciliation(election, () => ({ isAccepted })) : election
+  return moved(noted, 'declare', (one) => withEnding(one, { declaration }))
+}
+
+/** Ends the election at the wish of its officers, who state the reason. */
+export function cancelled<E extends ElectionEntry>(election: E, reason: string, time: number): E {
+  const move = election.record.phase === 'tallied' ? 'void' : 'cancel'
+  return moved(withCause(election, causeOf('cancelled', { reason })), move, (one) =>
+    withCourse(one, { reopenUntil: undefined, cancelledAt: time }),
+  )
+}
+
+/** Ends an election that cannot go on. If it has an ending and has opened, it is its count that fails. */
+export function failed<E extends ElectionEntry>(election: E, cause: Cause): E {
+  const { phase, ending } = election.record
+  const ended = withCause(election, cause)
+  if (ending === undefined || (phase !== 'open' && phase !== 'sorting' && phase !== 'decrypting'))
+    return moved(ended, 'abandon')
+  return moved(ended, 'fail', (one) => withEnding(one, { failedIn: phase }))
+}
+
+function withCause<E extends ElectionEntry>(election: E, cause: Cause): E {
+  return election.record.ending === undefined
+    ? withRecord(election, { reason: cutReason(causeSentence(cause)) })
+    : withEnding(election, { cause: cutCause(cause) })
+}

@@ -1,0 +1,5 @@
+/**
+ * Exports the HTTP helpers that a web page's first script uses to query a node before the client library has
+ * loaded.
+ */
+export { type Fetch, post, requestPath, webAddress } from './http/requests.ts'

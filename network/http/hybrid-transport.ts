@@ -1,0 +1,47 @@
+/**
+ * The transport of a client that reaches some peers over HTTP and others over libp2p. libp2p is loaded when
+ * the client dials the first address that needs it.
+ */
+import { NetworkError, type Transport } from '../types.ts'
+import { type Fetch, isWebAddress } from './requests.ts'
+import { createHttpTransport } from './transport.ts'
+
+/**
+ * Creates a transport that uses HTTP for web addresses. For other addresses it starts and uses the transport
+ * that `load` returns.
+ */
+export function createHybridTransport(
+  networkId: Uint8Array,
+  load: () => Promise<Transport>,
+  send?: Fetch,
+): Transport {
+  const web = createHttpTransport(networkId, send)
+  let loading: Promise<Transport> | undefined
+  let loaded: Transport | undefined
+  const other = (): Promise<Transport> =>
+    (loading ??= load().then(async (transport) => {
+      await transport.start()
+      loaded = transport
+      return transport
+    }))
+  return {
+    ...web,
+    peers: () => [...web.peers(), ...(loaded?.peers() ?? [])],
+    stop: async () => {
+      await web.stop()
+      await (await loading?.catch(() => undefined))?.stop()
+    },
+    dial: async (address, signal) => {
+      if (isWebAddress(address)) return web.dial(address, signal)
+      if (address.startsWith('/')) return (await other()).dial(address, signal)
+      const forms = 'https://vote.example.org/ or /ip4/192.0.2.1/tcp/7000/p2p/PEER'
+      throw new NetworkError('malformed', `${address}: not an address such as ${forms}`)
+    },
+    request: (peer, ...question) => {
+      if (isWebAddress(peer)) return web.request(peer, ...question)
+      if (loaded === undefined) throw new NetworkError('unreachable', `${peer}: not dialled yet`)
+      return loaded.request(peer, ...question)
+    },
+    penalise: (peer, ...fault) => loaded?.penalise(peer, ...fault),
+  }
+}

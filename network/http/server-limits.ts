@@ -1,0 +1,100 @@
+/**
+ * Applies the limits that all of psephos's HTTP servers share. Without them, Node.js would parse and queue
+ * any number of requests and body pieces, and would answer some requests before a handler sees them.
+ */
+import type { IncomingMessage, Server } from 'node:http'
+import type { Server as NetServer, Socket } from 'node:net'
+import { shareSockets } from '../peers/socket-limits.ts'
+import {
+  MAX_HTTP_SOCKETS,
+  MAX_MISSING_CHUNK_BYTES,
+  MAX_PIPELINED_REQUESTS,
+  MIN_BODY_CHUNK_BYTES,
+} from '../wire-limits.ts'
+
+/** The state of a connection's unanswered requests. */
+interface Held {
+  /** Number of pipelined requests that wait for an earlier request to be answered. */
+  waiting: number
+  readonly allowsPiece: (bytes: number) => boolean
+}
+
+/**
+ * Limits the sockets and requests of a server. The server's request handler must already be attached. Pass
+ * `accepting` if another server accepts the sockets for `server`.
+ */
+export function guardHttp(
+  server: Server,
+  maxSockets: number = MAX_HTTP_SOCKETS,
+  accepting: NetServer = server,
+): void {
+  shareSockets(accepting, maxSockets)
+  guardRequests(server)
+}
+
+/**
+ * Like {@link guardHttp}, for a server that limits its sockets itself.
+ *
+ * The handler is called for a pipelined request only after the earlier requests have been answered. The
+ * reason is that on Node.js 20, a waiting response gets no `close` event when its connection ends. If the
+ * handler were called sooner, it would never learn that the connection had ended, and the request would stay
+ * queued for ever.
+ */
+export function guardRequests(server: Server): void {
+  // Stop Node.js from answering by itself when a request has no `Host` header or an unknown `Expect` header.
+  // Those answers would be queued without any limit.
+  Object.assign(server, { requireHostHeader: false })
+  server.on('checkExpectation', ({ socket }) => cut(socket))
+  const handlers = server.listeners('request')
+  const connections = new WeakMap<Socket, Held>()
+  server.removeAllListeners('request').on('request', (request, response) => {
+    const { socket } = request
+    const isFirst = response.socket !== null
+    const held = (isFirst ? undefined : connections.get(socket)) ?? {
+      waiting: 0,
+      allowsPiece: createChunkLimit(),
+    }
+    connections.set(socket, held)
+    limitChunks(request, held)
+    // Read the rest of an unread body here. If Node.js discarded it, `limitChunks` would not see its pieces.
+    response.prependOnceListener('finish', () => request.resume())
+    const begin = (): void => {
+      if (!socket.destroyed) for (const handler of handlers) handler.call(server, request, response)
+    }
+    if (isFirst) return begin()
+    if (++held.waiting > MAX_PIPELINED_REQUESTS) return cut(socket)
+    response.once('socket', () => {
+      held.waiting--
+      // Defer the start, because Node.js is still assigning the socket to this response.
+      queueMicrotask(begin)
+    })
+  })
+}
+
+/** Returns a function that takes the size of each piece of a body, and refuses if too many are tiny. */
+export function createChunkLimit(): (bytes: number) => boolean {
+  let missing = 0
+  return (bytes) => {
+    missing = Math.max(0, missing + MIN_BODY_CHUNK_BYTES - bytes)
+    return missing <= MAX_MISSING_CHUNK_BYTES
+  }
+}
+
+/** Ends the connection if a body keeps arriving in tiny pieces, whether they are chunks or packets. */
+function limitChunks(request: IncomingMessage, held: Held): void {
+  const { socket } = request
+  const push = request.push.bind(request)
+  request.push = (chunk: Uint8Array | null) => {
+    if (chunk !== null && !held.allowsPiece(chunk.length) && !socket.destroyed) cut(socket)
+    return !socket.destroyed && push(chunk)
+  }
+}
+
+/**
+ * Closes a socket and stops its parser, which might otherwise keep parsing thousands of buffered requests.
+ */
+function cut(socket: Socket & { readonly parser?: { onIncoming: () => number } | null }): void {
+  // Returning -1 makes llhttp, Node's HTTP parser, stop with an error.
+  if (socket.parser) socket.parser.onIncoming = () => -1
+  socket.destroy()
+}

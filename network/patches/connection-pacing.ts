@@ -1,0 +1,169 @@
+/**
+ * Shares the thread's time between connections.
+ *
+ * Node.js delivers up to 2 MiB from a socket at once, which may be 170,000 frames. So once a connection has
+ * caused TURN_WORK units of work, it stops reading and waits for its next turn. This also slows down the
+ * sender.
+ *
+ * Turns rotate among remote hosts (IP addresses) rather than connections, because one host may have hundreds
+ * of connections. A browser's WebSocket cannot be paused, so connections in a browser never wait.
+ */
+import type { MessageStream } from '@libp2p/interface'
+import type { Multiaddr } from '@multiformats/multiaddr'
+import { assert } from '../../core/base/index.ts'
+import { CLOSE_TIMEOUT_MS } from '../limits.ts'
+import { hostOf } from '../peers/connection-pruning.ts'
+import { NetworkError } from '../types.ts'
+import { CONNECTIONS_PER_SLICE, MAX_CONNECTION_REPLIES, SLICE_WORK } from '../wire-limits.ts'
+import { internalsOf } from './internals.ts'
+import { mergeChunksOfClass } from './merged-chunks.ts'
+
+interface Inside {
+  readonly remoteAddr: Multiaddr
+  readonly readBuffer: object
+  onData(data: Uint8Array): void
+}
+
+interface WebSocketConnection {
+  readonly websocket: Socket
+  sendReset(): void
+}
+
+/** A TCP socket, a WebSocket from the `ws` package, or a browser's WebSocket. */
+interface Socket {
+  readonly bufferedAmount?: number
+  pause?(): void
+  resume?(): void
+  on?(event: 'ping' | 'pong' | 'end' | 'close', listener: () => void): void
+  destroy?(): void
+  terminate?(): void
+  close?(): void
+}
+
+/** The functions that the multiplexer uses to limit the work that a connection causes. */
+export interface ConnectionPacer {
+  isWaiting(): boolean
+  spend(work: number): void
+  unsentBytes(): number
+  /**
+   * Marks the connection as established, so that the limits for the handshake no longer apply. `onTurn` is
+   * called each time the connection gets its turn after waiting, before the socket is read again.
+   */
+  establish(onTurn: () => void): void
+}
+
+const wires = new WeakMap<object, ConnectionPacer>()
+/** The waiting connections of each host. The most recently served host is last in the map. */
+const lines = new Map<string, (() => void)[]>()
+
+/** Returns the `ConnectionPacer` of a connection that {@link paced} has patched. */
+export function pacerOf(connection: object): ConnectionPacer {
+  const wire = wires.get(connection)
+  assert(wire !== undefined, 'each connection is paced from its start')
+  return wire
+}
+
+/**
+ * Patches a raw transport connection so that it takes turns with the others, and returns it. Call this before
+ * the handshake.
+ */
+export function paced<C extends MessageStream>(connection: C): C {
+  const inside = internalsOf<Inside>(connection, 'connection', {
+    remoteAddr: 'object',
+    readBuffer: 'object',
+    onData: 'function',
+  })
+  const web = 'websocket' in connection ? webSocketInternals(connection) : undefined
+  const socket =
+    web?.websocket ??
+    internalsOf<{ socket: Socket }>(connection, 'TCP connection', { socket: 'object' }).socket
+  mergeChunksOfClass(inside.readBuffer)
+  const host = hostOf(inside.remoteAddr)
+  let work = 0
+  let isWaiting = false
+  let onTurn: (() => void) | undefined
+  const goOn = (): void => {
+    work = 0
+    isWaiting = false
+    onTurn?.()
+    if (!isWaiting) socket.resume?.()
+  }
+  const spend = (more: number): void => {
+    work += more
+    if (work < SLICE_WORK || isWaiting || socket.pause === undefined) return
+    isWaiting = true
+    socket.pause()
+    if (lines.size === 0) setImmediate(nextTurn)
+    const queue = lines.get(host) ?? []
+    queue.push(goOn)
+    lines.set(host, queue)
+  }
+  const take = inside.onData.bind(inside)
+  inside.onData = (data) => {
+    take(data)
+    // During the handshake the multiplexer does not count frames yet. So assume the worst case, and count one
+    // unit of work for every two bytes.
+    spend(onTurn === undefined ? 1 + data.byteLength / 2 : 1)
+  }
+  if (web !== undefined) {
+    for (const event of ['ping', 'pong'] as const) socket.on?.(event, () => spend(1))
+    // Reset the socket ourselves. The library would use a close code that the WebSocket standard forbids, so
+    // the socket would stay open.
+    web.sendReset = () => (socket.terminate ?? socket.close)?.call(socket)
+  } else cutAfterEnd(socket)
+  limitReplies(connection, MAX_CONNECTION_REPLIES, () => onTurn !== undefined)
+  wires.set(connection, {
+    isWaiting: () => isWaiting,
+    spend,
+    unsentBytes: () => connection.writeBufferLength + (socket.bufferedAmount ?? 0),
+    establish: (listener) => {
+      onTurn = listener
+    },
+  })
+  return connection
+}
+
+function webSocketInternals(connection: object): WebSocketConnection {
+  return internalsOf<WebSocketConnection>(connection, 'WebSocket connection', {
+    websocket: 'object',
+    sendReset: 'function',
+  })
+}
+
+/**
+ * Destroys a TCP socket soon after the peer has closed it for writing (a half-close), because libp2p stops
+ * tracking the connection at that point. Otherwise, if the peer never reads, the socket and its unsent data
+ * would stay forever and count against no limit.
+ */
+function cutAfterEnd(socket: Socket): void {
+  socket.on?.('end', () => {
+    const timer = setTimeout(() => socket.destroy?.(), CLOSE_TIMEOUT_MS)
+    socket.on?.('close', () => clearTimeout(timer))
+  })
+}
+
+function nextTurn(): void {
+  const turns: (() => void)[] = []
+  // A host with more waiting connections is put back at the end of the map, where this loop visits it again.
+  for (const [host, queue] of lines) {
+    lines.delete(host)
+    turns.push(queue.shift()!)
+    if (queue.length > 0) lines.set(host, queue)
+    if (turns.length === CONNECTIONS_PER_SLICE) break
+  }
+  if (lines.size > 0) setImmediate(nextTurn)
+  for (const goOn of turns) goOn()
+}
+
+/**
+ * Ends a protocol negotiation that needs more than `max` replies. Without this limit, multistream-select
+ * would answer any number of proposed protocols.
+ */
+export function limitReplies(stream: MessageStream, max: number, isAgreed: () => boolean): void {
+  const send = stream.send.bind(stream)
+  let replies = 0
+  stream.send = (data) => {
+    if (!isAgreed() && ++replies > max) throw new NetworkError('too-large', 'too many proposals of protocols')
+    return send(data)
+  }
+}

@@ -1,0 +1,303 @@
+/**
+ * Tracks the connected peers and decides which connections stay open:
+ * - A new connection is closed unless the peer identifies itself as a member of the same network. This works
+ *   because the name of the identify protocol contains the network id.
+ * - Peers that are banned for breaking rules are refused (peer-scoring.ts).
+ * - A connection whose gossip stream broke is closed so that a new one can be made, because gossipsub does
+ *   not reopen a stream by itself.
+ * - Unresponsive peers are disconnected (pings.ts).
+ * - Idle peers are disconnected if there are too many connections (connection-pruning.ts).
+ */
+import type { Connection, IdentifyResult, PeerId, Stream } from '@libp2p/interface'
+import type { Multiaddr } from '@multiformats/multiaddr'
+import { abortedBy, createDeadline, orAborted, sleep } from '../deadline.ts'
+import { dialError } from '../errors.ts'
+import type { Libp2pOptions } from '../hosts/host.ts'
+import type { Libp2pNode } from '../hosts/libp2p-node.ts'
+import * as limits from '../limits.ts'
+import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
+import { monotonic, socketLimit, type TransportTuning } from '../tuning.ts'
+import { NetworkError, type Peer, type PeerName } from '../types.ts'
+import type { AddressBook } from './address-book.ts'
+import { parseAddress, peerAt, peerOf, toPeerId, usablePeerAt, withPeer } from './addresses.ts'
+import { createDial, type Dial } from './dials.ts'
+import { raceStaggered } from './happy-eyeballs.ts'
+import { connectionToPrune, hostOf, isOpen } from './connection-pruning.ts'
+import type { PeerScores } from './peer-scoring.ts'
+
+export interface ConnectionManagerOptions {
+  readonly node: Libp2pNode
+  readonly scores: PeerScores
+  readonly book: AddressBook
+  /** Whether a peer stays connected even if there are too many connections. */
+  readonly isImportant: (peer: PeerName) => boolean
+  readonly stopping: AbortSignal
+  readonly gossipCheckMs: number
+  readonly tuning: TransportTuning | undefined
+  readonly log: NonNullable<Libp2pOptions['log']>
+}
+
+export class ConnectionManager {
+  readonly #options: ConnectionManagerOptions
+  readonly #dial: Dial
+  readonly #identities = new WeakMap<Connection, Promise<IdentifyResult>>()
+  readonly #members = new Map<PeerName, { readonly peer: Peer; readonly identity: IdentifyResult }>()
+  /** When each connected peer last sent a request, an answer or new gossip; see room.ts. */
+  readonly #usedAt = new Map<PeerName, number>()
+  readonly #leaving = new WeakSet<Connection>()
+
+  constructor(options: ConnectionManagerOptions) {
+    this.#options = options
+    this.#dial = createDial(options.node)
+    const { libp2p } = options.node
+    libp2p.addEventListener('connection:open', ({ detail }) => {
+      // Record only open connections. libp2p reports no disconnect for a connection that closed right after
+      // its handshake, so that peer's entry would never be removed.
+      if (detail.status === 'open') this.#usedAt.set(detail.remotePeer.toString(), monotonic())
+      // Defer the check, because libp2p lists the new connection only after it has sent this event to all
+      // listeners.
+      queueMicrotask(() => this.#makeRoom())
+      this.#identify(detail).catch(() => undefined)
+    })
+    libp2p.addEventListener('peer:disconnect', ({ detail }) => this.#onDisconnect(detail))
+  }
+
+  has(peer: PeerName): boolean {
+    return this.#members.has(peer)
+  }
+
+  peers(): readonly Peer[] {
+    return [...this.#members.values()].map(({ peer }) => peer)
+  }
+
+  clear(): void {
+    this.#members.clear()
+  }
+
+  /** Records that a peer was useful just now: it sent a request, an answer or new gossip. */
+  wasOfUse(peer: PeerName): void {
+    if (this.#usedAt.has(peer)) this.#usedAt.set(peer, monotonic())
+  }
+
+  endSilent(connection: Connection): void {
+    this.#options.log('peer is silent, closing', { peer: connection.remotePeer.toString() }, 'debug')
+    hangUp(connection, 'the peer is silent')
+  }
+
+  drop(peer: PeerName): void {
+    this.#forget(peer)
+    for (const connection of this.#connectionsTo(peer)) hangUp(connection, 'the peer is let go')
+  }
+
+  /**
+   * Tags or untags a peer as important. If libp2p must close connections, it closes those of important peers
+   * last.
+   */
+  weigh(peer: PeerName): void {
+    const { node, isImportant } = this.#options
+    const id = toPeerId(peer)
+    if (id === undefined) return
+    const tags = { important: isImportant(peer) ? { value: 100 } : undefined }
+    node.libp2p.peerStore.merge(id, { tags }).catch(() => undefined)
+  }
+
+  /** Returns the open connection to a peer, or dials its known addresses like {@link open}. */
+  async connect(peer: PeerName, signal: AbortSignal, waits: boolean = true): Promise<Connection> {
+    if (toPeerId(peer) === undefined) throw new NetworkError('malformed', `${peer}: not a peer id`)
+    this.#assertNotDenied(peer, peer)
+    const open = this.#connectionsTo(peer).find(isOpen)
+    if (open !== undefined) {
+      if (waits) await this.identified(open, peer, signal)
+      return open
+    }
+    const addresses = this.#options.book.of(peer)
+    if (addresses.length === 0) {
+      throw new NetworkError('unreachable', `${peer}: not connected, and no address is known`)
+    }
+    return this.open(addresses.map(parseAddress), peer, signal, waits)
+  }
+
+  /**
+   * Connects to whichever of these addresses answers first. If `waits` is true, also waits until the peer has
+   * identified itself. On failure, rejects with a NetworkError whose message begins with `what`.
+   */
+  async open(
+    targets: Multiaddr[],
+    what: string,
+    signal?: AbortSignal,
+    waits: boolean = true,
+  ): Promise<Connection> {
+    const { book, stopping } = this.#options
+    const named = targets.find((target) => peerOf(target) !== undefined)
+    const peer = named && peerAt(`${named}`)
+    if (peer !== undefined) this.#assertNotDenied(peer, what)
+    const deadline = createDeadline(limits.DIAL_TIMEOUT_MS, what, stopping, signal)
+    const dial = async (target: Multiaddr, ended: AbortSignal): Promise<[Connection, Multiaddr?]> => {
+      const open = peer === undefined ? undefined : this.#connectionsTo(peer).find(isOpen)
+      if (open !== undefined) return [open]
+      // Restart the deadline, so that each address gets the full time from the start of its own attempt.
+      deadline.restart()
+      return [await this.#dial(target, ended), target]
+    }
+    try {
+      const [connection, answered] = await raceStaggered(targets, limits.NEXT_ADDRESS_MS, deadline.signal, dial)
+      deadline.restart()
+      if (waits) await this.identified(connection, what, deadline.signal)
+      const name = connection.remotePeer.toString()
+      if (answered !== undefined) book.add(name, withPeer(answered, name))
+      return connection
+    } catch (error) {
+      throw deadline.signal.aborted ? deadline.signal.reason : dialError(error, what)
+    } finally {
+      deadline.stop()
+    }
+  }
+
+  /** Closes connections whose gossip stream broke. Runs until the host stops. */
+  async watchGossip(): Promise<void> {
+    const { stopping, gossipCheckMs, log } = this.#options
+    // The peers whose gossip stream was missing at the last check. A stream counts as broken only if it is
+    // missing at two checks in a row, because it might still be opening.
+    const suspects = new Set<PeerName>()
+    while (!stopping.aborted) {
+      await sleep(gossipCheckMs, stopping).catch(() => undefined)
+      for (const [peer, { identity }] of this.#members) {
+        if (!hasBrokenGossip(this.#connectionsTo(peer), identity)) suspects.delete(peer)
+        else if (suspects.delete(peer)) {
+          log('gossip stream lost, reconnecting', { peer }, 'debug')
+          for (const connection of this.#connectionsTo(peer)) hangUp(connection, 'its gossip stream broke')
+        } else suspects.add(peer)
+      }
+    }
+  }
+
+  #makeRoom(): void {
+    const { node, isImportant, log, tuning } = this.#options
+    const open = node.libp2p.getConnections().filter((one) => isOpen(one) && !this.#leaving.has(one))
+    if (open.length <= (tuning?.maxConnections ?? socketLimit(tuning, limits.MAX_CONNECTIONS))) return
+    const guests = open.map((connection) => {
+      const peer = connection.remotePeer.toString()
+      const usedAt = connection.streams.some(isRequest) ? monotonic() : (this.#usedAt.get(peer) ?? 0)
+      const index = this.#connectionsTo(peer).indexOf(connection)
+      const isKept = isImportant(peer) && index < limits.MAX_CONNECTIONS_PER_PERSISTENT_PEER
+      return { connection, peer, host: hostOf(connection.remoteAddr), isKept, usedAt }
+    })
+    const leaver = connectionToPrune(
+      guests,
+      tuning?.shareOfHost ?? socketLimit(tuning, limits.CONNECTIONS_SHARE_OF_HOST),
+    )
+    if (leaver === undefined) return
+    log('too many connections, closing one', { peer: leaver.peer }, 'debug')
+    this.#leaving.add(leaver.connection)
+    hangUp(leaver.connection, 'others need the place')
+  }
+
+  #assertNotDenied(peer: PeerName, what: string): void {
+    if (!this.#options.scores.isDenied(peer)) return
+    throw new NetworkError('refused', `${what}: this peer is refused for breaking rules`)
+  }
+
+  #connectionsTo(peer: PeerName): readonly Connection[] {
+    const id = toPeerId(peer)
+    return id === undefined ? [] : this.#options.node.libp2p.getConnections(id)
+  }
+
+  /**
+   * Waits until a peer has identified itself as a member of this network. Rejects with a NetworkError if it
+   * fails to do so.
+   */
+  async identified(connection: Connection, what: string, signal: AbortSignal): Promise<void> {
+    try {
+      await orAborted(this.#identify(connection), signal)
+    } catch (error) {
+      if (signal.aborted) throw abortedBy(signal, what)
+      throw new NetworkError(
+        'refused',
+        `${what}: the peer does not belong to this network, or it refuses this host`,
+        error,
+      )
+    }
+  }
+
+  #identify(connection: Connection): Promise<IdentifyResult> {
+    const known = this.#identities.get(connection)
+    if (known !== undefined) return known
+    const result = this.#options.node.identify
+      .identify(connection, { signal: AbortSignal.timeout(limits.IDENTIFY_TIMEOUT_MS) })
+      .then(
+        (identity) => {
+          if (connection.status === 'open') this.#onMember(connection, identity)
+          return identity
+        },
+        (error: unknown) => {
+          this.#options.log(
+            'connection not of this network',
+            { address: String(connection.remoteAddr) },
+            'debug',
+          )
+          hangUp(connection, 'not of this network')
+          throw error
+        },
+      )
+    this.#identities.set(connection, result)
+    return result
+  }
+
+  #onMember(connection: Connection, identity: IdentifyResult): void {
+    const peer = connection.remotePeer.toString()
+    this.#members.set(peer, { peer: peerFrom(identity), identity })
+    this.#options.log('peer connected', { peer, direction: connection.direction }, 'info')
+    if (this.#options.isImportant(peer)) this.weigh(peer)
+  }
+
+  #onDisconnect(id: PeerId): void {
+    this.#usedAt.delete(id.toString())
+    this.#forget(id.toString())
+  }
+
+  #forget(peer: PeerName): void {
+    if (this.#members.delete(peer)) this.#options.log('peer disconnected', { peer }, 'info')
+  }
+}
+
+/**
+ * Builds a `Peer` from an identify message. Keeps only dialable addresses that end in the peer's own id,
+ * because the peer can report any text and these addresses are shown to operators.
+ */
+function peerFrom({ listenAddrs, connection }: IdentifyResult): Peer {
+  const id = connection.remotePeer.toString()
+  const reported = listenAddrs
+    .slice(0, limits.MAX_ADDRESSES_PER_PEER)
+    .map((address) => withPeer(address, id))
+    .filter((address) => /^[!-~]{1,512}$/.test(address) && usablePeerAt(address) === id)
+  const addresses = reported.length > 0 ? reported : [withPeer(connection.remoteAddr, id)]
+  return { id, addresses, connectedAt: connection.timeline.open }
+}
+
+/** Closes a connection without waiting for the other side. */
+function hangUp(connection: Connection, reason: string): void {
+  const error = new Error(reason)
+  for (const stream of connection.streams) stream.abort(error)
+  connection
+    .close({ signal: AbortSignal.timeout(limits.CLOSE_TIMEOUT_MS) })
+    .catch(() => connection.abort(error))
+}
+
+/** Whether a stream belongs to a running request. A request may run for minutes. */
+function isRequest({ protocol }: Stream): boolean {
+  return (protocol.split('/')[3] ?? '') in PROTOCOL_LIMITS
+}
+
+/**
+ * Whether a peer supports gossip, but this host has no writable gossip stream to it. Checking that a stream
+ * exists is not enough, because gossipsub closes a broken stream only for writing.
+ */
+function hasBrokenGossip(connections: readonly Connection[], identity: IdentifyResult): boolean {
+  const isGossip = (protocol: string): boolean => protocol.startsWith('/meshsub/')
+  if (!identity.protocols.some(isGossip)) return false
+  return !connections.some(({ streams }) =>
+    streams.some(
+      (one) => one.direction === 'outbound' && one.writeStatus === 'writable' && isGossip(one.protocol),
+    ),
+  )
+}

@@ -1,0 +1,31 @@
+/**
+ * Builds the names of all protocols and gossip topics. Each name contains the first 8 bytes of the network
+ * id, so that peers of different networks cannot talk to each other (T15). Signed data, in contrast, includes
+ * the whole id.
+ */
+import { assert, toHex } from '../core/base/index.ts'
+import { requestPath } from './http/requests.ts'
+import type { Protocol, Topic } from './types.ts'
+
+/** Returns the part of every name that identifies the network: 16 hexadecimal digits. */
+export function networkTag(networkId: Uint8Array): string {
+  assert(networkId.length === 32, 'a network id has 32 bytes')
+  return toHex(networkId.subarray(0, 8))
+}
+export function protocolId(networkId: Uint8Array, protocol: Protocol): string {
+  return `/${requestPath(networkTag(networkId), protocol)}`
+}
+/**
+ * The version of the gossip topics. In version 2, blocks list only the ids of their transactions, and ballots
+ * may come with data that speeds up verification. Peers with different versions do not receive each other's
+ * gossip.
+ */
+const TOPIC_VERSION = 2
+export function topicName(networkId: Uint8Array, topic: Topic | 'direct'): string {
+  return `psephos/${networkTag(networkId)}/${topic}/${TOPIC_VERSION}`
+}
+
+/** Returns a protocol's URL path, relative to a node's base address. */
+export function webPath(networkId: Uint8Array, protocol: Protocol): string {
+  return requestPath(networkTag(networkId), protocol)
+}

@@ -1,0 +1,198 @@
+/**
+ * Defines the limits of all protocols and gossip topics. A request is one frame. An answer is a series of
+ * frames, and the last frame marks the answer as complete.
+ *
+ * Validators' votes and voters' ballots share one connection. A second connection would deliver a proposed
+ * block long before the ballots that it names.
+ */
+import { assert } from '../core/base/index.ts'
+import * as limits from './limits.ts'
+import * as blocks from './messages/blocks.ts'
+import { PULSE } from './messages/pulse.ts'
+import * as questions from './messages/queries.ts'
+import { IDS, OUTCOMES } from './messages/transactions.ts'
+import { CAST_REQUEST, CHANGES, VOTER_REQUEST, WATCH_REQUEST } from './messages/voting.ts'
+import type { Protocol, Topic } from './types.ts'
+
+export interface ProtocolLimits {
+  readonly requestBytes: number
+  readonly chunkBytes: number
+  readonly chunks: number
+  readonly answerBytes: number
+  /**
+   * Whether an oversized answer is cut short, so that the peer can ask for the rest. If false, an oversized
+   * answer is refused.
+   */
+  readonly isList: boolean
+  /** How long to wait for a peer to send its request, to send the next chunk, or to read a chunk. */
+  readonly idleMs: number
+  /**
+   * Maximum number of concurrent requests. `streamsPerPeer` applies to each peer, and `streams` to all peers
+   * together. Peers that this host stays connected to, such as validators, do not count towards `streams`.
+   */
+  readonly streams: number
+  readonly streamsPerPeer: number
+}
+
+export interface TopicLimits {
+  readonly payloadBytes: number
+  /**
+   * Maximum number (`messages`) and total size (`queuedBytes`) of the messages that are queued or being
+   * validated. One peer may use up to half of each limit.
+   */
+  readonly messages: number
+  readonly queuedBytes: number
+  /**
+   * Maximum number of messages that are validated at once. A quarter of these slots is reserved for peers
+   * that this host stays connected to, such as validators.
+   */
+  readonly concurrency: number
+}
+
+const MIB = 1024 * 1024
+
+/**
+ * Returns the limits for an answer of one chunk. The defaults suit a short answer that is read from memory.
+ */
+function one(requestBytes: number, chunkBytes: number, more: Partial<ProtocolLimits> = {}): ProtocolLimits {
+  const defaults = { chunks: 1, isList: false, idleMs: 10_000, streams: 64, streamsPerPeer: 8 }
+  return { requestBytes, chunkBytes, answerBytes: chunkBytes, ...defaults, ...more }
+}
+
+/**
+ * Returns the limits for an answer that is a list of large items read from disk. Only a few requests run at
+ * once. An oversized answer is cut short, and the peer can then ask for the rest.
+ */
+function list(
+  requestBytes: number,
+  chunkBytes: number,
+  chunks: number,
+  more: Partial<ProtocolLimits> = {},
+): ProtocolLimits {
+  const defaults = { answerBytes: 64 * MIB, isList: true, idleMs: 30_000, streams: 16, streamsPerPeer: 4 }
+  return { requestBytes, chunkBytes, chunks, ...defaults, ...more }
+}
+
+/** The limits of every protocol. The compiler reports a protocol that has no entry. */
+export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
+  status: one(0, blocks.STATUS.maxBytes),
+  statement: one(blocks.STATEMENT_REQUEST.maxBytes, limits.MAX_STATEMENT_BYTES),
+  // Allow only a few requests at once, because each answer costs a signature, and only validators that were
+  // restored from a backup send this request.
+  reached: one(blocks.REACHED_REQUEST.maxBytes, blocks.REACHED.maxBytes, { streams: 8, streamsPerPeer: 2 }),
+  // Each request makes the node ask its neighbours. A chunk has the answers of one of up to 256 validators.
+  around: list(blocks.AROUND_REQUEST.maxBytes, blocks.RELAYED.maxBytes, 256, {
+    answerBytes: 4 * MIB,
+    idleMs: 10_000,
+    streams: 4,
+    streamsPerPeer: 2,
+  }),
+  // Enough for the prepares of 256 validators and the ids of a block's transactions.
+  prepared: one(limits.MAX_STATEMENT_BYTES, MIB, { streamsPerPeer: 2 }),
+  blocks: list(
+    blocks.BLOCKS_REQUEST.maxBytes,
+    blocks.CERTIFIED_BLOCK.maxBytes,
+    limits.MAX_BLOCKS_PER_REQUEST,
+  ),
+  transactions: list(IDS.maxBytes, limits.MAX_TRANSACTION_BYTES, limits.MAX_BATCH_TRANSACTIONS),
+  // Enough for one block's transactions (1 MiB), plus 3 MiB of data that speeds up their verification.
+  offered: list(IDS.maxBytes, limits.MAX_BATCH_BYTES, limits.MAX_BATCH_TRANSACTIONS, {
+    answerBytes: 8 * MIB,
+  }),
+  // The answer comes only after the ballots' proofs are verified, so it may take a while.
+  submit: one(limits.MAX_BATCH_BYTES, OUTCOMES.maxBytes, { idleMs: 60_000 }),
+  // Enough for the summaries of 1,000 live elections, with their proofs. To list more, a client sends further
+  // requests.
+  elections: list(questions.ELECTIONS_REQUEST.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES, 4096, {
+    answerBytes: 16 * MIB,
+    idleMs: 10_000,
+  }),
+  summary: one(questions.UUID.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES),
+  growth: one(questions.GROWTH_REQUEST.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES),
+  validators: one(0, questions.MAX_SMALL_RESPONSE_BYTES),
+  governance: one(0, questions.CERTIFIED_RESPONSE.maxBytes),
+  election: one(questions.UUID.maxBytes, questions.CERTIFIED_RESPONSE.maxBytes, { idleMs: 20_000 }),
+  ballot: one(questions.BALLOT_REQUEST.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES),
+  // Each voter gets a copy of the election. A larger one is read by `election`, whose answer voters share.
+  voter: one(VOTER_REQUEST.maxBytes, MIB / 4, { chunks: 3, answerBytes: MIB / 2, idleMs: 20_000 }),
+  // These two hold their answers back, so many of them are open at once.
+  cast: one(CAST_REQUEST.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES, {
+    chunks: 2,
+    answerBytes: 2 * questions.MAX_SMALL_RESPONSE_BYTES,
+    idleMs: 60_000,
+    streams: 256,
+  }),
+  watch: one(WATCH_REQUEST.maxBytes, limits.MAX_WATCHED_VOTER_BYTES, {
+    chunks: 4,
+    answerBytes: CHANGES.maxBytes + limits.MAX_WATCHED_VOTER_BYTES,
+    idleMs: limits.MAX_WATCH_MS + 10_000,
+    streams: 256,
+  }),
+  // Enough for 64 lines of 128 bytes each. Requests wait for the trustee's thread in queues of their own.
+  envelopes: one(questions.ENVELOPES_REQUEST.maxBytes, 16_384, { streams: 256 }),
+  // Heights are read from an index on disk, a limited number at a time.
+  acts: one(questions.PAGE_REQUEST.maxBytes, questions.HEIGHTS.maxBytes, { streams: 16, streamsPerPeer: 4 }),
+  // An archive's size has no limit here: voters can make an archive grow, so a fixed limit would let them
+  // prevent a recount. The client derives its own limits on size and time from the election's certified
+  // record (client/archive/download-limits.ts).
+  archive: one(questions.UUID.maxBytes, questions.CERTIFIED_RESPONSE.maxBytes, {
+    chunks: Number.MAX_SAFE_INTEGER,
+    answerBytes: Number.MAX_SAFE_INTEGER,
+    idleMs: 60_000,
+    streams: 32,
+    streamsPerPeer: 2,
+  }),
+  'left-out': list(
+    questions.PAGE_REQUEST.maxBytes,
+    questions.INDEXED_BALLOT.maxBytes,
+    limits.MAX_BATCH_TRANSACTIONS,
+    {
+      streams: 4,
+      streamsPerPeer: 2,
+    },
+  ),
+  // Answers are kept short, because reading a header from disk means reading its whole block.
+  light: one(blocks.LIGHT_REQUEST.maxBytes, blocks.LIGHT_BLOCK.maxBytes, {
+    chunks: limits.MAX_LIGHT_BLOCKS,
+    answerBytes: limits.MAX_LIGHT_BLOCKS * blocks.LIGHT_BLOCK.maxBytes,
+    streams: 32,
+    streamsPerPeer: 4,
+  }),
+  diagnostics: one(0, MIB, { streams: 4, streamsPerPeer: 2 }),
+}
+
+/**
+ * The limits of each topic. Topics have separate queues, so that a flood of transactions does not delay
+ * consensus.
+ */
+export const TOPIC_LIMITS: Readonly<Record<Topic, TopicLimits>> = {
+  transactions: {
+    payloadBytes: limits.MAX_BATCH_BYTES,
+    messages: 1024,
+    queuedBytes: 32 * MIB,
+    concurrency: 20,
+  },
+  // A round with 100 validators produces 300 messages, and several rounds may arrive at once. The concurrency
+  // is high because validating a message may have to wait while the node fetches missing transactions.
+  consensus: {
+    payloadBytes: blocks.ENVELOPE.maxBytes,
+    messages: 4096,
+    queuedBytes: 64 * MIB,
+    concurrency: 64,
+  },
+  blocks: {
+    payloadBytes: blocks.CERTIFIED_BLOCK.maxBytes,
+    messages: 64,
+    queuedBytes: 32 * MIB,
+    concurrency: 8,
+  },
+  pulses: { payloadBytes: PULSE.maxBytes, messages: 1024, queuedBytes: MIB, concurrency: 8 },
+}
+
+for (const bounds of Object.values(PROTOCOL_LIMITS)) {
+  assert(bounds.answerBytes >= bounds.chunkBytes, 'an answer holds its largest chunk')
+  assert(bounds.streams >= bounds.streamsPerPeer, 'the limit for one peer is within the limit for all')
+}
+for (const bounds of Object.values(TOPIC_LIMITS)) {
+  assert(bounds.queuedBytes > 2 * bounds.payloadBytes, 'a queue holds the largest message of two peers')
+}

@@ -1,0 +1,153 @@
+/**
+ * Sends requests and answers over libp2p streams, with one stream for each request. The request is one frame,
+ * and the answer is a series of frames (response-frames.ts). Each frame starts with its length as an unsigned varint.
+ * After the answer, both sides close the stream. If a peer exceeds a limit, the stream ends and the fault is
+ * reported, which lowers the peer's score. A request takes one round trip (early-streams.ts).
+ */
+import type { Stream } from '@libp2p/interface'
+import { decode, encode } from 'it-length-prefixed'
+import { pipe } from 'it-pipe'
+import type { Uint8ArrayList } from 'uint8arraylist'
+import { abortedBy, createDeadline } from '../deadline.ts'
+import type { ProtocolLimits } from '../protocol-limits.ts'
+import { NetworkError, type PeerName, type RequestHandler } from '../types.ts'
+import { responseFrames, maxFrameBytes, readResponse } from './response-frames.ts'
+import { afterAgreement, choiceOf } from './early-streams.ts'
+import { coalesce } from './coalesce.ts'
+import { bytesOf, send, sendAll } from './stream-bytes.ts'
+
+/** Maximum bytes of a frame's length prefix. 4 bytes are enough for lengths up to 256 MiB. */
+const MAX_PREFIX_BYTES = 4
+
+/** Yields the frames of a stream, copied out of the connection's buffers. */
+function framesOf(stream: Stream, maxDataLength: number, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+  return pipe(
+    bytesOf(stream, signal),
+    (source) => decode(source, { maxDataLength, maxLengthLength: MAX_PREFIX_BYTES }),
+    copies,
+  )
+}
+
+async function* copies(frames: AsyncIterable<Uint8ArrayList>): AsyncGenerator<Uint8Array> {
+  for await (const frame of frames) yield frame.slice()
+}
+
+/**
+ * Sends a request on a new stream, without waiting for the peer to agree to the protocol (early-streams.ts),
+ * and yields the chunks of the answer. Aborting any of the signals ends the request. Throws only
+ * NetworkErrors.
+ */
+export async function* sendRequest(
+  what: string,
+  protocol: string,
+  open: (signal: AbortSignal) => Promise<Stream>,
+  request: Uint8Array,
+  limits: ProtocolLimits,
+  ...signals: readonly (AbortSignal | undefined)[]
+): AsyncGenerator<Uint8Array> {
+  if (request.length > limits.requestBytes) {
+    throw new NetworkError('too-large', `${what}: a request has at most ${limits.requestBytes} bytes`)
+  }
+  const deadline = createDeadline(limits.idleMs, what, ...signals)
+  let stream: Stream | undefined
+  try {
+    stream = await open(deadline.signal).catch((error: unknown) => {
+      throw asNetworkError(error, what, deadline.signal)
+    })
+    const { signal } = deadline
+    // Must listen before the request is sent, because the whole answer may arrive before `send` returns.
+    const frames = framesOf(stream, maxFrameBytes(limits), signal)
+    await send(stream, encode([...choiceOf(protocol), request]), signal)
+    // Close our half of the stream only after the peer has agreed to the protocol. Peers with older releases
+    // lose the request if the stream closes before that.
+    const close = (): Promise<void> => stream!.close({ signal })
+    yield* readResponse(afterAgreement(frames, protocol, what, close), limits, deadline)
+  } catch (error) {
+    throw framingError(error, what) ?? asNetworkError(error, what, deadline.signal)
+  } finally {
+    deadline.stop()
+    // The answer is complete, broken or no longer wanted. Abort the stream, so that it is released even if
+    // the peer keeps sending.
+    if (stream !== undefined && stream.status !== 'closed')
+      stream.abort(new Error('the answer is not read further'))
+  }
+}
+
+export interface ServedProtocol {
+  readonly from: PeerName
+  readonly handler: RequestHandler
+  readonly limits: ProtocolLimits
+  /** Aborted when the host stops. */
+  readonly signal: AbortSignal
+  /** Aborted when this request must end to make room for another host's request (`request-slots.ts`). */
+  readonly displaced?: AbortSignal
+  /** Called if the handler fails, which is our own fault. */
+  readonly onFailure: (error: unknown) => void
+  /** Called if the peer's request is malformed or exceeds a limit. */
+  readonly onBroken: (error: NetworkError) => void
+}
+
+/** Answers the request on an inbound stream. Never rejects. */
+export async function handleRequest(stream: Stream, served: ServedProtocol): Promise<void> {
+  const { from, handler, limits } = served
+  const deadline = createDeadline(limits.idleMs, 'request', served.signal, served.displaced)
+  const { signal } = deadline
+  const onClose = (): void => deadline.end(new NetworkError('aborted', 'the peer cancelled the request'))
+  stream.addEventListener('close', onClose)
+  try {
+    const request = await firstFrame(framesOf(stream, limits.requestBytes, signal))
+    deadline.restart()
+    await pipe(
+      responseFrames(handler(from, request, signal), limits, deadline, served.onFailure),
+      (frames) => encode(frames),
+      coalesce,
+      (bytes) => sendAll(stream, bytes, signal, deadline.restart),
+    )
+  } catch (error) {
+    const failure = framingError(error, 'request') ?? asNetworkError(error, 'request', signal)
+    if (failure.code === 'malformed' || failure.code === 'too-large') served.onBroken(failure)
+    stream.abort(failure)
+  } finally {
+    deadline.stop()
+    stream.removeEventListener('close', onClose)
+  }
+}
+
+async function firstFrame(frames: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
+  for await (const frame of frames) return frame
+  throw new NetworkError('malformed', 'a stream without a request')
+}
+
+/** Converts a framing error to a NetworkError. Returns undefined for other errors. */
+function framingError(error: unknown, what: string): NetworkError | undefined {
+  switch (error instanceof Error ? error.name : '') {
+    case 'InvalidDataLengthError':
+    case 'InvalidDataLengthLengthError':
+      return new NetworkError('too-large', `${what}: a frame exceeds its limit`, error)
+    case 'InvalidMessageLengthError':
+    case 'UnexpectedEOFError':
+      return new NetworkError('malformed', `${what}: the answer broke off`, error)
+    default:
+      return undefined
+  }
+}
+
+function asNetworkError(error: unknown, what: string, signal?: AbortSignal): NetworkError {
+  if (error instanceof NetworkError) return error
+  if (signal?.aborted) return abortedBy(signal, what)
+  switch (error instanceof Error ? error.name : '') {
+    case 'UnsupportedProtocolError':
+      return new NetworkError(
+        'refused',
+        `${what}: the peer does not speak this protocol`,
+        error,
+        'unsupported',
+      )
+    case 'TimeoutError':
+      return new NetworkError('timeout', `${what}: no answer in time`, error)
+    case 'AbortError':
+      return new NetworkError('aborted', `${what}: given up`, error)
+    default:
+      return new NetworkError('unreachable', `${what}: the connection failed`, error)
+  }
+}

@@ -1,0 +1,146 @@
+/**
+ * Implements `psephos db`, which measures and compacts a home's database. If another process has the
+ * database open, LevelDB's lock makes the command fail with `home-in-use`.
+ */
+import { statSync } from 'node:fs'
+import { readdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import { reasonOf } from '../../core/base/index.ts'
+import { decodeHeaderOf, elections, loadLiveState } from '../../core/ledger/index.ts'
+import {
+  type ChainStore,
+  checkLevelTables,
+  type Database,
+  type DataKind,
+  openLevelDatabase,
+  sizeOfHeights,
+  sizesByKind,
+  type DatabaseMaintenance,
+} from '../../storage/index.ts'
+import { openStoredChain } from '../chain/migration.ts'
+import { NodeError } from '../error.ts'
+import { dataPaths, exists, type PublicHome } from '../home/home.ts'
+import { nodeError } from '../system/process/lifetime.ts'
+
+export interface DatabaseFigures {
+  readonly bytes: number
+  /** Approximate sizes by kind of data, excluding data that LevelDB has not merged yet. */
+  readonly kinds: Readonly<Record<DataKind, number>>
+  readonly height: number
+  readonly elections: number
+  readonly ballots: number
+  /**
+   * Average daily growth over the last `days` days of the chain (at most 30). Absent if there are too few
+   * blocks to estimate it.
+   */
+  readonly growth?: { readonly days: number; readonly bytesPerDay: number }
+}
+
+const DAY_MS = 86_400_000
+const GROWTH_DAYS = 30
+
+export function databaseFigures(home: PublicHome): Promise<DatabaseFigures> {
+  return withDatabase(home, async (database) => {
+    const store = await openStoredChain(database, home.networkId)
+    const state = await loadLiveState(home.genesis, home.networkId, (range) => store.stateEntries(range))
+    if (!state.ok) throw new NodeError('storage-damaged', `the stored state: ${state.error.detail}`)
+    const records = elections(state.value)
+    const bytes = await sizeOnDisk(home)
+    const kinds = await sizesByKind(database)
+    const growth = await growthOf(database, store, bytes, kinds.blocks)
+    return {
+      bytes,
+      kinds,
+      height: store.height(),
+      elections: records.length,
+      ballots: records.reduce((sum, { ballots }) => sum + ballots, 0),
+      ...(growth === undefined ? {} : { growth }),
+    }
+  })
+}
+
+/**
+ * Compacts the database, so that LevelDB frees the space of overwritten and deleted data. Returns the size of
+ * the database on disk before and after. Both are measured while the database is closed, because LevelDB
+ * begins to merge files as soon as it opens.
+ */
+export async function compactDatabase(
+  home: PublicHome,
+): Promise<{ readonly before: number; readonly after: number }> {
+  const before = await sizeOnDisk(home)
+  await withDatabase(home, (database) => database.compact())
+  return { before, after: await sizeOnDisk(home) }
+}
+
+async function withDatabase<T>(
+  home: PublicHome,
+  use: (database: Database & DatabaseMaintenance) => Promise<T>,
+): Promise<T> {
+  const path = dataPaths(home.directory).database
+  try {
+    if (!(await exists(path)))
+      throw new NodeError('home-missing', `${path}: there is no database yet: start the node first`)
+    await checkLevelTables(path)
+    const database = await openLevelDatabase(path)
+    try {
+      return await use(database)
+    } finally {
+      await database.close()
+    }
+  } catch (error) {
+    throw nodeError(error, home.directory)
+  }
+}
+
+/** Adds up the database's files. A missing file counts as 0, because an open LevelDB deletes merged files. */
+async function sizeOnDisk({ directory }: PublicHome): Promise<number> {
+  const path = dataPaths(directory).database
+  try {
+    if (!(await exists(path))) return 0
+    let bytes = 0
+    for (const name of await readdir(path))
+      bytes += statSync(join(path, name), { throwIfNoEntry: false })?.size ?? 0
+    return bytes
+  } catch (error) {
+    throw new NodeError(
+      'storage-failed',
+      `${path}: cannot list the database's files: ${reasonOf(error)}`,
+      error,
+    )
+  }
+}
+
+/**
+ * Estimates how fast the database grows, assuming that its total size is proportional to the size of the
+ * blocks.
+ */
+async function growthOf(
+  database: DatabaseMaintenance,
+  store: ChainStore,
+  bytes: number,
+  blocks: number,
+): Promise<DatabaseFigures['growth']> {
+  const height = store.height()
+  if (height < 2 || blocks === 0) return undefined
+  const end = await timeOf(store, height)
+  // Find the first block within the last GROWTH_DAYS days. Binary search works because block times increase
+  // with the height.
+  let [low, high] = [1, height]
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2)
+    if ((await timeOf(store, middle)) < end - GROWTH_DAYS * DAY_MS) low = middle + 1
+    else high = middle
+  }
+  const days = (end - (await timeOf(store, low))) / DAY_MS
+  if (days === 0) return undefined
+  const share = (await sizeOfHeights(database, low, height + 1)) / blocks
+  return { days, bytesPerDay: Math.round((bytes * share) / days) }
+}
+
+async function timeOf(store: ChainStore, height: number): Promise<number> {
+  const stored = await store.block(height)
+  const header = stored && decodeHeaderOf(stored.block)
+  if (header === undefined || !header.ok)
+    throw new NodeError('storage-damaged', `block ${height} cannot be read`)
+  return header.value.time
+}

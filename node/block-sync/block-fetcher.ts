@@ -1,0 +1,348 @@
+/**
+ * Fetches missing blocks. The node requests ranges of blocks from several peers at once, as planned by
+ * `fetch-plan.ts`. It verifies each block's certificate on arrival, and imports the blocks in order. So only
+ * blocks that a quorum has signed are buffered. The proofs in their ballots are verified after the import
+ * (`../chain/ballot-recheck.ts`).
+ *
+ * If a peer fails to deliver its range, another peer gets the range. In addition:
+ * - A peer that sends a wrong block is disconnected.
+ * - If a peer sends nothing, or fewer blocks than it claims to have, the node lowers its record of that
+ *   peer's height.
+ * - If a peer is so slow that another peer delivers the range first, the slow peer is not asked for a while.
+ *
+ * The node stops reading an answer after `BLOCKS_TIMEOUT_MS`, so that a slow peer cannot hold on to a range.
+ */
+import { type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import type { PeerName } from '../../network/index.ts'
+import {
+  decodeCertifiedBlock,
+  encodeBlocksRequest,
+  MAX_BLOCK_BYTES,
+  NetworkError,
+} from '../../network/index.ts'
+import {
+  commitFetched,
+  commitProven,
+  type BlockImportOptions,
+  type ProvenBlock,
+  proveBlock,
+} from '../chain/block-import.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
+import { sleep, type Timer } from '../system/time/clock.ts'
+import { linkAbort } from '../system/linked-abort.ts'
+import { type FetchRange, planFetches } from './fetch-plan.ts'
+import {
+  BLOCKS_TIMEOUT_MS,
+  PENALTY_BAD_BLOCK,
+  SYNC_AVOID_MS,
+  SYNC_BATCH_BLOCKS,
+  SYNC_GRACE_MS,
+  SYNC_HEDGE_MS,
+  SYNC_PATIENCE_MS,
+  SYNC_PROGRESS_MS,
+  SYNC_RANGE_BYTES,
+} from './limits.ts'
+import type { PeerHeights } from './peer-heights.ts'
+
+export interface BlockFetcherDependencies extends Omit<CommonDependencies, 'onFailure'> {
+  readonly standings: PeerHeights
+  /** Called when `isBehind` may have changed. */
+  readonly onChange: () => void
+}
+
+interface UnderWay extends FetchRange {
+  from: number
+  readonly sinceMs: number
+  /** Aborted when all blocks of the range have arrived, or the node stops. */
+  readonly done: AbortController
+}
+
+export class BlockFetcher {
+  readonly #options: BlockImportOptions
+  readonly #dependencies: BlockFetcherDependencies
+  readonly #underWay = new Map<PeerName, UnderWay>()
+  readonly #arrived = new Map<number, ProvenBlock>()
+  #heldBytes = 0
+  #highestProven = 0
+  /**
+   * The time at which the node started, or at which a fetched block last showed that the node is behind. A
+   * peer cannot change this time merely by claiming to have later blocks.
+   */
+  #behindAt = 0
+  #isBehind = false
+  /**
+   * The first height for which the validator set is not known yet. Blocks from this height on are not
+   * requested, because their certificates cannot be checked.
+   */
+  #unknownFrom = Number.POSITIVE_INFINITY
+  /** Aborted to wake the loop in `run`. */
+  #news = new AbortController()
+  #failure: { readonly error: unknown } | undefined
+
+  constructor(options: BlockImportOptions, dependencies: BlockFetcherDependencies) {
+    this.#options = options
+    this.#dependencies = dependencies
+  }
+
+  start(): void {
+    this.#behindAt = this.#dependencies.clock.monotonic()
+  }
+
+  /** Makes `run` plan its requests again. Call when the chain has grown or a peer claims a higher block. */
+  wake(): void {
+    // Each call of `abort` creates an error with a stack trace, even if the signal is aborted already.
+    if (!this.#news.signal.aborted) this.#news.abort()
+  }
+
+  /**
+   * Whether a peer's unproven claim to have later blocks is enough for this node to count as catching up.
+   * This is true for `BLOCKS_TIMEOUT_MS` after the node starts, and again for `BLOCKS_TIMEOUT_MS` whenever a
+   * fetched block shows that the node is behind.
+   */
+  get mayBeBehind(): boolean {
+    return this.#dependencies.clock.monotonic() - this.#behindAt < BLOCKS_TIMEOUT_MS
+  }
+
+  /**
+   * Whether certificates have proved that this node is missing blocks. Stays true until the node has imported
+   * every block whose certificate it has verified. The heights that peers claim and the timestamps of blocks
+   * are ignored, because a faulty validator can choose both freely.
+   */
+  get isBehind(): boolean {
+    if (this.#hasAllProven()) this.#isBehind = false
+    return this.#isBehind
+  }
+
+  /**
+   * Fetches and imports blocks until the signal is aborted, or until no available peer claims to have a later
+   * block. Rejects with a `NodeError` if the node must stop. Only one call may run at a time.
+   */
+  async run(signal: AbortSignal): Promise<void> {
+    const { clock, onChange } = this.#dependencies
+    const progress = this.#createProgress()
+    const tasks = new Set<Promise<void>>()
+    try {
+      while (!signal.aborted) {
+        this.#news = new AbortController()
+        if (this.#failure !== undefined) throw this.#failure.error
+        await this.#dropOld()
+        for (const range of this.#plan()) {
+          const task = this.#begin(range)
+          tasks.add(task)
+          void task.then(() => tasks.delete(task))
+        }
+        const next = this.#nextBlocks()
+        if (next[0] !== undefined) {
+          await commitFetched(next, this.#dependencies)
+          this.#noteProgress(next[0].height)
+          onChange()
+          progress()
+          await clock.pause()
+          continue
+        }
+        if (this.#underWay.size === 0) break
+        await sleep(clock, SYNC_GRACE_MS, this.#news.signal, signal)
+      }
+    } finally {
+      for (const { done } of this.#underWay.values()) done.abort()
+      await Promise.all(tasks)
+      this.#arrived.clear()
+      // Reset `#highestProven`, because the buffered blocks are discarded. The node must not wait for those
+      // blocks, because a faulty validator may be the only peer with their certificates.
+      this.#highestProven = 0
+      this.#heldBytes = 0
+    }
+    onChange()
+  }
+
+  /** Returns the arrived blocks that follow the chain's last block without a gap, but at most one batch. */
+  #nextBlocks(): readonly ProvenBlock[] {
+    const first = this.#dependencies.chain.height() + 1
+    const blocks: ProvenBlock[] = []
+    for (let height = first; height < first + SYNC_BATCH_BLOCKS && this.#arrived.has(height); height++)
+      blocks.push(this.#arrived.get(height)!)
+    return blocks
+  }
+
+  #hasAllProven(): boolean {
+    return this.#highestProven <= this.#dependencies.chain.height()
+  }
+
+  #isHeadOld(): boolean {
+    const { chain, clock } = this.#dependencies
+    return clock.now() - chain.state().head.time >= BLOCKS_TIMEOUT_MS
+  }
+
+  /**
+   * Records whether an imported block shows that this node is behind. A node that is missing only one recent
+   * block does not count as behind. Otherwise a peer could stop the node from voting just by relaying each
+   * new block to it.
+   */
+  #noteProgress(imported: number): void {
+    const { clock } = this.#dependencies
+    const isBehind = this.#highestProven > imported + 1
+    if (isBehind) this.#isBehind = true
+    if (isBehind || this.#isHeadOld()) this.#behindAt = clock.monotonic()
+  }
+
+  /**
+   * Fetches a peer's block at the height of our last block. Rejects with `fork` if the peer's block differs
+   * from ours and a quorum has signed it.
+   */
+  async compare(peer: PeerName, signal: AbortSignal): Promise<void> {
+    const { chain, clock } = this.#dependencies
+    const from = chain.height()
+    const range = { peer, from, to: from + 1, sinceMs: clock.monotonic(), done: new AbortController() }
+    const found: ProvenBlock[] = []
+    await this.#receive(range, (block) => found.push(block), signal)
+    for (const block of found) await commitProven(block, 'certificate', this.#dependencies)
+  }
+
+  #plan(): readonly FetchRange[] {
+    const { chain, clock, standings, transport } = this.#dependencies
+    const head = chain.height()
+    if (this.#options.validatorSets.isCertain(this.#unknownFrom)) this.#unknownFrom = Number.POSITIVE_INFINITY
+    const free = standings.above(head).filter(({ peer }) => !this.#underWay.has(peer))
+    const isKept = ({ peer }: { readonly peer: PeerName }): boolean => transport.isKept?.(peer) === true
+    // If a validator or configured peer has the next block, ask that peer for the block even if other peers
+    // have already been asked.
+    const counts = (range: UnderWay): boolean => range.from > head + 1 || isKept(range) || !free.some(isKept)
+    return planFetches({
+      head,
+      end: this.#unknownFrom,
+      nowMs: clock.monotonic(),
+      free,
+      underWay: [...this.#underWay.values()].filter(counts),
+      hasArrived: (height) => this.#arrived.has(height),
+      heldBytes: this.#heldBytes,
+    })
+  }
+
+  async #begin(range: FetchRange): Promise<void> {
+    const { clock, standings } = this.#dependencies
+    const underWay: UnderWay = { ...range, sinceMs: clock.monotonic(), done: new AbortController() }
+    this.#underWay.set(range.peer, underWay)
+    standings.asked(range.peer)
+    try {
+      await this.#receive(underWay, (block) => this.#keep(block))
+    } catch (error) {
+      this.#failure ??= { error }
+    } finally {
+      this.#underWay.delete(range.peer)
+      this.#news.abort()
+    }
+  }
+
+  async #receive(range: UnderWay, keep: (block: ProvenBlock) => void, signal?: AbortSignal): Promise<void> {
+    const { clock, transport, standings, logger } = this.#dependencies
+    const { peer, to, done } = range
+    const ends = linkAbort(done.signal, signal)
+    const startTimer = (): Timer => clock.setTimer(BLOCKS_TIMEOUT_MS, ends.abort)
+    let timer = startTimer()
+    const first = range.from
+    let bytes = 0
+    try {
+      const request = encodeBlocksRequest({ from: first, count: to - first })
+      for await (const chunk of transport.request(peer, 'blocks', request, ends.signal)) {
+        timer.cancel()
+        timer = startTimer()
+        const proven = this.#prove(chunk, range.from)
+        // The error `unknown-set` is not the peer's fault if this node does not yet know the validator set at
+        // the requested height. Otherwise the error means that the peer has sent a block from a different
+        // height.
+        const isEarly = !this.#options.validatorSets.isCertain(range.from)
+        if (!proven.ok && proven.error.code === 'unknown-set' && isEarly) {
+          this.#unknownFrom = Math.min(range.from, this.#unknownFrom)
+          return
+        }
+        if (!proven.ok) {
+          const { code, detail } = proven.error
+          logger.warn('a peer sent a wrong block', { peer, height: range.from, code, detail })
+          transport.penalise(peer, PENALTY_BAD_BLOCK, `a wrong block: ${code}`)
+          return standings.avoid(peer, SYNC_AVOID_MS)
+        }
+        range.from++
+        bytes += chunk.length
+        keep(proven.value)
+        if (range.from === to || bytes >= SYNC_RANGE_BYTES || done.signal.aborted) break
+        if (clock.monotonic() - range.sinceMs >= BLOCKS_TIMEOUT_MS) return
+      }
+    } catch (error) {
+      if (!(error instanceof NetworkError)) throw error
+      logger.debug('a peer sent no blocks', { peer, code: error.code })
+    } finally {
+      timer.cancel()
+      ends.letGo()
+    }
+    if (range.from === to && clock.monotonic() - range.sinceMs < SYNC_HEDGE_MS) standings.served(peer)
+    if (range.from === to || done.signal.aborted || signal?.aborted === true) return
+    if (range.from === first) standings.avoid(peer, SYNC_PATIENCE_MS)
+    // Lower the peer's assumed height only if its answer is well below the size limit. A longer answer may
+    // have ended because of that limit, and not because the peer has no more blocks.
+    if (bytes <= SYNC_RANGE_BYTES - MAX_BLOCK_BYTES) standings.showed(peer, range.from - 1)
+  }
+
+  #prove(chunk: Uint8Array, height: number): Result<ProvenBlock, CodedError<string>> {
+    const certified = decodeCertifiedBlock(chunk)
+    if (!certified.ok) return certified
+    const proven = proveBlock(certified.value, this.#options)
+    if (!proven.ok || proven.value.height === height) return proven
+    return refuse('wrong-range', `height ${proven.value.height} instead of ${height}`)
+  }
+
+  #keep(block: ProvenBlock): void {
+    const { chain } = this.#dependencies
+    const { height } = block
+    this.#highestProven = Math.max(height, this.#highestProven)
+    if (height < chain.height() || this.#arrived.has(height)) return
+    this.#arrived.set(height, block)
+    this.#heldBytes += block.bytes.length
+    this.#endOvertaken()
+    if (height <= chain.height() + 1) this.#news.abort()
+  }
+
+  /**
+   * Removes buffered blocks at heights that the chain has already reached. Stops the node if it finds a fork:
+   * a buffered block that differs from the chain's last block but has the same height.
+   */
+  async #dropOld(): Promise<void> {
+    const { chain } = this.#dependencies
+    for (const [height, block] of this.#arrived) {
+      if (height > chain.height()) continue
+      this.#arrived.delete(height)
+      this.#heldBytes -= block.bytes.length
+      await commitProven(block, 'certificate', this.#dependencies)
+    }
+    this.#endOvertaken()
+  }
+
+  /**
+   * Cancels requests whose blocks have all arrived from other peers. If a cancelled request was overdue, its
+   * peer is not asked for a while.
+   */
+  #endOvertaken(): void {
+    const { chain, clock, standings } = this.#dependencies
+    for (const { peer, from, to, sinceMs, done } of this.#underWay.values()) {
+      let missing = Math.max(from, chain.height() + 1)
+      while (missing < to && this.#arrived.has(missing)) missing++
+      if (missing < to || from === to || done.signal.aborted) continue
+      if (clock.monotonic() - sinceMs >= SYNC_HEDGE_MS) standings.avoid(peer, SYNC_AVOID_MS)
+      done.abort()
+    }
+  }
+
+  #createProgress(): () => void {
+    const { chain, clock, standings, logger } = this.#dependencies
+    let last = { at: clock.monotonic(), height: chain.height() }
+    return () => {
+      const height = chain.height()
+      const at = clock.monotonic()
+      if (at - last.at < SYNC_PROGRESS_MS) return
+      const claimed = standings.above(height).map((peer) => peer.height)
+      const remaining = Math.max(0, this.#highestProven - height, ...claimed.map((one) => one - height))
+      const blocksPerSecond = Math.round((1000 * (height - last.height)) / (at - last.at))
+      logger.info('fetching blocks', { height, remaining, blocksPerSecond, peers: this.#underWay.size })
+      last = { at, height }
+    }
+  }
+}

@@ -1,0 +1,345 @@
+/**
+ * Catches up with the chain. The node learns of missing blocks from status requests, from gossiped blocks,
+ * and from consensus messages for later heights. `block-fetcher.ts` then fetches those blocks. The node relies
+ * only on blocks that a quorum has signed. If a peer cannot deliver the blocks that it claims to have, its
+ * claim is dropped.
+ *
+ * At startup, a validator counts as catching up until it knows the heights of a quorum of validators. After
+ * `START_WAIT_MS` it makes do with the peers that it can reach, so that a new network can start. Later, it
+ * counts as catching up whenever certificates prove that it is behind, until it has imported the certified
+ * blocks. A validator does not vote while it catches up, but this is only to save work. Safety does not
+ * depend on it, because the journal and the last-signed record prevent the validator from equivocating.
+ *
+ * A node also counts as catching up until it has reached the checkpoint in its home.
+ *
+ * Status requests and fetching run in separate loops, so that a slow peer in one loop does not delay the
+ * other loop. A poll for the peers' status lasts at most `STATUS_TIMEOUT_MS`.
+ *
+ * A faulty validator could delay another validator's startup by claiming a much greater height and then
+ * supplying old blocks slowly (`BlockFetcher.mayBeBehind`). This delay is limited to `BLOCKS_TIMEOUT_MS`. After
+ * that time, a validator votes whenever it has imported all certified blocks that it knows of.
+ */
+import { setMaxListeners } from 'node:events'
+import { quorum } from '../../consensus/index.ts'
+import { equalBytes } from '../../core/base/index.ts'
+import { decodeStatus, NetworkError, type PeerName } from '../../network/index.ts'
+import type { ConsensusOptions } from '../consensus/validator-sets.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
+import { sleep, type Timer } from '../system/time/clock.ts'
+import { NodeError } from '../error.ts'
+import { linkAbort } from '../system/linked-abort.ts'
+import { BlockFetcher } from './block-fetcher.ts'
+import {
+  BLOCKS_TIMEOUT_MS,
+  FLOWING_STATUS_INTERVAL_MS,
+  MAX_STATUS_PEERS,
+  OVERDUE_STATUS_INTERVAL_MS,
+  OVERDUE_STATUS_PEERS,
+  PENALTY_BAD_BLOCK,
+  RESTING_STATUS_INTERVAL_MS,
+  START_STATUS_INTERVAL_MS,
+  START_WAIT_MS,
+  STATUS_INTERVAL_MS,
+  STATUS_TIMEOUT_MS,
+  SYNC_GRACE_MS,
+} from './limits.ts'
+import { PeerHeights } from './peer-heights.ts'
+
+/** The last block that a peer claims to have. */
+export interface PeerHead {
+  readonly height: number
+  readonly blockId: Uint8Array
+}
+
+/** The callbacks through which sync controls the other parts of the node. */
+export interface BlockSyncListener {
+  readonly onMayVote: (mayVote: boolean) => void
+  /** Whether the node rests. It then asks each peer less often. */
+  readonly isResting: () => boolean
+  /** Whether blocks come on time. The node then asks less often those peers whose gossip keeps up. */
+  readonly isFlowing: () => boolean
+  /** Called at each poll, also if a rest lets the poll skip all peers. */
+  readonly onPoll: () => void
+  /**
+   * Called for each node that answers a status request. The callback can send that node any further requests
+   * that must be answered before this node votes.
+   */
+  readonly onNode: (peer: PeerName, head: PeerHead, signal: AbortSignal) => Promise<void>
+}
+
+export class BlockSync {
+  readonly #options: ConsensusOptions
+  readonly #dependencies: CommonDependencies
+  readonly #standings: PeerHeights
+  readonly #fetching: BlockFetcher
+  readonly #stopping = new AbortController()
+  #listener: BlockSyncListener | undefined
+  #startedAt = 0
+  /** Number of status polls so far. If there are many peers, each poll asks different peers. */
+  #turns = 0
+  #isStarting = true
+  /**
+   * Whether enough peers have answered a status poll, or a poll has finished after `START_WAIT_MS` ran out.
+   */
+  #hasAskedEnough = false
+  #isCaughtUp = false
+  #mayVote = false
+  /** Requests in progress for the last block of a peer that has our height but reports a different block. */
+  readonly #comparisons = new Map<PeerName, Promise<void>>()
+  /** Status requests in progress that `expectBlock` has sent. */
+  readonly #overdueAsks = new Map<PeerName, Promise<void>>()
+  #overdueTimer: Timer | undefined
+  #waking = new AbortController()
+  #graceTimer: Timer | undefined
+  #loops: readonly Promise<void>[] = []
+
+  constructor(options: ConsensusOptions, dependencies: CommonDependencies) {
+    this.#options = options
+    this.#dependencies = dependencies
+    this.#standings = new PeerHeights(dependencies)
+    this.#fetching = new BlockFetcher(options, {
+      ...dependencies,
+      standings: this.#standings,
+      onChange: () => this.#updateCaughtUp(),
+    })
+  }
+
+  start(listener: BlockSyncListener): void {
+    this.#listener = listener
+    // Lift the limit on abort listeners, because each request in progress adds one. The number of requests is
+    // bounded by the number of peers.
+    setMaxListeners(Number.POSITIVE_INFINITY, this.#stopping.signal)
+    this.#startedAt = this.#dependencies.clock.monotonic()
+    this.#fetching.start()
+    this.#loops = [this.#keepAsking(), this.#keepFetching()].map((loop) => this.#guarded(loop))
+  }
+
+  #guarded(work: Promise<void>): Promise<void> {
+    return work.catch((error: unknown) => {
+      if (this.#stopping.signal.aborted) return
+      this.#stopping.abort()
+      this.#dependencies.onFailure(error)
+    })
+  }
+
+  afterCommit(): void {
+    this.#overdueTimer?.cancel()
+    this.#overdueTimer = undefined
+    this.#fetching.wake()
+    this.#updateCaughtUp()
+  }
+
+  async stop(): Promise<void> {
+    this.#stopping.abort()
+    this.#graceTimer?.cancel()
+    this.#overdueTimer?.cancel()
+    await Promise.all([...this.#loops, ...this.#overdueAsks.values()])
+    await Promise.all(this.#comparisons.values())
+  }
+
+  get isCaughtUp(): boolean {
+    return this.#isCaughtUp
+  }
+
+  /** Whether a peer is a node rather than a client. Only nodes answer status requests. */
+  isNode(peer: PeerName): boolean {
+    return this.#standings.hasAnswered(peer)
+  }
+
+  nodes(): readonly PeerName[] {
+    const peers = this.#dependencies.transport.peers().map(({ id }) => id)
+    return peers.filter((peer) => this.isNode(peer))
+  }
+
+  heightOf(peer: PeerName): number | undefined {
+    return this.#standings.heightOf(peer)
+  }
+
+  /**
+   * Returns the monotonic time since which a peer has answered every status request, or undefined if it
+   * missed the last one.
+   */
+  answersSince(peer: PeerName): number | undefined {
+    return this.#standings.answersSince(peer)
+  }
+
+  clockLeadMs(peer: PeerName): number | undefined {
+    return this.#standings.clockLeadMs(peer)
+  }
+
+  /**
+   * Records a peer's claim that a height is final. If this node is missing just one block, it waits briefly
+   * for gossip to deliver the block before requesting it.
+   */
+  noteHeight(peer: PeerName, height: number): void {
+    const { chain, clock } = this.#dependencies
+    if (!this.#standings.claims(peer, height) || height <= chain.height()) return
+    if (height > chain.height() + 1) this.#wake()
+    this.#graceTimer ??= clock.setTimer(SYNC_GRACE_MS, () => {
+      this.#graceTimer = undefined
+      if (this.#isHigherKnown()) this.#wake()
+    })
+  }
+
+  /** Requests a missing final block at once. */
+  wantBlock(height: number): void {
+    this.#standings.claimForAll(height)
+    this.#wake()
+  }
+
+  /**
+   * Polls a few nodes for their heights until this node has the final block at `height`. Polling is needed
+   * because the other validators may have finalised that block and stopped voting on it, while a faulty
+   * proposer keeps quiet about it. A validator calls this when it sees a commit vote, because the block
+   * cannot be final before then.
+   */
+  expectBlock(height: number): void {
+    if (height > this.#dependencies.chain.height() && this.#overdueTimer === undefined) this.#pollSoon(0)
+  }
+
+  #pollSoon(turn: number): void {
+    const { clock, transport } = this.#dependencies
+    if (this.#stopping.signal.aborted) return
+    this.#overdueTimer = clock.setTimer(OVERDUE_STATUS_INTERVAL_MS, () => {
+      const nodes = this.nodes()
+      const kept = nodes.filter((peer) => transport.isKept?.(peer) === true)
+      const others = nodes.filter((peer) => !kept.includes(peer))
+      for (const peer of [kept, others].flatMap((group) => pick(group, OVERDUE_STATUS_PEERS, turn)))
+        this.#onceAtATime(this.#overdueAsks, peer, () => this.#askOne(peer))
+      this.#pollSoon(turn + 1)
+    })
+  }
+
+  async #keepAsking(): Promise<void> {
+    const { signal } = this.#stopping
+    while (!signal.aborted) {
+      this.#listener?.onPoll()
+      await this.#askStatus()
+      this.#hasAskedEnough ||= this.#hasEnoughAnswers()
+      this.#updateCaughtUp()
+      if (this.#isHigherKnown()) this.#wake()
+      const waitMs = this.#isStarting ? START_STATUS_INTERVAL_MS : STATUS_INTERVAL_MS
+      await sleep(this.#dependencies.clock, waitMs, signal)
+    }
+  }
+
+  async #keepFetching(): Promise<void> {
+    const { signal } = this.#stopping
+    while (!signal.aborted) {
+      this.#waking = new AbortController()
+      if (this.#isHigherKnown()) await this.#fetching.run(signal)
+      await sleep(this.#dependencies.clock, STATUS_INTERVAL_MS, this.#waking.signal, signal)
+    }
+  }
+
+  #isHigherKnown(): boolean {
+    return this.#standings.above(this.#dependencies.chain.height()).length > 0
+  }
+
+  #wake(): void {
+    this.#fetching.wake()
+    this.#waking.abort()
+  }
+
+  #hasEnoughAnswers(): boolean {
+    const { validatorSets } = this.#options
+    const { clock, chain } = this.#dependencies
+    const next = chain.height() + 1
+    const answered = this.nodes().length
+    // An observer needs only one answer.
+    const needed =
+      validatorSets.selfAt(next) === undefined ? 1 : quorum(validatorSets.at(next).keys.length) - 1
+    return answered >= needed || clock.monotonic() - this.#startedAt >= START_WAIT_MS
+  }
+
+  #updateCaughtUp(): void {
+    if (this.#stopping.signal.aborted) return
+    if (this.#isStarting && this.#hasAskedEnough)
+      this.#isStarting = this.#fetching.mayBeBehind && this.#isHigherKnown()
+    const isBehind = this.#fetching.isBehind || this.#dependencies.chain.isBelowPin()
+    const isCaughtUp = !this.#isStarting && !isBehind
+    const hasWaited = this.#dependencies.clock.monotonic() - this.#startedAt >= BLOCKS_TIMEOUT_MS
+    const mayVote = isCaughtUp || (hasWaited && this.#hasAskedEnough && !isBehind)
+    if (mayVote !== this.#mayVote) {
+      this.#mayVote = mayVote
+      this.#listener?.onMayVote(mayVote)
+    }
+    if (isCaughtUp === this.#isCaughtUp) return
+    this.#isCaughtUp = isCaughtUp
+    const height = this.#dependencies.chain.height()
+    // A node without peers cannot know whether it has caught up.
+    const level = isCaughtUp && this.nodes().length === 0 ? 'debug' : 'info'
+    this.#dependencies.logger[level](isCaughtUp ? 'caught up' : 'catching up', { height })
+  }
+
+  async #askStatus(): Promise<void> {
+    const { transport, chain } = this.#dependencies
+    const isResting = this.#listener?.isResting()
+    const isFlowing = this.#isCaughtUp && this.#listener?.isFlowing()
+    const pauseMs = (height: number): number => {
+      if (isResting) return RESTING_STATUS_INTERVAL_MS
+      return isFlowing && Math.abs(height - chain.height()) <= 1 ? FLOWING_STATUS_INTERVAL_MS : 0
+    }
+    const nodes = this.#isStarting
+      ? transport.peers().map(({ id }) => id)
+      : this.#standings.worthAsking(pauseMs)
+    // Pick validators and configured peers separately from other peers, so that unknown peers cannot crowd
+    // them out.
+    const isKept = (peer: PeerName): boolean => transport.isKept?.(peer) === true
+    const groups = [nodes.filter(isKept), nodes.filter((peer) => !isKept(peer))]
+    const turn = this.#turns++
+    const asked = groups.flatMap((group) => pick(group, MAX_STATUS_PEERS, turn))
+    await Promise.all(asked.map((peer) => this.#askOne(peer)))
+  }
+
+  #compare(peer: PeerName): void {
+    this.#onceAtATime(this.#comparisons, peer, () => this.#fetching.compare(peer, this.#stopping.signal))
+  }
+
+  #onceAtATime(underWay: Map<PeerName, Promise<void>>, peer: PeerName, work: () => Promise<void>): void {
+    if (underWay.has(peer)) return
+    const working = this.#guarded(work())
+    underWay.set(peer, working)
+    void working.then(() => underWay.delete(peer))
+  }
+
+  async #askOne(peer: PeerName): Promise<void> {
+    const { transport, chain, logger, clock } = this.#dependencies
+    const ends = linkAbort(this.#stopping.signal)
+    const timer = clock.setTimer(STATUS_TIMEOUT_MS, ends.abort)
+    const askedAt = clock.now()
+    const { signal } = ends
+    try {
+      for await (const chunk of transport.request(peer, 'status', new Uint8Array(0), signal)) {
+        const status = decodeStatus(chunk)
+        if (!status.ok || !equalBytes(status.value.networkId, this.#options.networkId)) {
+          return transport.penalise(peer, PENALTY_BAD_BLOCK, 'a status of another network')
+        }
+        const { height, blockId: id } = status.value
+        this.#standings.answered(peer, status.value, askedAt)
+        await this.#listener?.onNode(peer, status.value, signal)
+        if (height > chain.height()) this.#wake()
+        // The peer claims a different block at our height: either it lies or the chain has forked. Fetch its
+        // block to find out.
+        if (height > 0 && height === chain.height() && !equalBytes(id, chain.state().head.id))
+          this.#compare(peer)
+      }
+    } catch (error) {
+      if (error instanceof NodeError || !(error instanceof NetworkError)) throw error
+      // Clients are not logged, because no log may link a client's connection to the arrival of a ballot
+      // (T38).
+      if (this.#standings.hasAnswered(peer)) logger.debug('a peer sent no status', { peer, code: error.code })
+      this.#standings.silent(peer)
+    } finally {
+      timer.cancel()
+      ends.letGo()
+    }
+  }
+}
+
+/** Picks at most `count` items. Successive turns rotate through the list. */
+function pick<T>(all: readonly T[], count: number, turn: number): readonly T[] {
+  if (all.length <= count) return all
+  const first = (turn * count) % all.length
+  return [...all.slice(first), ...all.slice(0, first)].slice(0, count)
+}

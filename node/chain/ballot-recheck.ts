@@ -1,0 +1,165 @@
+/**
+ * Verifies the ballot proofs that the node skipped while it was catching up. The node skips the proofs in
+ * certified blocks, because more than f honest validators have already verified them (f is the number of
+ * faulty validators that the network tolerates).
+ *
+ * The recheck runs in the background, starting at the lowest height. It saves its progress, so it continues
+ * after a restart. An invalid proof stops the node, because it means that more than a third of the validators
+ * are faulty.
+ *
+ * The recheck has the lowest priority. It runs only while the node has no certified blocks left to import,
+ * and the verifier handles all other ballots first.
+ */
+import { assert } from '../../core/base/index.ts'
+import {
+  beleniosElection,
+  decodeBlock,
+  decodeSparingWithId,
+  type FindBelenios,
+} from '../../core/ledger/index.ts'
+import type { ChainStore } from '../../storage/index.ts'
+import { NodeError } from '../error.ts'
+import { SYNC_PROGRESS_MS } from '../block-sync/limits.ts'
+import { type BallotJob, type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
+import type { CommonDependencies } from './chain.ts'
+import { unproven } from './divergence.ts'
+import { RECHECK_BALLOTS, RECHECK_BLOCKS } from './limits.ts'
+
+export interface BallotRecheckDependencies extends Omit<CommonDependencies, 'transport'> {
+  readonly store: ChainStore
+  readonly verifier: BallotVerifier
+  /** Called each time the recheck reaches the last block. At that point all proofs are verified. */
+  readonly onDone: () => void
+}
+
+export class BallotRecheck {
+  readonly #dependencies: BallotRecheckDependencies
+  readonly #stopped: Promise<'stopped'>
+  #stop: () => void = () => {}
+  #isStopped = false
+  #isAllowed = false
+  #work: Promise<void> | undefined
+
+  constructor(dependencies: BallotRecheckDependencies) {
+    this.#dependencies = dependencies
+    this.#stopped = new Promise((resolve) => {
+      this.#stop = () => resolve('stopped')
+    })
+  }
+
+  /**
+   * Starts the recheck if the new block is not marked as verified. Even a fully verified block can lack the
+   * mark, if it was stored while the recheck was saving its progress.
+   */
+  afterCommit(): void {
+    this.#startIfBehind()
+  }
+
+  allow(isAllowed: boolean): void {
+    this.#isAllowed = isAllowed
+    this.#startIfBehind()
+  }
+
+  /**
+   * Stops the recheck and waits for the work in progress. Ballots that were verified after the last save are
+   * verified again after a restart.
+   */
+  async stop(): Promise<void> {
+    this.#isStopped = true
+    this.#stop()
+    await this.#work
+  }
+
+  #startIfBehind(): void {
+    if (this.#work !== undefined || !this.#mayWork() || !this.#isBehind()) return
+    this.#work = this.#run()
+      .catch((error: unknown) => {
+        if (this.#isStopped) return
+        this.#isStopped = true
+        this.#dependencies.onFailure(error)
+      })
+      .finally(() => {
+        this.#work = undefined
+        this.#startIfBehind()
+      })
+  }
+
+  #mayWork(): boolean {
+    return this.#isAllowed && !this.#isStopped
+  }
+
+  #isBehind(): boolean {
+    const { store } = this.#dependencies
+    return store.proofsVerifiedTo() < store.height()
+  }
+
+  async #run(): Promise<void> {
+    const { clock, store, logger, onDone } = this.#dependencies
+    logger.info('verifying proofs', { from: store.proofsVerifiedTo() + 1, to: store.height() })
+    let saidAt = clock.monotonic()
+    let height = store.proofsVerifiedTo()
+    while (this.#mayWork() && height < store.height()) {
+      const verified = await this.#verifyBlock(height + 1)
+      if (verified === undefined) return
+      height++
+      const isEnough = verified > 0 || height - store.proofsVerifiedTo() >= RECHECK_BLOCKS
+      if (isEnough || height === store.height()) await store.markProofsVerified(height)
+      if (clock.monotonic() - saidAt >= SYNC_PROGRESS_MS) {
+        saidAt = clock.monotonic()
+        logger.info('verifying proofs', { from: height + 1, to: store.height() })
+      }
+      await clock.pause()
+    }
+    if (this.#isBehind()) return
+    logger.info('proofs verified', { height })
+    onDone()
+  }
+
+  /**
+   * Verifies the unverified ballots of a block and returns how many there were. Returns undefined if the node
+   * is stopping.
+   */
+  async #verifyBlock(height: number): Promise<number | undefined> {
+    const { store, verifier } = this.#dependencies
+    const stored = await store.block(height)
+    const jobs = stored === undefined ? undefined : this.#jobsOf(height, stored.block)
+    if (jobs === undefined)
+      throw new NodeError('storage-damaged', `the stored block of height ${height} cannot be read`)
+    for (let at = 0; at < jobs.length; at += RECHECK_BALLOTS) {
+      const some = jobs.slice(at, at + RECHECK_BALLOTS)
+      const outcomes = await Promise.race([verifier.verify(some, 'background'), this.#stopped])
+      if (outcomes === 'stopped' || outcomes === 'busy') return undefined
+      for (const [index, { verdict }] of outcomes.entries()) {
+        const job = some[index]
+        assert(job !== undefined, 'an outcome is that of a job')
+        if (!verdict.ok) throw unproven(height, job.id, verdict.error.code)
+      }
+    }
+    return jobs.length
+  }
+
+  /**
+   * Returns a verification job for each unverified ballot of a block; undefined if the block is unreadable.
+   */
+  #jobsOf(height: number, bytes: Uint8Array): readonly BallotJob[] | undefined {
+    const { chain } = this.#dependencies
+    const block = decodeBlock(bytes)
+    if (!block.ok) return undefined
+    const jobs: BallotJob[] = []
+    // An election's keys and rules are fixed when it opens, so the current state gives the same result as the
+    // state at the block's height.
+    const electionBy: FindBelenios = (uuid) => beleniosElection(chain.state(), uuid)
+    for (const encoded of block.value.transactions) {
+      const decoded = decodeSparingWithId(encoded, electionBy)
+      if (!decoded.ok) return undefined
+      const { transaction, id } = decoded.value
+      if (transaction.kind !== 'ballot') continue
+      const { ballot } = transaction
+      if (chain.isVerified(id)) continue
+      const election = electionBy(ballot.uuid)
+      if (election === undefined) throw unproven(height, id, 'unknown-election')
+      jobs.push(ballotJob(election, decoded.value))
+    }
+    return jobs
+  }
+}

@@ -1,0 +1,111 @@
+/**
+ * Keeps the checkpoint in a node's home current. The file has two uses. While the node's chain is shorter,
+ * the file says which chain the node must follow. Once the chain has passed it, the node writes its own
+ * changes of validators there, for commands and pages. So the node only ever extends the file.
+ */
+import {
+  CHECKPOINT_CHANGES_MAX,
+  type Checkpoint,
+  checkpointFile,
+  compareCheckpoints,
+  floorOf,
+  type LightBlock,
+  lightBlockOf,
+  NO_CHANGES,
+  type TrustRoot,
+  verifyAgainstCheckpoint,
+} from '../../client/index.ts'
+import { equalBytes, reasonOf, Mutex, unwrap } from '../../core/base/index.ts'
+import { genesisAt, setEnds } from '../../core/ledger/index.ts'
+import type { CheckpointPin } from './chain.ts'
+import { offCheckpoint } from './divergence.ts'
+import { saveCheckpoint, trustIn } from '../home/checkpoint.ts'
+import type { PublicHome } from '../home/home.ts'
+import type { Logger } from '../system/log/logger.ts'
+import type { RunningNode } from '../node.ts'
+
+export class CheckpointUpdater {
+  readonly #home: PublicHome
+  readonly #logger: Logger
+  readonly #turns = new Mutex()
+  #checkpoint: Checkpoint
+  #isStopped = false
+  /** The changes in the node's own chain that have been read so far. */
+  readonly #own: LightBlock[] = []
+
+  private constructor(home: PublicHome, checkpoint: Checkpoint, logger: Logger) {
+    this.#home = home
+    this.#checkpoint = checkpoint
+    this.#logger = logger
+  }
+
+  /**
+   * Loads the home's checkpoint. A damaged file does not stop the node, which writes it again from its chain.
+   */
+  static async open(home: PublicHome, logger: Logger): Promise<CheckpointUpdater> {
+    const trust = await trustIn(home.directory, home).catch((error: unknown): Partial<TrustRoot> => {
+      logger.warn('the checkpoint is damaged, and is written again from the chain', {
+        reason: reasonOf(error),
+      })
+      return {}
+    })
+    return new CheckpointUpdater(home, trust.checkpoint ?? NO_CHANGES, logger)
+  }
+
+  /** Returns the bytes of the current checkpoint, or undefined if the validators have never changed. */
+  file(): Uint8Array | undefined {
+    const checkpoint = this.#checkpoint
+    return checkpoint.changes.length === 0 ? undefined : checkpointFile(this.#home.networkId, checkpoint)
+  }
+
+  /** Returns the addresses of the checkpoint's validators if a chain of this height has not reached them. */
+  addressesAbove(height: number): Checkpoint['addresses'] {
+    return height < this.pin().height ? this.#checkpoint.addresses : []
+  }
+
+  /** Returns the rule by which the node refuses blocks that contradict the checkpoint. */
+  pin(): CheckpointPin {
+    const given = { checkpoint: this.#checkpoint }
+    return { height: floorOf(given)?.header.height ?? 0, fits: (block) => verifyAgainstCheckpoint(given, block).ok }
+  }
+
+  /**
+   * Adds the chain's further changes, and the validators' present addresses. Rejects with
+   * `checkpoint-conflict` if the chain contradicts the file.
+   */
+  update(node: Pick<RunningNode, 'chain' | 'lightBlock'>): Promise<void> {
+    return this.#turns.runExclusive(async () => {
+      if (this.#isStopped) return
+      const state = node.chain.state()
+      const heights = setEnds(state, 1, state.head.height, CHECKPOINT_CHANGES_MAX)
+      for (const height of heights.slice(this.#own.length))
+        this.#own.push(unwrap(lightBlockOf(await node.lightBlock(height))))
+      const present = genesisAt(state, state.head.height + 1).validators
+      const addresses = genesisAt(state, (heights.at(-1) ?? 0) + 1).validators.map(
+        (one) => (present.find(({ publicKey }) => equalBytes(publicKey, one.publicKey)) ?? one).addresses,
+      )
+      const own = { changes: [...this.#own], addresses }
+      const relation = compareCheckpoints(own, this.#checkpoint)
+      const missing = this.#checkpoint.changes[own.changes.length]?.header.height ?? Number.POSITIVE_INFINITY
+      if (relation === 'conflicting' || missing <= state.head.height) throw offCheckpoint(state.head.height)
+      if (relation !== 'older' && own.changes.length > 0) await this.#replace(own)
+    })
+  }
+
+  /** Waits for the running update, and ignores further ones. */
+  async stop(): Promise<void> {
+    this.#isStopped = true
+    await this.#turns.waitForUnlock()
+  }
+
+  async #replace(checkpoint: Checkpoint): Promise<void> {
+    const { directory, networkId } = this.#home
+    const before = this.file()
+    this.#checkpoint = checkpoint
+    if (before !== undefined && equalBytes(before, checkpointFile(networkId, checkpoint))) return
+    await saveCheckpoint(directory, networkId, checkpoint).then(
+      () => this.#logger.info('checkpoint written', { height: this.pin().height }),
+      (error: unknown) => this.#logger.error('the checkpoint cannot be written', { reason: reasonOf(error) }),
+    )
+  }
+}

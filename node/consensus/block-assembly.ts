@@ -1,0 +1,270 @@
+/**
+ * Completes blocks that arrive with only the ids of their transactions ("by reference"). The transactions
+ * come from the pool, from other blocks at the current height, or from peers.
+ *
+ * A peer forwards a block only after it has completed the block itself. So the sender has all the
+ * transactions, and the node asks it first. If the sender is slow, the node also asks other peers, including
+ * any that send the same block later. If no peer has the transactions, the node drops the block, and the
+ * round times out. Each fetch has limits on its size, its duration and the number of peers asked.
+ *
+ * A message that is waiting for transactions takes up room in the queue of its gossip topic, and its sender
+ * can prolong the wait. So each peer may have only a few waiting messages.
+ *
+ * The transport stays connected to validators and configured peers, which are called *kept peers*. All other
+ * peers are *strangers*, and an additional limit applies to their waiting messages in total. A stranger
+ * cannot delay a block from a kept peer, for three reasons:
+ * - The strangers' limit does not apply to kept peers.
+ * - A kept peer's message never joins a fetch that a stranger started.
+ * - A fetch that a stranger started never sends requests to kept peers.
+ */
+import { setMaxListeners } from 'node:events'
+import { fromHex, LruMap } from '../../core/base/index.ts'
+import type { Decoded, FindBelenios, ReferringBlock, WholeBlock } from '../../core/ledger/index.ts'
+import { decodeSparingWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../../core/ledger/index.ts'
+import { NetworkError, type PeerName } from '../../network/index.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
+import { sleep } from '../system/time/clock.ts'
+import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
+import { linkAbort } from '../system/linked-abort.ts'
+import type { QueueFill } from '../metrics/meter.ts'
+import { fitting } from '../mempool/entry.ts'
+import { type FetchedTransactions, PartialBlocks } from './partial-blocks.ts'
+import {
+  ASSEMBLY_HEDGE_MS,
+  ASSEMBLY_HEDGE_PEERS,
+  ASSEMBLY_TIMEOUT_MS,
+  MAX_ASSEMBLIES,
+  MAX_ASSEMBLIES_PER_PEER,
+  MAX_WHOLE_BLOCKS,
+} from './limits.ts'
+import { SharedStreams } from './shared-streams.ts'
+import { TransactionsById } from './transactions-by-id.ts'
+
+export interface BlockAssemblyDependencies extends Omit<CommonDependencies, 'chain'> {
+  readonly find: (id: string) => Decoded | undefined
+  readonly electionBy?: FindBelenios
+  readonly nodes: () => readonly PeerName[]
+}
+
+export class BlockAssembly {
+  readonly #dependencies: BlockAssemblyDependencies
+  readonly #transactions: TransactionsById
+  readonly #stopping = new AbortController()
+  /**
+   * The most recently completed blocks, by id. They are cached because several peers send the same block, and
+   * repeat it until its height is final.
+   */
+  readonly #whole = new LruMap<WholeBlock>(MAX_WHOLE_BLOCKS)
+  readonly #fetches = new Set<Fetch>()
+  readonly #partly = new PartialBlocks()
+  readonly #shared = new SharedStreams()
+  /**
+   * For each peer, a moving average of the milliseconds until a request is answered or fails. Each new
+   * measurement is averaged with the previous value.
+   */
+  readonly #answerMs = new LruMap<number>(MAX_PEER_RATE_LIMITERS)
+  /** For each peer, how many of its messages are waiting for a fetch. */
+  readonly #ofPeer = new Map<PeerName, number>()
+
+  constructor(dependencies: BlockAssemblyDependencies) {
+    this.#dependencies = dependencies
+    this.#transactions = new TransactionsById(dependencies)
+    // Lift the listener limit, because each fetch adds a listener. The number of fetches has its own limits.
+    setMaxListeners(Number.POSITIVE_INFINITY, this.#stopping.signal)
+  }
+
+  /**
+   * Completes a block with its transactions. Returns undefined if the transactions do not arrive in time, or
+   * if too many messages are already waiting for transactions. Returns `false` if the transactions do not
+   * match the block's header, which is the sender's fault.
+   */
+  async complete(block: ReferringBlock, from: PeerName): Promise<WholeBlock | false | undefined> {
+    const { find } = this.#dependencies
+    const known = this.#whole.get(block.id)
+    if (known !== undefined) return haveSameItems(known.transactions, block.items) && known
+    const missing = missingFrom(block, find)
+    if (missing.size === 0) return this.#resolve(block, find) ?? false
+    const isKept = this.#isKept(from)
+    const joined = [...this.#fetches].find(
+      (one) =>
+        one.block.id === block.id && one.isKept === isKept && haveSameItems(one.block.items, block.items),
+    )
+    joined?.senders.add(from)
+    if ((this.#ofPeer.get(from) ?? 0) >= MAX_ASSEMBLIES_PER_PEER) return undefined
+    if (!isKept && this.#waitingOfStrangers() >= MAX_ASSEMBLIES) return undefined
+    this.#count(from, 1)
+    try {
+      return await (joined ?? this.#begin(block, missing, from)).whole
+    } finally {
+      this.#count(from, -1)
+    }
+  }
+
+  #begin(block: ReferringBlock, missing: ReadonlySet<string>, from: PeerName): Fetch {
+    const senders = new Set([from])
+    const whole = this.#complete(block, missing, from, senders).finally(() => this.#fetches.delete(begun))
+    const begun: Fetch = { block, isKept: this.#isKept(from), senders, whole }
+    this.#fetches.add(begun)
+    return begun
+  }
+
+  async #complete(
+    block: ReferringBlock,
+    missing: ReadonlySet<string>,
+    from: PeerName,
+    senders: ReadonlySet<PeerName>,
+  ): Promise<WholeBlock | undefined> {
+    const { find, logger } = this.#dependencies
+    const isKept = this.#isKept(from)
+    const fetched = this.#partly.resume(block.id, missing)
+    await this.#fetch(missing, fetched, from, senders)
+    const all = (id: string): Decoded | undefined => fetched.find(id) ?? find(id)
+    const isWhole = missingFrom(block, all).size === 0
+    const counts = { height: block.header.height, missing: missing.size, fetched: fetched.count }
+    logger.debug('the transactions of a block are fetched', counts)
+    if (!isWhole) this.#partly.keep(block.id, fetched, senders, isKept)
+    return isWhole ? this.#resolve(block, all) : undefined
+  }
+
+  /** Completes and remembers a block. Returns undefined if the transactions do not match its header. */
+  #resolve(block: ReferringBlock, find: BlockAssemblyDependencies['find']): WholeBlock | undefined {
+    const whole = resolve(block, find)
+    if (!whole.ok) return undefined
+    this.#whole.set(block.id, whole.value)
+    this.#partly.forget(block.id)
+    return whole.value
+  }
+
+  queues(): readonly QueueFill[] {
+    return [{ queue: 'blocks by reference', length: this.#waitingOfStrangers(), limit: MAX_ASSEMBLIES }]
+  }
+
+  stop(): void {
+    this.#stopping.abort()
+  }
+
+  #noteAnswer(peer: PeerName, tookMs: number): void {
+    this.#answerMs.set(peer, ((this.#answerMs.get(peer) ?? tookMs) + tookMs) / 2)
+  }
+
+  #isKept(peer: PeerName): boolean {
+    return this.#dependencies.transport.isKept?.(peer) === true
+  }
+
+  #waitingOfStrangers(): number {
+    return [...this.#ofPeer].reduce((sum, [peer, count]) => sum + (this.#isKept(peer) ? 0 : count), 0)
+  }
+
+  #count(from: PeerName, change: 1 | -1): void {
+    const ofPeer = (this.#ofPeer.get(from) ?? 0) + change
+    if (ofPeer === 0) this.#ofPeer.delete(from)
+    else this.#ofPeer.set(from, ofPeer)
+  }
+
+  /** Fetches the missing transactions into `fetched`. Peers may be added to `senders` during the fetch. */
+  async #fetch(
+    missing: ReadonlySet<string>,
+    fetched: FetchedTransactions,
+    from: PeerName,
+    senders: ReadonlySet<PeerName>,
+  ): Promise<void> {
+    const { clock, nodes } = this.#dependencies
+    const over = linkAbort(this.#stopping.signal)
+    // Lift the listener limit, because each request adds a listener. The fetch's timeout bounds the number of
+    // requests.
+    setMaxListeners(Number.POSITIVE_INFINITY, over.signal)
+    const timer = clock.setTimer(ASSEMBLY_TIMEOUT_MS, over.abort)
+    const asked = new Set<PeerName>()
+    const isNew = (peer: PeerName): boolean => !asked.has(peer)
+    const ask = async (peer: PeerName): Promise<void> => {
+      asked.add(peer)
+      await this.#ask(peer, missing, fetched, over.signal)
+      if (fetched.count === missing.size || fetched.isTooLarge) over.abort()
+    }
+    // Requests to a peer that has not sent the block go through `SharedStreams`, which may queue them. If
+    // that peer sends the block in the meantime, the loop below asks the peer directly, and the queued
+    // request is skipped.
+    const hedge = (peer: PeerName): Promise<void> =>
+      senders.has(peer)
+        ? ask(peer)
+        : this.#shared.use(peer, from, over.signal, async () => (isNew(peer) ? ask(peer) : undefined))
+    try {
+      const first = ask(from)
+      // Give the sender at most half of the fetch's timeout before asking other peers, because the sender may
+      // be slow on purpose.
+      const usualMs = Math.max(ASSEMBLY_HEDGE_MS, 2 * (this.#answerMs.get(from) ?? 0))
+      const patienceMs = Math.min(usualMs, ASSEMBLY_TIMEOUT_MS / 2)
+      await Promise.race([first, sleep(clock, patienceMs, over.signal)])
+      if (over.signal.aborted) return
+      const all = [...new Set([...senders, ...nodes()])].filter(isNew)
+      const kept = this.#isKept(from) ? all.filter((peer) => this.#isKept(peer)) : []
+      const others = [...kept, ...all.filter((peer) => !this.#isKept(peer))]
+      const asking = [first, ...others.slice(0, ASSEMBLY_HEDGE_PEERS).map(hedge)]
+      // Peers that send the block later are asked one at a time, because each answer may be as large as a
+      // block.
+      while (!over.signal.aborted) {
+        const pause = sleep(clock, ASSEMBLY_HEDGE_MS, over.signal)
+        const haveEnded = await Promise.race([Promise.all(asking).then(() => true), pause])
+        const next = [...senders].find(isNew)
+        if (over.signal.aborted || (haveEnded === true && next === undefined)) break
+        if (next !== undefined) asking.push(ask(next))
+      }
+    } finally {
+      timer.cancel()
+      over.abort()
+      over.letGo()
+    }
+  }
+
+  /**
+   * Asks one peer for the transactions that are still missing. A network error does not make the promise
+   * reject.
+   */
+  async #ask(
+    peer: PeerName,
+    missing: ReadonlySet<string>,
+    fetched: FetchedTransactions,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const wanted = [...missing].filter((id) => !fetched.find(id)).map((id) => fromHex(id, 32)!)
+    if (wanted.length === 0 || fetched.isTooLarge) return
+    const { clock, electionBy } = this.#dependencies
+    const askedAt = clock.monotonic()
+    let bytes = 0
+    try {
+      for await (const offered of this.#transactions.ask(peer, wanted, signal)) {
+        if (bytes === 0) this.#noteAnswer(peer, clock.monotonic() - askedAt)
+        bytes += offered.bytes.length
+        // Copy the bytes, because a view would keep the peer's whole message in memory.
+        const decoded = decodeSparingWithId(new Uint8Array(offered.bytes), electionBy)
+        // Stop reading if the peer sends a malformed or unrequested transaction, or more bytes than fit in a
+        // block.
+        if (!decoded.ok || !missing.has(decoded.value.id) || bytes > MAX_BLOCK_BYTES) return
+        const beside = fitting(decoded.value.transaction, offered.accelerator)
+        fetched.add(beside ? { ...decoded.value, accelerator: new Uint8Array(beside) } : decoded.value)
+      }
+    } catch (error) {
+      if (!(error instanceof NetworkError)) this.#dependencies.onFailure(error)
+    }
+    if (bytes === 0) this.#noteAnswer(peer, clock.monotonic() - askedAt)
+  }
+}
+
+interface Fetch {
+  readonly block: ReferringBlock
+  /** Whether the block's senders are validators or configured peers (`Transport.isKept`). */
+  readonly isKept: boolean
+  /** The peers that have sent this block with the same list of transactions. */
+  readonly senders: Set<PeerName>
+  readonly whole: Promise<WholeBlock | undefined>
+}
+
+/**
+ * Whether two copies of a block name the same transactions. Without this check, a copy with false transaction
+ * ids from one peer could make the correct copy from another peer fail.
+ */
+function haveSameItems(a: ReferringBlock['items'], b: ReferringBlock['items']): boolean {
+  const idOf = (item: Decoded | string | undefined): string | undefined =>
+    typeof item === 'string' ? item : item?.id
+  return a.length === b.length && a.every((item, index) => idOf(item) === idOf(b[index]))
+}

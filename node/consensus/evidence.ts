@@ -1,0 +1,101 @@
+/**
+ * Submits evidence of equivocation to the chain. When the node sees two conflicting statements from one
+ * validator, it puts them into an evidence transaction. It creates at most one such transaction against each
+ * validator. The transaction waits in the pool and is gossiped like any other. Observers submit evidence,
+ * too. If the pool refuses or loses the transaction, the node submits it again after each block, until the
+ * chain has convicted the validator.
+ */
+
+import { type Evidence, type Signed, statementBytes, type ValidatorSet } from '../../consensus/index.ts'
+import { compareBytes, equalBytes, toHex } from '../../core/base/index.ts'
+import type { Conviction, SignedContent, TransactionOf } from '../../core/ledger/index.ts'
+import {
+  convictions,
+  encodeTransaction,
+  genesisAt,
+  STATEMENT_CONTENT_BYTES,
+} from '../../core/ledger/index.ts'
+import type { CommittedBlock, CommonDependencies } from '../chain/chain.ts'
+import type { Mempool } from '../mempool/mempool.ts'
+import type { ConsensusOptions } from './validator-sets.ts'
+
+export interface EvidenceSubmitterDependencies extends Omit<CommonDependencies, 'clock' | 'transport'> {
+  readonly pool: Mempool
+}
+
+export class EvidenceSubmitter {
+  readonly #options: ConsensusOptions
+  readonly #dependencies: EvidenceSubmitterDependencies
+  /**
+   * The first evidence against each validator that the chain has not convicted yet, by the validator's key in
+   * hexadecimal.
+   */
+  readonly #waiting = new Map<string, { readonly height: number; readonly bytes: Uint8Array }>()
+
+  constructor(options: ConsensusOptions, dependencies: EvidenceSubmitterDependencies) {
+    this.#options = options
+    this.#dependencies = dependencies
+  }
+
+  afterCommit({ height, state }: CommittedBlock): void {
+    for (const conviction of convictions(state)) if (conviction.height === height) this.#log(conviction)
+    for (const name of [...this.#waiting.keys()]) this.#offer(name)
+  }
+
+  /** Submits evidence whose signatures were verified. A validator ignores evidence against itself. */
+  submit(evidence: Evidence): void {
+    const { networkId, validatorSets } = this.#options
+    const { validator, statement } = evidence.first
+    const { height } = statement
+    const name = validatorSets.nameOf(evidence.first)
+    if (name === undefined || validatorSets.selfAt(height)?.index === validator || this.#waiting.has(name))
+      return
+    const bytes = encodeTransaction(evidenceTransaction(evidence, validatorSets.at(height), networkId))
+    this.#waiting.set(name, { height, bytes })
+    this.#offer(name)
+  }
+
+  #log({ validator: key, slot, height: since, evidence }: Conviction): void {
+    const { validators } = genesisAt(this.#dependencies.chain.state(), slot.height)
+    const validator = validators.find(({ publicKey }) => equalBytes(publicKey, key))?.name
+    const fields = { validator, publicKey: toHex(key), ...slot, since, evidence: toHex(evidence) }
+    this.#dependencies.logger.error('a validator is convicted on the chain', fields)
+  }
+
+  #offer(publicKey: string): void {
+    const { chain, pool, logger, onFailure } = this.#dependencies
+    const waiting = this.#waiting.get(publicKey)
+    if (waiting === undefined) return
+    const { height, bytes } = waiting
+    if (convictions(chain.state()).some(({ validator }) => toHex(validator) === publicKey)) {
+      this.#waiting.delete(publicKey)
+      return
+    }
+    pool.add(bytes, undefined, true).then(({ code, detail }) => {
+      if (code === 'accepted') logger.info('evidence waits in the pool', { height, publicKey })
+      else if (code !== 'known')
+        logger.debug('the pool refuses evidence for now', { height, publicKey, code, detail })
+    }, onFailure)
+  }
+}
+
+export function evidenceTransaction(
+  { first, second }: Evidence,
+  validators: ValidatorSet,
+  networkId: Uint8Array,
+): TransactionOf<'evidence'> {
+  const { kind, height, round } = first.statement
+  const content = ({ statement, signature }: Signed): SignedContent => ({
+    content: statementBytes(networkId, statement).slice(-STATEMENT_CONTENT_BYTES),
+    signature,
+  })
+  const [one, other] = [content(first), content(second)]
+  const ascends = compareBytes(one.content, other.content) < 0
+  return {
+    kind: 'evidence',
+    validator: validators.keys[first.validator]!,
+    slot: { kind, height, round },
+    first: ascends ? one : other,
+    second: ascends ? other : one,
+  }
+}

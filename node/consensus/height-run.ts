@@ -1,0 +1,396 @@
+/**
+ * Runs one height: feeds inputs to the consensus core (`consensus/`), and carries out the effects that the
+ * core asks for. Safety depends on this order:
+ *
+ * 1. An input that changes the state is appended to the journal before its effects are carried out.
+ * 2. The journal is synced to disk before the node signs or finalises anything (persist, then speak).
+ * 3. Before a message is sent, the last-signed record must allow its signature. If the record refuses, the
+ *    message is dropped.
+ * 4. After a restart, the node replays the journal's inputs without sending anything. Then it carries out
+ *    those requests from the core that are still unanswered.
+ *
+ * An input that leaves the state unchanged and has no effects is not journalled, because a replay does not
+ * need it.
+ */
+
+import {
+  type AuthenticMessage,
+  type BlockId,
+  type Certificate,
+  createState,
+  type Effect,
+  type Evidence,
+  encodeEvidence,
+  type HeightReport,
+  type Input,
+  MAX_ROUNDS_AHEAD,
+  MAX_ROUNDS_BEHIND,
+  type MessageRefusalCode,
+  phaseOf,
+  type Rule,
+  report,
+  type State,
+  step,
+  wasPrepared,
+} from '../../consensus/index.ts'
+import { assert, present, LruMap, type CodedError, toHex } from '../../core/base/index.ts'
+import { type Decoded, decodeWholeBlock, transactionIn, type WholeBlock } from '../../core/ledger/index.ts'
+import type { WriteAheadLog } from '../../storage/index.ts'
+import type { Chain } from '../chain/chain.ts'
+import { divergence } from '../chain/divergence.ts'
+import type { Timer } from '../system/time/clock.ts'
+import { NodeError } from '../error.ts'
+import type { Meter, QueueFill } from '../metrics/meter.ts'
+import type { BlockSync } from '../block-sync/block-sync.ts'
+import type { BlockTimes } from './block-times.ts'
+import { blockIdOf } from './consensus-message.ts'
+import { decodeRecord, encodeRecord, isSilent } from './wal-record.ts'
+import { MAX_BLOCKS_PER_HEIGHT } from './limits.ts'
+import { PendingEffects, type PendingEffect } from './pending-effects.ts'
+import type { Proposer } from './proposer.ts'
+import { completedInput, shortInput } from './short-round-change.ts'
+import type { OwnSeat } from './validator-sets.ts'
+import { VoteSigner, type VoteSignerDependencies, type VoteSignerOptions } from './vote-signer.ts'
+
+export interface HeightRunOptions extends Omit<VoteSignerOptions, 'self'> {
+  /** Undefined for an observer. */
+  readonly self: OwnSeat | undefined
+}
+
+export interface HeightRunDependencies extends VoteSignerDependencies {
+  readonly chain: Chain
+  readonly journal: WriteAheadLog
+  readonly meter: Meter
+  /** Fetches a final block that this node does not have. */
+  readonly sync: Pick<BlockSync, 'wantBlock' | 'expectBlock'>
+  readonly times: BlockTimes
+  readonly proposer: Proposer
+  /** Queues work behind all earlier inputs of the consensus core. If the work fails, the node stops. */
+  readonly post: (work: () => Promise<void>) => void
+  /** Called when a validator has signed two conflicting statements. */
+  readonly onEvidence: (evidence: Evidence) => void
+}
+
+export class HeightRun {
+  readonly height: number
+  /** When this height began on this node, by the monotonic clock. Undefined until it has begun. */
+  begunAt: number | undefined
+  readonly #dependencies: HeightRunDependencies
+  readonly #requests: PendingEffects
+  readonly #blocks = new LruMap<WholeBlock>(MAX_BLOCKS_PER_HEIGHT)
+  readonly #journalledBlocks = new Set<BlockId>()
+  readonly #signer: VoteSigner | undefined
+  readonly #ending = new AbortController()
+  readonly #hasShortForms: boolean
+  #state: State
+  #roundTimer: Timer | undefined
+  /** Whether this node carries out all requests of the consensus core. If false, it only finalises blocks. */
+  #isActive = false
+  #isOver = false
+
+  constructor(options: HeightRunOptions, dependencies: HeightRunDependencies) {
+    this.height = options.height
+    this.#hasShortForms = options.hasShortForms
+    this.#dependencies = dependencies
+    const { height, validators, timing, self } = options
+    this.#requests = new PendingEffects(self?.index)
+    this.#signer = self && new VoteSigner({ ...options, self }, dependencies, (id) => this.#blocks.get(id))
+    this.#state = createState({ height, validators, timing, ...(self && { self: self.index }) })
+  }
+
+  report(): HeightReport {
+    return report(this.#state)
+  }
+
+  queues(): readonly QueueFill[] {
+    const rounds = this.report().rounds.length
+    return [
+      { queue: 'blocks of a height', length: this.#blocks.size, limit: MAX_BLOCKS_PER_HEIGHT },
+      { queue: 'rounds of a height', length: rounds, limit: MAX_ROUNDS_BEHIND + 1 + MAX_ROUNDS_AHEAD },
+    ]
+  }
+
+  get state(): State {
+    return this.#state
+  }
+
+  get isOver(): boolean {
+    return this.#isOver
+  }
+
+  /**
+   * Rebuilds the consensus state from the journal's records. Signs and sends nothing, and starts no timer.
+   */
+  replay(records: readonly Uint8Array[]): void {
+    this.#trace('replay', ['R21'])
+    for (const [index, bytes] of records.entries()) {
+      if (index === 0 && isSilent(records)) continue
+      const record = decodeRecord(bytes)
+      if (!record.ok) {
+        throw new NodeError('storage-damaged', `journal record ${index}: ${record.error.detail}`)
+      }
+      const { block } = record.value
+      const input = completedInput(record.value.input, this.#state)
+      if (block !== undefined) this.#restoreBlock(input, block, index)
+      if (input.type === 'message') this.#signer?.remember(input.message)
+      this.#step(input)
+    }
+  }
+
+  /** Commits this height's block if the replayed journal shows that it is already final. Signs nothing. */
+  async recover(): Promise<void> {
+    await this.#carryOutRequests([])
+  }
+
+  /** Starts to take part in this height: carries out the consensus core's pending and future requests. */
+  async takePart(): Promise<void> {
+    if (this.#isOver || this.#isActive) return
+    this.#isActive = true
+    this.#signer?.start()
+    this.#dependencies.meter.agreement(phaseOf(this.#state))
+    await this.#carryOutRequests([])
+  }
+
+  /** Stops signing until the next call of `takePart`. */
+  pause(): void {
+    this.#isActive = false
+    this.#dependencies.meter.agreement(undefined)
+    this.#signer?.stop()
+  }
+
+  end(): void {
+    this.#isOver = true
+    this.#isActive = false
+    this.#signer?.stop()
+    this.#roundTimer?.cancel()
+    this.#ending.abort()
+  }
+
+  block(id: BlockId): WholeBlock | undefined {
+    return this.#blocks.get(id)
+  }
+
+  /** Finds a transaction in the blocks of this height, by id. */
+  transaction(id: string): Decoded | undefined {
+    for (const [, block] of this.#blocks.entries()) {
+      const found = transactionIn(block, id)
+      if (found !== undefined) return found
+    }
+    return undefined
+  }
+
+  /**
+   * Feeds an input to the consensus core, and then feeds it each message that this validator signs as a
+   * result. If the input is a message and the core refuses it, resolves with the reason.
+   */
+  async feed(input: Input, block?: WholeBlock): Promise<CodedError<MessageRefusalCode> | undefined> {
+    if (this.#isOver) return undefined
+    const effects = await this.#stepAndJournal(
+      this.#isLate(input, block) ? { ...input, isLate: true } : input,
+      block,
+    )
+    await this.#carryOutRequests(effects)
+    const refused = effects.find((effect) => effect.type === 'refuse')
+    return refused?.reason
+  }
+
+  /** Whether the input is a proposal of a new block that arrives too late by our clock [R23]. */
+  #isLate(input: Input, block: WholeBlock | undefined): input is Input & { readonly type: 'message' } {
+    const { chain, times } = this.#dependencies
+    if (input.type !== 'message' || input.message.kind !== 'proposal' || block === undefined) return false
+    const { signed, prepares } = input.message
+    if (prepares.length > 0 || chain.height() >= this.height) return false
+    return times.isLate(block, signed.statement.round)
+  }
+
+  async #stepAndJournal(input: Input, brought?: WholeBlock): Promise<readonly Effect[]> {
+    const isCommit = input.type === 'message' && input.message.kind === 'commit'
+    if (isCommit && this.#signer !== undefined) this.#dependencies.sync.expectBlock(this.height)
+    const before = this.#state
+    const effects = this.#step(input)
+    const isIdle = this.#state === before && effects.every(({ type }) => type === 'refuse')
+    const id = blockIdOf(input)
+    if (id !== undefined && brought !== undefined && (!isIdle || this.#requests.isAbout(id))) {
+      this.#blocks.set(id, brought)
+    }
+    if (isIdle) {
+      if (id !== undefined && brought !== undefined) await this.#finaliseWith(id)
+      return effects
+    }
+    const block = id === undefined || this.#journalledBlocks.has(id) ? undefined : this.#blocks.get(id)
+    const written = this.#hasShortForms ? shortInput(input, before) : input
+    await this.#dependencies.journal.append(encodeRecord(present({ input: written, block: block?.bytes })))
+    if (id !== undefined && block !== undefined) this.#journalledBlocks.add(id)
+    return effects
+  }
+
+  /**
+   * Whether a request from the consensus core can be carried out now. `checkBlock` must wait until this node
+   * has the block's bytes. The bytes may be missing when a block from an earlier round is proposed again.
+   */
+  #mayBegin(request: PendingEffect): boolean {
+    if (request.type === 'finalise') return true
+    return this.#isActive && (request.type !== 'checkBlock' || this.#blocks.has(request.blockId))
+  }
+
+  #step(input: Input): readonly Effect[] {
+    const next = step(this.#state, input)
+    if (next.fired.size > 0) this.#trace(input.type, [...next.fired])
+    if (next.fired.has('R23') && input.type === 'message') this.#logLate(input.message)
+    this.#state = next.state
+    if (this.#isActive) this.#dependencies.meter.agreement(phaseOf(next.state))
+    if (phaseOf(next.state) !== 'waiting-for-work') this.begunAt ??= this.#dependencies.clock.monotonic()
+    this.#requests.answered(input)
+    for (const effect of next.effects) this.#requests.add(effect)
+    return next.effects
+  }
+
+  /** Carries out every pending request that can start now, and repeats until no new requests appear. */
+  async #carryOutRequests(effects: readonly Effect[]): Promise<void> {
+    this.#repeatAndReport(effects)
+    for (;;) {
+      if (this.#isOver) return
+      const requests = this.#requests.begin((request) => this.#mayBegin(request))
+      if (requests.length === 0) return
+      if (requests.some(({ type }) => type === 'sign' || type === 'finalise')) {
+        await this.#dependencies.journal.sync()
+      }
+      const own: AuthenticMessage[] = []
+      for (const request of requests) {
+        if (this.#isOver) return
+        const message = await this.#carryOut(request)
+        if (message !== undefined) own.push(message)
+      }
+      for (const message of own)
+        this.#repeatAndReport(await this.#stepAndJournal({ type: 'message', message }))
+    }
+  }
+
+  async #carryOut(request: PendingEffect): Promise<AuthenticMessage | undefined> {
+    const { post } = this.#dependencies
+    switch (request.type) {
+      case 'sign': {
+        assert(this.#signer !== undefined, 'only a validator is asked to sign')
+        // Sign nothing if this height is already final. A peer may have delivered the final block while the
+        // current input was being processed, and this `HeightRun` cannot end until that input is done.
+        const isFinal = this.#dependencies.chain.height() >= this.height
+        const message = isFinal ? undefined : await this.#signer.sign(request.draft)
+        if (message === undefined) this.#requests.drop(request)
+        return message
+      }
+      case 'finalise':
+        await this.#finalise(request.certificate)
+        return undefined
+      case 'setTimer':
+        this.#roundTimer?.cancel()
+        this.#roundTimer = this.#dependencies.clock.setTimer(request.afterMs, () =>
+          post(async () => void (await this.feed({ type: 'timeout', round: request.round }))),
+        )
+        return undefined
+      case 'checkBlock':
+        this.#inBackground(() => this.#check(request.blockId))
+        return undefined
+      case 'buildBlock':
+        this.#inBackground(() => this.#build(request.round))
+        return undefined
+    }
+  }
+
+  #inBackground(work: () => Promise<void>): void {
+    // Rethrow a failure inside the queue of inputs, because a failure there stops the node.
+    work().catch((error: unknown) => this.#dependencies.post(() => Promise.reject(error)))
+  }
+
+  async #build(round: number): Promise<void> {
+    const block = await this.#dependencies.proposer.propose()
+    this.#dependencies.post(async () => {
+      await this.feed({ type: 'blockBuilt', round, blockId: block.id }, block)
+    })
+  }
+
+  /**
+   * Executes a proposed block, and tells the consensus core whether the block is valid. If the block's
+   * timestamp is too far ahead of our clock, this method first waits until our clock has caught up or a
+   * quorum has prepared the block.
+   */
+  async #check(id: BlockId): Promise<void> {
+    const block = this.#blocks.get(id)
+    // The block is missing if newer proposals have evicted it from memory. Its round is then long over.
+    if (block === undefined) return
+    const { chain, logger, post, times } = this.#dependencies
+    const isExempt = (): boolean => chain.height() >= this.height || wasPrepared(this.#state, id)
+    await times.untilNear(block, isExempt, this.#ending.signal)
+    if (this.#isOver || chain.height() >= this.height) return
+    const executed = await chain.execute(block)
+    if (this.#isOver || chain.height() >= this.height) return
+    if (!executed.ok) {
+      const { code, detail } = executed.error
+      logger.warn('a proposed block is refused', { height: this.height, blockId: id, code, detail })
+    }
+    post(async () => void (await this.feed({ type: 'blockChecked', blockId: id, isValid: executed.ok })))
+  }
+
+  async #finalise(certificate: Certificate): Promise<void> {
+    const { chain, sync, times } = this.#dependencies
+    const block = this.#blocks.get(certificate.blockId)
+    let executed = chain.executed(certificate.blockId)
+    if (executed === undefined) {
+      if (block === undefined) return sync.wantBlock(this.height)
+      const outcome = await chain.execute(block)
+      if (!outcome.ok) {
+        if (chain.height() >= this.height) return
+        throw divergence(this.height, outcome.error.code)
+      }
+      executed = outcome.value
+    }
+    await chain.commit(executed, certificate)
+    times.finalised(certificate.blockId, this.#state.n)
+  }
+
+  /** Finalises a block whose bytes have just arrived, if its commit certificate arrived earlier. */
+  async #finaliseWith(id: BlockId): Promise<void> {
+    for (const request of this.#requests.all()) {
+      if (request.type !== 'finalise' || request.certificate.blockId !== id || this.#isOver) continue
+      await this.#finalise(request.certificate)
+    }
+  }
+
+  #restoreBlock(input: Input, bytes: Uint8Array, index: number): void {
+    const id = blockIdOf(input)
+    const block = decodeWholeBlock(bytes)
+    if (id === undefined || !block.ok || block.value.id !== id) {
+      throw new NodeError('storage-damaged', `journal record ${index} has a block which its input lacks`)
+    }
+    this.#blocks.set(id, block.value)
+    this.#journalledBlocks.add(id)
+  }
+
+  #trace(input: Input['type'] | 'replay', rules: readonly Rule[]): void {
+    this.#dependencies.logger.debug('step', { height: this.height, input, rules })
+  }
+
+  #logLate({ signed: { validator, statement } }: AuthenticMessage): void {
+    const { height, round } = statement
+    const fields = { height, round, validator }
+    this.#dependencies.logger.warn('a proposal is not supported: its time is too far in the past', fields)
+  }
+
+  /**
+   * Handles the effects for which the consensus core expects no answer: resends messages and reports
+   * evidence. Not called during a replay.
+   */
+  #repeatAndReport(effects: readonly Effect[]): void {
+    for (const effect of effects) {
+      if (effect.type === 'resend' && this.#isActive) this.#signer?.repeat(effect.message)
+      if (effect.type !== 'evidence') continue
+      const { validator, statement } = effect.evidence.first
+      const { kind, height, round } = statement
+      const first = toHex(effect.evidence.first.signature)
+      const second = toHex(effect.evidence.second.signature)
+      const evidence = toHex(encodeEvidence(effect.evidence))
+      const fields = { validator, kind, height, round, first, second, evidence }
+      this.#dependencies.logger.error('a validator contradicted itself', fields)
+      this.#dependencies.onEvidence(effect.evidence)
+    }
+  }
+}

@@ -1,0 +1,118 @@
+/**
+ * Remembers two things about each validator: the highest statement that it has signed (ordered by height,
+ * round and kind), and the last message received from it.
+ *
+ * When a validator starts, it asks its peers for the highest statement signed with its own key
+ * (`twin-detection.ts`). The answer shows whether another process has used that key.
+ *
+ * The statements come from consensus messages, including nested ones, and from certificates. The statements
+ * are kept only in memory. After a restart, the node reloads them from the journal and from the certificates
+ * of the latest blocks.
+ */
+
+import type { AuthenticMessage, Signed, StatementKind } from '../../consensus/index.ts'
+import { decodeCertificate, signaturesOf } from '../../consensus/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import { type ChainStore, compareSlots, type WriteAheadLog } from '../../storage/index.ts'
+import type { Clock } from '../system/time/clock.ts'
+import { slotOf } from './consensus-message.ts'
+import { decodeRecord } from './wal-record.ts'
+import { LATE_VOTE_INTERVAL_MS, MAX_HEIGHTS_AHEAD, RECALLED_CERTIFICATES } from './limits.ts'
+import type { ValidatorSets } from './validator-sets.ts'
+
+/** The last message received from a validator. `at` is its arrival time on the monotonic clock. */
+export interface LastHeard {
+  readonly height: number
+  readonly round: number
+  readonly kind: StatementKind
+  readonly at: number
+}
+
+export class LatestVotes {
+  readonly #validatorSets: ValidatorSets
+  readonly #clock: Pick<Clock, 'monotonic'>
+  readonly #onVote: (signed: Signed) => void
+  /**
+   * Each validator's highest statement (ordered by height, round and kind), keyed by the validator's public
+   * key in hexadecimal.
+   */
+  readonly #highest = new Map<string, Signed>()
+  readonly #heard = new Map<string, LastHeard>()
+
+  /** `onVote` is called for every statement that is recorded, even if the statement is already known. */
+  constructor(sets: ValidatorSets, clock: Pick<Clock, 'monotonic'>, onVote: (signed: Signed) => void) {
+    this.#validatorSets = sets
+    this.#clock = clock
+    this.#onVote = onVote
+  }
+
+  of(publicKey: Uint8Array): Signed | undefined {
+    return this.#highest.get(toHex(publicKey))
+  }
+
+  /**
+   * Returns the last message received from each validator, keyed by the validator's public key in
+   * hexadecimal.
+   */
+  heard(): ReadonlyMap<string, LastHeard> {
+    return this.#heard
+  }
+
+  /** Records a statement whose signature was verified. */
+  note(signed: Signed): void {
+    const name = this.#validatorSets.nameOf(signed)
+    const known = this.#highest.get(name ?? '')
+    const isHigher =
+      known === undefined || compareSlots(slotOf(signed.statement), slotOf(known.statement)) > 0
+    if (name !== undefined && isHigher) this.#highest.set(name, signed)
+    this.#onVote(signed)
+  }
+
+  noteMessage(message: AuthenticMessage): void {
+    for (const signed of signaturesOf(message)) this.note(signed)
+  }
+
+  /** Records the commit votes of a certificate. The caller must have verified the certificate. */
+  noteCertificate(encoded: Uint8Array): void {
+    const certificate = decodeCertificate(encoded)
+    if (!certificate.ok) return
+    const { height, round, blockId, signatures } = certificate.value
+    for (const one of signatures) this.note({ statement: { kind: 'commit', height, round, blockId }, ...one })
+  }
+
+  /**
+   * Loads the statements from the journal of the current height and from the certificates of the last blocks.
+   * Older statements are not needed, because a validator that restarts could only contradict its recent
+   * votes.
+   */
+  async recall(store: ChainStore, journal: WriteAheadLog): Promise<void> {
+    for (const record of journal.records()) {
+      const decoded = decodeRecord(record)
+      if (decoded.ok && decoded.value.input.type === 'message') this.noteMessage(decoded.value.input.message)
+    }
+    const head = store.height()
+    for (let height = Math.max(1, head - RECALLED_CERTIFICATES + 1); height <= head; height++) {
+      const stored = await store.block(height)
+      if (stored !== undefined) this.noteCertificate(stored.certificate)
+    }
+  }
+
+  hear(signed: Signed): void {
+    const { kind, height, round } = signed.statement
+    const name = this.#validatorSets.nameOf(signed)
+    if (name !== undefined) this.#heard.set(name, { height, round, kind, at: this.#clock.monotonic() })
+  }
+
+  /**
+   * Whether a statement for a height that is already final is still worth verifying. It is if it could show
+   * that a recently silent validator is alive. `head` is the height of our last block.
+   */
+  isNews(signed: Signed, head: number): boolean {
+    const { height, round } = signed.statement
+    if (height + MAX_HEIGHTS_AHEAD <= head) return false
+    const heard = this.#heard.get(this.#validatorSets.nameOf(signed) ?? '')
+    if (heard === undefined) return true
+    const isNewer = height > heard.height || (height === heard.height && round > heard.round)
+    return isNewer && this.#clock.monotonic() - heard.at >= LATE_VOTE_INTERVAL_MS
+  }
+}

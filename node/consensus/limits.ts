@@ -1,0 +1,190 @@
+/** Defines the limits and delays that apply while validators agree on a block. */
+import { assert } from '../../core/base/index.ts'
+import { MIB } from '../limits.ts'
+
+/** How far a block's time may be ahead of this validator's clock (design, section 4). */
+export const MAX_CLOCK_LEAD_MS = 2000
+/**
+ * Maximum age of a newly proposed block when it arrives in round 0. The limit applies only if the block's old
+ * timestamp would postpone an election's opening, its closing, or a deadline of its key ceremony. Equal to
+ * `MAX_CLOCK_LEAD_MS`.
+ */
+export const MAX_BLOCK_DELAY_MS = 2000
+/**
+ * Each round multiplies `MAX_BLOCK_DELAY_MS` by this factor, so that a block is eventually accepted. The
+ * seventh round allows more than an hour.
+ */
+export const BLOCK_DELAY_GROWTH = 4
+/**
+ * How often a validator rereads its clock while it waits because a block's timestamp is too far ahead.
+ * Rereading is needed because the clock may be corrected during the wait.
+ * If all clocks are set back, the chain's time stands still until they have caught up. If half are set ahead
+ * shortly before an election opens or closes, blocks can take a minute or more each.
+ */
+export const CLOCK_LOOK_MS = 500
+/**
+ * Milliseconds added to the interval before the next block, for each transaction in the last block.
+ * Processing one transaction takes about this long when four nodes share two CPU cores.
+ */
+export const BLOCK_INTERVAL_TRANSACTION_MS = 1
+/**
+ * Further milliseconds for each ballot that became final in the last `RECENT_BALLOTS_MS`, beyond `CALM_BALLOTS`.
+ * So from about five ballots a second on, blocks are rare, and the processors are free for the voters' requests.
+ */
+export const BLOCK_INTERVAL_BALLOT_MS = 100
+export const RECENT_BALLOTS_MS = 3000
+export const CALM_BALLOTS = 6
+/** Maximum sum of these further milliseconds. */
+export const BLOCK_INTERVAL_CROWD_MS = 900
+/** Maximum interval between blocks under load, so that a ballot becomes final in under two seconds. */
+export const BLOCK_INTERVAL_MAX_MS = 1000
+/** How long before a height a node verifies and gossips the ballots that it has held. */
+export const BATCH_LEAD_MS = 200
+/** Maximum interval in the last `CLOSING_HURRY_MS` before a closing or an opening. Late ballots need a block. */
+export const BLOCK_INTERVAL_CLOSING_MS = 300
+export const CLOSING_HURRY_MS = 2000
+/**
+ * A block counts as full once it reaches this fraction of the maximum block size. The remaining space would
+ * hold fewer than ten ordinary ballots.
+ */
+export const FULL_BLOCK_SHARE = 0.98
+/**
+ * Minimum pause between a commit and the next height, so that a slow validator can import missed blocks. The
+ * pause is short, because it delays each ballot that has just missed a block.
+ */
+export const COMMIT_PAUSE_MS = 10
+/**
+ * Building a block may take the round timeout divided by this number, and the proposer sizes the block to
+ * fit. The other validators need the rest of the round to execute the block and to vote.
+ */
+export const BUILD_ROUND_FRACTION = 8
+/**
+ * Agreement on a block may take the round timeout divided by this number. If the last block took longer, the
+ * next blocks are smaller, so that no round times out.
+ */
+export const CONSENSUS_ROUND_FRACTION = 2
+/**
+ * The proposer never lowers its limit on transactions in a block below this number. Blocks with fewer
+ * transactions are not used to measure the build time.
+ */
+export const MIN_PROPOSED_TRANSACTIONS = 64
+
+/**
+ * Maximum number of future heights whose messages are kept. Other validators are usually at most one block
+ * ahead.
+ */
+export const MAX_HEIGHTS_AHEAD = 3
+/**
+ * Minimum interval between verifying two late votes from the same validator. A late vote is one for a height
+ * that is already final. It only serves to show that the validator is alive.
+ */
+export const LATE_VOTE_INTERVAL_MS = 1000
+/** Maximum number of one validator's messages for future heights: 4 kinds × 2 rounds × 3 heights. */
+export const MAX_INBOX_PER_VALIDATOR = 24
+/**
+ * Maximum total bytes of the blocks that are kept from one validator for future heights. Enough for a few of
+ * the largest blocks.
+ */
+export const MAX_INBOX_BYTES_PER_VALIDATOR: number = 4 * MIB
+/** Maximum number of proposed blocks that are kept for one height. */
+export const MAX_BLOCKS_PER_HEIGHT = 32
+/**
+ * Maximum number of messages that wait for the consensus core. Further messages are ignored, which is safe
+ * because validators repeat their messages.
+ */
+export const MAX_MAILBOX = 4096
+/**
+ * Maximum number of consensus messages whose hashes are remembered. The hash lets the node drop a duplicate
+ * cheaply.
+ */
+export const MAX_SEEN_MESSAGES = 16_384
+/** Maximum number of verified statements that are remembered: eight heights of the largest validator set. */
+export const MAX_KNOWN_STATEMENTS = 4096
+/** How long the node drops further copies of a message. Honest validators repeat messages twice a round. */
+export const REPEAT_INTERVAL_MS = 400
+/**
+ * Maximum rate and burst of consensus messages from one peer, including the messages that it forwards. The
+ * values suffice for 100 validators and several rounds.
+ */
+export const PEER_MESSAGES_PER_SECOND = 500
+export const PEER_MESSAGES_BURST = 4096
+/**
+ * Maximum rate and burst of one validator's unusual statements at one height. A statement is unusual if it is
+ * more than one round away from this node's round, or if the validator has already signed two statements of
+ * the same kind in that round.
+ */
+export const SIGNER_STATEMENTS_PER_SECOND = 10
+export const SIGNER_STATEMENTS_BURST = 64
+/**
+ * Rate limit (minimum interval and maximum burst) on one validator's round changes to rounds far ahead of
+ * this node's round. The limit exists because each such message is written to the journal. The interval
+ * equals the longest round timeout under the default parameters.
+ */
+export const FAR_ROUND_INTERVAL_MS = 30_000
+export const FAR_ROUNDS_BURST = 8
+/**
+ * Maximum rate and burst at which this node forwards one validator's statements if they are repeats or are
+ * for rounds far from its own. The rate is enough for two rounds' worth of statements in each
+ * `REPEAT_INTERVAL_MS`.
+ */
+export const SIGNER_FORWARDS_PER_SECOND = 20
+export const SIGNER_FORWARDS_BURST = 32
+/**
+ * Maximum number of rate limits that the node tracks for signers, one for each validator and height. The
+ * number suffices for the largest validator set at all heights whose messages are kept.
+ */
+export const MAX_SIGNER_RATE_LIMITERS = 2048
+/**
+ * Number of recent blocks whose certificates the node reads at its start, to learn each validator's latest
+ * vote. An active validator has signed at least one of these certificates.
+ */
+export const RECALLED_CERTIFICATES = 16
+
+/**
+ * Maximum number of messages that may wait for their blocks' transactions. The limit is shared by all peers
+ * that are neither validators nor configured peers.
+ */
+export const MAX_ASSEMBLIES = 16
+/** Maximum number of one peer's messages that wait for transactions. Each round needs one message. */
+export const MAX_ASSEMBLIES_PER_PEER = 4
+/** Maximum number of completed blocks that are remembered: the proposals of a few rounds. */
+export const MAX_WHOLE_BLOCKS = 4
+/**
+ * Limits on the cache of incomplete blocks (`partial-blocks.ts`), in this order:
+ * - Maximum number of blocks for each sender.
+ * - Maximum number of senders that are validators or configured peers.
+ * - Maximum number of other senders.
+ */
+export const MAX_PARTIAL_BLOCKS_PER_PEER = 2
+export const MAX_PARTIAL_PERSISTENT_PEERS = 128
+export const MAX_PARTIAL_STRANGERS = 4
+/** How long fetching the transactions of a block may take. It must fit into a round. */
+export const ASSEMBLY_TIMEOUT_MS = 2000
+/**
+ * How long the node waits for a block's sender to supply the missing transactions, before it also asks up to
+ * `ASSEMBLY_HEDGE_PEERS` other peers. If twice the sender's usual response time is longer, the node waits
+ * that long instead.
+ */
+export const ASSEMBLY_HEDGE_MS = 150
+export const ASSEMBLY_HEDGE_PEERS = 3
+/**
+ * How long the node remembers that a peer does not support the `offered` protocol. During this time, the node
+ * uses the older `transactions` protocol with that peer.
+ */
+export const OLDER_PEER_MS = 60_000
+
+/**
+ * Round changes travel in the short form (`short-round-change.ts`) from this many validators on. Fewer
+ * validators would save too little to risk a round trip.
+ */
+export const SHORT_FORM_VALIDATORS = 7
+/** How long a short form waits for the answer to another one's request: a round trip between continents. */
+export const PREPARED_HEDGE_MS = 400
+
+/**
+ * Penalty points for a peer that reports a vote of ours with an invalid signature. No honest node does that.
+ */
+export const PENALTY_BAD_STATEMENT = 100
+
+assert(MAX_ASSEMBLIES_PER_PEER < MAX_ASSEMBLIES, 'one peer cannot take all places')
+assert(ASSEMBLY_HEDGE_MS < ASSEMBLY_TIMEOUT_MS, 'others are asked before the time is over')

@@ -1,0 +1,45 @@
+/**
+ * Limits the rate of each peer's consensus messages. A peer that is a validator has a second budget for its
+ * own votes, so that the messages it forwards for other validators cannot crowd out those votes.
+ */
+
+import { decodeMessage } from '../../consensus/index.ts'
+import { RateLimiter, toHex } from '../../core/base/index.ts'
+import { decodeEnvelope, type PeerName } from '../../network/index.ts'
+import type { Clock } from '../system/time/clock.ts'
+import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
+import { isPeerOf } from '../gossip/validator-peers.ts'
+import { PEER_MESSAGES_BURST, PEER_MESSAGES_PER_SECOND } from './limits.ts'
+import type { ValidatorSets } from './validator-sets.ts'
+
+const LIMITS = { perSecond: PEER_MESSAGES_PER_SECOND, burst: PEER_MESSAGES_BURST, keys: MAX_PEER_RATE_LIMITERS }
+
+export class PeerRateLimits {
+  readonly #validatorSets: Pick<ValidatorSets, 'genesis' | 'nameOf'>
+  readonly #clock: Pick<Clock, 'monotonic'>
+  readonly #any = new RateLimiter(LIMITS)
+  readonly #own = new RateLimiter(LIMITS)
+
+  constructor(validatorSets: Pick<ValidatorSets, 'genesis' | 'nameOf'>, clock: Pick<Clock, 'monotonic'>) {
+    this.#validatorSets = validatorSets
+    this.#clock = clock
+  }
+
+  /** Charges a peer's budget for a message. Returns false if the peer has sent too many messages. */
+  take(from: PeerName, payload: Uint8Array): boolean {
+    const now = this.#clock.monotonic()
+    return this.#any.consume(from, 1, now) || (this.#isOwn(from, payload) && this.#own.consume(from, 1, now))
+  }
+
+  /** Whether a message claims to be the sending validator's own vote. The signature is checked later. */
+  #isOwn(from: PeerName, payload: Uint8Array): boolean {
+    const { validators } = this.#validatorSets.genesis()
+    const named = validators.filter((validator) => isPeerOf(validator, from))
+    if (named.length === 0) return false
+    const envelope = decodeEnvelope(payload)
+    const message = envelope.ok ? decodeMessage(envelope.value.message) : envelope
+    if (!message.ok) return false
+    const signer = this.#validatorSets.nameOf(message.value.signed)
+    return named.some(({ publicKey }) => toHex(publicKey) === signer)
+  }
+}

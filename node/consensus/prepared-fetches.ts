@@ -1,0 +1,59 @@
+/**
+ * Fetches the prepares and the block that the short form of a round change leaves out (`short-round-change.ts`). The
+ * node asks the peer that sent the short form, because an honest node forwards one only after completing it.
+ *
+ * Many short forms arrive at once, and one answer completes them all. So the later ones wait a moment for the
+ * first request. Then each asks its own sender, because the first sender may be faulty.
+ */
+import { setMaxListeners } from 'node:events'
+import { encodeSigned, type Signed } from '../../consensus/index.ts'
+import { NetworkError, type PeerName } from '../../network/index.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
+import { sleep } from '../system/time/clock.ts'
+import { PREPARED_HEDGE_MS } from './limits.ts'
+
+export interface PreparedFetchesDependencies extends Pick<CommonDependencies, 'clock' | 'transport' | 'logger'> {
+  /** Whether the node still lacks the prepares or the block that a round change names. */
+  readonly isMissing: (signed: Signed) => boolean
+  /** Checks and handles a consensus message, like one from gossip. */
+  readonly receive: (from: PeerName, payload: Uint8Array) => Promise<unknown>
+}
+
+export class PreparedFetches {
+  readonly #dependencies: PreparedFetchesDependencies
+  /** The peers whose short form is waiting. Their further ones are dropped, and their authors repeat them. */
+  readonly #waiting = new Set<PeerName>()
+  readonly #stopping = new AbortController()
+
+  constructor(dependencies: PreparedFetchesDependencies) {
+    this.#dependencies = dependencies
+    // Each waiting peer adds one listener.
+    setMaxListeners(Number.POSITIVE_INFINITY, this.#stopping.signal)
+  }
+
+  /** Passes a round change to `receive` as soon as it can be completed. `payload` is its short form. */
+  async fetch(from: PeerName, signed: Signed, payload: Uint8Array): Promise<void> {
+    const { clock, transport, logger, isMissing, receive } = this.#dependencies
+    const { signal } = this.#stopping
+    if (this.#waiting.has(from)) return
+    this.#waiting.add(from)
+    try {
+      if (this.#waiting.size > 1) await sleep(clock, PREPARED_HEDGE_MS, signal)
+      if (signal.aborted) return
+      const payloads = isMissing(signed)
+        ? transport.request(from, 'prepared', encodeSigned(signed), signal)
+        : [payload]
+      for await (const one of payloads) await receive(from, one)
+    } catch (error) {
+      // As in gossip, a failure only drops the message.
+      const reason = error instanceof NetworkError ? error.code : String(error)
+      logger.debug('a round change was not completed', { reason })
+    } finally {
+      this.#waiting.delete(from)
+    }
+  }
+
+  stop(): void {
+    this.#stopping.abort()
+  }
+}

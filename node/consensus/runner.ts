@@ -1,0 +1,271 @@
+/**
+ * Runs the agreement protocol, one height and one input at a time. The runner only ever begins the height
+ * that follows the last final block. It sends messages only while the node is up to date with the chain. It
+ * recovers an interrupted height from the journal.
+ */
+
+import type { AuthenticMessage, HeightReport } from '../../consensus/index.ts'
+import { MAX_HEIGHT, preparesFor, type Signed } from '../../consensus/index.ts'
+import { assert, Mutex } from '../../core/base/index.ts'
+import type { Decoded, WholeBlock } from '../../core/ledger/index.ts'
+import type { CommittedBlock } from '../chain/chain.ts'
+import { demandKnownVersion } from '../chain/protocol-upgrade.ts'
+import type { QueueFill } from '../metrics/meter.ts'
+import type { Mempool } from '../mempool/mempool.ts'
+import type { RestScheduler } from '../idle/rest-scheduler.ts'
+import { BlockTimes } from './block-times.ts'
+import { isHeld } from './consensus-message.ts'
+import { HeightRun, type HeightRunDependencies } from './height-run.ts'
+import { FutureMessages } from './future-messages.ts'
+import { isSilent } from './wal-record.ts'
+import { MAX_INBOX_PER_VALIDATOR, MAX_MAILBOX } from './limits.ts'
+import { BlockPacer } from './block-pacing.ts'
+import { hasShortForms } from './short-round-change.ts'
+import type { ConsensusOptions } from './validator-sets.ts'
+
+export interface ConsensusRunnerDependencies extends Omit<HeightRunDependencies, 'times' | 'post'> {
+  readonly pool: Pick<Mempool, 'dueAt' | 'onAdded'>
+  readonly rest: Pick<RestScheduler, 'isResting' | 'heartbeatMs' | 'onWake'>
+  /** Called with a fatal error. The function must stop the node. */
+  readonly onFailure: (error: unknown) => void
+}
+
+/**
+ * The result of giving a message to the consensus core. `new`: the message changed the consensus state.
+ * `known`: the state already had the message's statement. `ignore`: the message was dropped or postponed.
+ */
+export type MessageOutcome = 'new' | 'known' | 'ignore'
+
+export class ConsensusRunner {
+  readonly #options: ConsensusOptions
+  readonly #dependencies: ConsensusRunnerDependencies
+  readonly #pace: BlockPacer
+  readonly #times: BlockTimes
+  readonly #inbox = new FutureMessages()
+  readonly #turns = new Mutex()
+  #run: HeightRun | undefined
+  /** Number of queued consensus messages. */
+  #messages = 0
+  #isAllowed = false
+  #isStopped = false
+  /** Whether the node has warned that the journal is ahead of the chain. It warns once per catch-up. */
+  #isBehindJournal = false
+
+  constructor(options: ConsensusOptions, dependencies: ConsensusRunnerDependencies) {
+    this.#options = options
+    this.#dependencies = dependencies
+    this.#times = new BlockTimes(dependencies)
+    const { clock, chain, pool, rest } = dependencies
+    this.#pace = new BlockPacer(() => options.validatorSets.genesis().parameters, {
+      clock,
+      chain,
+      workDueAt: () => pool.dueAt(),
+      idleMs: () => (rest.isResting ? undefined : rest.heartbeatMs),
+      onWork: (height) => this.#work(height),
+    })
+    rest.onWake(() => this.#pace.reconsider())
+    pool.onAdded((entry) => {
+      const { workDueAt } = this.#pace
+      if (workDueAt > 0 && pool.dueAt([entry]) < workDueAt) this.#pace.reconsider()
+    })
+  }
+
+  start(): Promise<void> {
+    return this.#post(() => this.#follow())
+  }
+
+  /** Forgets the current height, so that `start` can begin it again with another journal. */
+  leave(): Promise<void> {
+    return this.#post(async () => {
+      this.#run?.end()
+      this.#run = undefined
+    })
+  }
+
+  afterCommit(committed: CommittedBlock): void {
+    const run = this.#run?.height === committed.height ? this.#run : undefined
+    this.#pace.afterCommit(committed, run?.begunAt)
+    this.#dependencies.proposer.afterCommit(committed, run?.begunAt)
+    void this.#post(() => this.#follow())
+  }
+
+  allow(isAllowed: boolean): void {
+    if (this.#isAllowed === isAllowed) return
+    this.#isAllowed = isAllowed
+    void this.#post(async () => {
+      if (this.#isAllowed) await this.#begin()
+      else this.#run?.pause()
+    })
+  }
+
+  slackMs(): number {
+    return this.#pace.slackMs()
+  }
+
+  get isAllowed(): boolean {
+    return this.#isAllowed
+  }
+
+  #work(height: number): void {
+    void this.#post(async () => {
+      if (this.#run?.height === height) await this.#run.feed({ type: 'work' })
+    })
+  }
+
+  transaction(id: string): Decoded | undefined {
+    return this.#run?.transaction(id)
+  }
+
+  /**
+   * Returns a report on the current height, and the time at which that height began. Returns undefined while
+   * the node is catching up.
+   */
+  current(): { readonly report: HeightReport; readonly begunAt: number | undefined } | undefined {
+    const run = this.#isAllowed ? this.#run : undefined
+    return run && { report: run.report(), begunAt: run.begunAt }
+  }
+
+  /** Finds the prepared block that a round change names, and a quorum of prepares for it. */
+  prepared(
+    signed: Signed,
+  ): { readonly prepares: readonly Signed<'prepare'>[]; readonly block: WholeBlock } | undefined {
+    const prepares = this.#run && preparesFor(this.#run.state, signed)
+    const block = prepares && this.#run?.block(prepares[0]!.statement.blockId)
+    return prepares && block && { prepares, block }
+  }
+
+  /** Returns this node's round at a height, or 0 if that is not the current height. */
+  roundAt(height: number): number {
+    return this.#run?.height === height ? this.#run.state.round : 0
+  }
+
+  queues(): readonly QueueFill[] {
+    return [
+      { queue: 'mailbox', length: this.#messages, limit: MAX_MAILBOX },
+      { queue: 'inbox of a validator', length: this.#inbox.fullest, limit: MAX_INBOX_PER_VALIDATOR },
+      ...(this.#run?.queues() ?? []),
+    ]
+  }
+
+  /**
+   * Gives a message and its block to the consensus core. The caller must have checked the message with
+   * `isFlawed`, and authenticated it against a validator set that can no longer change. Returns `ignore` if
+   * the message is dropped or this node cannot judge it yet.
+   */
+  async receive(message: AuthenticMessage, block: WholeBlock | undefined): Promise<MessageOutcome> {
+    const { height } = message.signed.statement
+    const next = this.#dependencies.chain.height() + 1
+    if (height < next || this.#isStopped) return 'ignore'
+    if (height > next || this.#run?.height !== height || !this.#isAllowed) {
+      this.#inbox.put(message, block, next)
+      return 'ignore'
+    }
+    if (this.#messages >= MAX_MAILBOX) return 'ignore'
+    let outcome: MessageOutcome = 'ignore'
+    this.#messages++
+    await this.#post(async () => {
+      const run = this.#run
+      if (run?.height !== height || run.isOver) return
+      const before = run.state
+      const refusal = await run.feed({ type: 'message', message }, block)
+      // Forward the message only if this node has stored its block, because peers will ask this node for the
+      // block's transactions.
+      const canServe = block === undefined || run.block(block.id) !== undefined
+      if (refusal !== undefined || !canServe) return
+      if (isHeld(message.signed, before)) outcome = 'known'
+      else if (run.state !== before) outcome = 'new'
+    })
+    this.#messages--
+    return outcome
+  }
+
+  /** Stops at once after a failure. From then on, this node signs nothing and begins no new height. */
+  halt(error: unknown): void {
+    this.#isStopped = true
+    this.#run?.end()
+    this.#dependencies.onFailure(error)
+  }
+
+  async stop(): Promise<void> {
+    this.#pace.stop()
+    this.#isStopped = true
+    this.#run?.end()
+    await this.#post(async () => {})
+  }
+
+  /**
+   * Queues work behind all earlier work. If the work fails, the node stops, because voting is unsafe if a
+   * journal write may have been lost.
+   */
+  #post(work: () => Promise<void>): Promise<void> {
+    return this.#turns.runExclusive(async () => {
+      if (!this.#isStopped) await work().catch((error: unknown) => this.halt(error))
+    })
+  }
+
+  /**
+   * Moves to the height after the last final block. Stops the node instead if this release does not know that
+   * height's protocol version.
+   */
+  async #follow(): Promise<void> {
+    const { chain, journal, logger } = this.#dependencies
+    const height = chain.height() + 1
+    if (this.#run !== undefined && this.#run.height >= height) return
+    this.#run?.end()
+    this.#run = undefined
+    demandKnownVersion(chain.state())
+    if (journal.height() > height) {
+      // The journal is ahead of the chain if the database was lost and its blocks are being fetched again. Do
+      // not reset the journal, because this validator must not contradict the statements in it.
+      if (!this.#isBehindJournal && journal.height() < MAX_HEIGHT) {
+        logger.warn('the journal is ahead of the chain', { height, journal: journal.height() })
+      }
+      this.#isBehindJournal = true
+      return
+    }
+    this.#isBehindJournal = false
+    const isRecovered = journal.height() === height
+    if (!isRecovered) await journal.reset(height)
+    if (this.#isStopped) return
+    const run = this.#createRun(height, isRecovered && isSilent(journal.records()))
+    this.#run = run
+    if (isRecovered && journal.records().length > 0) {
+      run.replay(journal.records())
+      logger.info('height recovered from the journal', { height, records: journal.records().length })
+      await run.recover()
+    }
+    if (this.#isAllowed) await this.#begin()
+  }
+
+  /** Starts to take part in the current height, and processes the messages that arrived for it earlier. */
+  async #begin(): Promise<void> {
+    const run = this.#run
+    if (run === undefined || run.isOver) return
+    await run.takePart()
+    this.#pace.begin(run.height)
+    for (const { message, block } of this.#inbox.take(run.height)) {
+      await run.feed({ type: 'message', message }, block)
+    }
+  }
+
+  /** Creates the run of a height. If `isSilent`, this validator follows the height without voting [R20]. */
+  #createRun(height: number, isSilent: boolean): HeightRun {
+    assert(!this.#isStopped, 'a stopped runner begins nothing')
+    if (isSilent)
+      this.#dependencies.logger.warn('no vote at this height: the storage was repaired', { height })
+    const { networkId, validatorSets } = this.#options
+    const self = isSilent ? undefined : validatorSets.selfAt(height)
+    const timing = validatorSets.genesis().parameters
+    return new HeightRun(
+      {
+        networkId,
+        height,
+        validators: validatorSets.at(height),
+        timing,
+        self,
+        hasShortForms: hasShortForms(this.#dependencies.chain.state(), height),
+      },
+      { ...this.#dependencies, times: this.#times, post: (work) => void this.#post(work) },
+    )
+  }
+}

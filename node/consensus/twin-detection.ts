@@ -1,0 +1,161 @@
+/**
+ * Detects when another process signs with this validator's key (T31).
+ *
+ * The node saves its last-signed record to disk before it sends a statement. So no statement sent from this
+ * home directory is later than the recorded one. Suppose a statement has our valid signature, but is later
+ * than the recorded one or contradicts it. Then either another process is using our key, or this home was
+ * restored from a backup that is older than the statement. In both cases the validator would equivocate if it
+ * continued. Before its first signature it recovers (`../repair/double-sign-gate.ts`), and later it stops.
+ *
+ * The node checks every statement that is signed with its key and appears in gossip or in a certificate.
+ * Before it signs its first statement, it also asks its peers for the last statement that they have received
+ * from this validator. A peer cannot invent a statement, because that would take our signature. A peer can
+ * withhold a statement, though, so the node asks all peers.
+ *
+ * If two nodes start from copies of the same home at the same moment, they may equivocate before they hear
+ * from each other. Only an operator can prevent that.
+ */
+
+import type { Evidence, Signed, Statement } from '../../consensus/index.ts'
+import { decodeSigned, MAX_ROUND, statementBytes } from '../../consensus/index.ts'
+import { LruMap } from '../../core/base/index.ts'
+import { verifySignature } from '../../core/crypto/index.ts'
+import { encodeStatementRequest, NetworkError, type PeerName, type Transport } from '../../network/index.ts'
+import { compareSlots, type LastSigned, type SigningSlot } from '../../storage/index.ts'
+import { NodeError } from '../error.ts'
+import type { Logger } from '../system/log/logger.ts'
+import { MAX_KNOWN_PEERS } from '../block-sync/limits.ts'
+import { slotOf } from './consensus-message.ts'
+import { PENALTY_BAD_STATEMENT } from './limits.ts'
+import type { ConsensusOptions } from './validator-sets.ts'
+
+export interface TwinDetectorDependencies {
+  readonly lastSigned: LastSigned
+  readonly transport: Transport
+  readonly logger: Logger
+  /** Begins a recovery because of an unknown statement, and returns whether that was still possible. */
+  readonly takeOver: (slot: SigningSlot) => boolean
+  /** Called with a fatal error. The function must stop the node immediately. */
+  readonly onFailure: (error: NodeError) => void
+}
+
+/** Stops the node if another process signs with its validator key. Does nothing on a node without a key. */
+export class TwinDetector {
+  readonly #options: ConsensusOptions
+  readonly #dependencies: TwinDetectorDependencies
+  readonly #asked = new LruMap<true>(MAX_KNOWN_PEERS)
+  #lastHeard: Statement | undefined
+
+  constructor(options: ConsensusOptions, dependencies: TwinDetectorDependencies) {
+    this.#options = options
+    this.#dependencies = dependencies
+  }
+
+  /**
+   * Whether a statement would show that another process uses our key, assuming that its signature is valid.
+   */
+  isForeign(signed: Signed): boolean {
+    return this.#isOurs(signed) && this.#isUnknown(signed.statement)
+  }
+
+  #isOurs({ validator, statement }: Signed): boolean {
+    return this.#options.validatorSets.selfAt(statement.height)?.index === validator
+  }
+
+  /**
+   * Given a statement signed with our key, returns true if it cannot have come from this node's home
+   * directory.
+   */
+  #isUnknown(statement: Statement): boolean {
+    const bytes = statementBytes(this.#options.networkId, statement)
+    return !this.#dependencies.lastSigned.mayHaveSigned(slotOf(statement), bytes)
+  }
+
+  get lastHeard(): Statement | undefined {
+    return this.#lastHeard
+  }
+
+  #judge(statement: Statement): void {
+    const last = this.#lastHeard
+    if (last === undefined || compareSlots(slotOf(statement), slotOf(last)) > 0) this.#lastHeard = statement
+    const slot = slotOf(statement)
+    if (this.#isUnknown(statement) && !this.#dependencies.takeOver(slot)) this.#fail(slot)
+  }
+
+  /**
+   * Stops the node if a verified statement is signed with our key but did not come from this node's home
+   * directory.
+   */
+  hear(signed: Signed): void {
+    if (this.#isOurs(signed)) this.#judge(signed.statement)
+  }
+
+  /**
+   * Stops the node if the evidence is against this validator. Ignores the evidence if `psephos repair` has
+   * already blocked signing at the evidence's height, because that means an operator has dealt with the
+   * cause.
+   */
+  hearEvidence({ first }: Evidence): void {
+    if (!this.#isOurs(first)) return
+    const last = this.#dependencies.lastSigned.last()
+    const slot = slotOf(first.statement)
+    const isDealtWith = last?.round === MAX_ROUND && last.height >= slot.height
+    if (!isDealtWith) this.#fail(slot)
+  }
+
+  /**
+   * Asks a peer for the last statement that it has received from this validator, unless the peer has answered
+   * before and `isAgain` is false. Returns whether it has an answer. Gives up when the signal is aborted.
+   */
+  async ask(peer: PeerName, signal: AbortSignal, isAgain = false): Promise<boolean> {
+    const { transport, logger } = this.#dependencies
+    const { signer } = this.#options.validatorSets
+    if (signer === undefined || (this.#asked.has(peer) && !isAgain)) return true
+    try {
+      const request = encodeStatementRequest({ validator: signer.publicKey })
+      for await (const chunk of transport.request(peer, 'statement', request, signal)) {
+        if (!this.hearEncoded(chunk))
+          transport.penalise(peer, PENALTY_BAD_STATEMENT, 'a false statement of ours')
+      }
+      this.#asked.set(peer, true)
+      return true
+    } catch (error) {
+      if (!(error instanceof NetworkError)) throw error
+      logger.debug('a peer did not tell our last vote', { peer, code: error.code })
+      return false
+    }
+  }
+
+  /**
+   * Judges a statement if our key signed it, and returns whether it did. Does not check the validator index,
+   * because this node may not know the validator set of that height yet.
+   */
+  hearEncoded(bytes: Uint8Array): boolean {
+    const { networkId, validatorSets } = this.#options
+    const [signed, key] = [decodeSigned(bytes), validatorSets.signer?.publicKey]
+    if (!signed.ok || key === undefined) return false
+    const { statement, signature } = signed.value
+    if (!verifySignature(statementBytes(networkId, statement), signature, key)) return false
+    this.#judge(statement)
+    return true
+  }
+
+  #fail(slot: SigningSlot): void {
+    const { logger, lastSigned, onFailure } = this.#dependencies
+    const last = lastSigned.last()
+    const fields = { height: slot.height, heard: describeSlot(slot), recorded: describeSlot(last) }
+    logger.error('another process signs with the key of this validator', fields)
+    const heard = `the key of this validator has signed ${describeSlot(slot)}`
+    onFailure(keyInUse(`${heard}, and the last that this home signed is ${describeSlot(last)}`))
+  }
+}
+
+/** Creates the error that stops a validator with a twin. `nodeError` adds the command that comes next. */
+export function keyInUse(finding: string): NodeError {
+  const advice = 'If a copy of this home runs on another machine, keep only one of them for good'
+  return new NodeError('key-in-use', `${finding}. ${advice}`)
+}
+
+function describeSlot(slot: SigningSlot | undefined): string {
+  return slot === undefined ? 'nothing' : `height ${slot.height}, round ${slot.round}, step ${slot.step}`
+}

@@ -1,0 +1,130 @@
+/**
+ * Signs and sends this validator's messages at one height. Each signature is first checked against the
+ * last-signed record, so that the validator never signs two conflicting statements. Messages are repeated
+ * until the height ends, because gossip can lose messages and other validators may have been offline.
+ */
+
+import type {
+  AuthenticMessage,
+  BlockId,
+  Draft,
+  Message,
+  Timing,
+  ValidatorSet,
+} from '../../consensus/index.ts'
+import { authenticate, statementBytes } from '../../consensus/index.ts'
+import { assert } from '../../core/base/index.ts'
+import type { WholeBlock } from '../../core/ledger/index.ts'
+import type { LastSigned } from '../../storage/index.ts'
+import type { Clock, Timer } from '../system/time/clock.ts'
+import type { Logger } from '../system/log/logger.ts'
+import type { Publish } from '../gossip/publish.ts'
+import { attachedBlockId, envelopeOf, slotOf } from './consensus-message.ts'
+import { isShort, shortened } from './short-round-change.ts'
+import type { OwnSeat } from './validator-sets.ts'
+
+export interface VoteSignerOptions {
+  readonly height: number
+  readonly networkId: Uint8Array
+  readonly validators: ValidatorSet
+  readonly timing: Timing
+  readonly self: OwnSeat
+  readonly hasShortForms: boolean
+}
+
+export interface VoteSignerDependencies {
+  readonly clock: Clock
+  readonly lastSigned: LastSigned
+  readonly logger: Logger
+  readonly publish: Publish
+}
+
+export class VoteSigner {
+  readonly #options: VoteSignerOptions
+  readonly #dependencies: VoteSignerDependencies
+  readonly #block: (id: BlockId) => WholeBlock | undefined
+  readonly #signed = new Map<string, Message>()
+  #timer: Timer | undefined
+
+  constructor(
+    options: VoteSignerOptions,
+    dependencies: VoteSignerDependencies,
+    block: (id: BlockId) => WholeBlock | undefined,
+  ) {
+    this.#options = options
+    this.#dependencies = dependencies
+    this.#block = block
+  }
+
+  /**
+   * Signs and sends a draft message. The inputs that led to the draft must already be synced to the journal
+   * on disk. Returns undefined if the last-signed record does not allow the signature, for example because
+   * this validator signed a later statement before a crash.
+   */
+  async sign(draft: Draft): Promise<AuthenticMessage | undefined> {
+    const { self, networkId, validators, height } = this.#options
+    const { statement, ...rest } = draft
+    assert(statement.height === height, 'a height signs its own statements only')
+    const slot = slotOf(statement)
+    const signature = await this.#dependencies.lastSigned.sign(
+      slot,
+      statementBytes(networkId, statement),
+      (bytes) => self.signer.sign(bytes),
+    )
+    if (!signature.ok) {
+      this.#dependencies.logger.info('a statement is not signed', { ...slot, code: signature.error.code })
+      return undefined
+    }
+    const signed = { statement, validator: self.index, signature: signature.value }
+    // The cast is safe, because a draft has all other fields of its message. `authenticate` checks the
+    // result.
+    const message = authenticate({ ...rest, signed } as Message, validators, networkId)
+    assert(message.ok, 'our own messages are authentic')
+    this.remember(message.value)
+    this.#publish(message.value)
+    return message.value
+  }
+
+  remember(message: Message): void {
+    if (message.signed.validator !== this.#options.self.index) return
+    const { kind, round } = message.signed.statement
+    this.#signed.set(`${kind}/${round}`, message)
+  }
+
+  repeat(message: Message): void {
+    this.#publish(message, this.#dependencies.clock.now())
+  }
+
+  /** Starts to repeat our latest messages, twice a round. */
+  start(): void {
+    this.#timer?.cancel()
+    this.#timer = this.#dependencies.clock.setTimer(this.#options.timing.roundTimeoutMs / 2, () => {
+      const rounds = [...this.#signed.values()].map((message) => message.signed.statement.round)
+      const latest = Math.max(0, ...rounds)
+      for (const [key, message] of [...this.#signed]) {
+        // Keep repeating the previous round's messages, because a commit may still complete that round's
+        // quorum.
+        if (message.signed.statement.round < latest - 1) this.#signed.delete(key)
+        else this.repeat(message)
+      }
+      this.start()
+    })
+  }
+
+  stop(): void {
+    this.#timer?.cancel()
+    this.#timer = undefined
+  }
+
+  #publish(message: Message, repeat?: number): void {
+    const id = attachedBlockId(message)
+    const block = id === undefined ? undefined : this.#block(id)
+    if (id !== undefined && block === undefined) {
+      const { kind, height, round } = message.signed.statement
+      this.#dependencies.logger.warn('a message is not sent: its block is missing', { kind, height, round })
+      return
+    }
+    const sent = this.#options.hasShortForms ? shortened(message) : message
+    this.#dependencies.publish('consensus', envelopeOf(sent, isShort(sent) ? undefined : block, repeat))
+  }
+}

@@ -1,0 +1,120 @@
+/**
+ * Receives gossip and announces final blocks. For each message received, the gossip layer gets one of three
+ * verdicts:
+ * - `accept` if the message is new and valid;
+ * - `reject` if an honest peer would never forward the message, whatever the state of its chain;
+ * - `ignore` otherwise: the message is already known, outdated or too early, or there is no space for it.
+ */
+import { proposerOf } from '../../consensus/index.ts'
+import { decodeHeaderOf, encodeReferring, type ReferringBlock } from '../../core/ledger/index.ts'
+import type { GossipHandler, PeerName, Topic, ValidationResult } from '../../network/index.ts'
+import { decodeCertifiedBlock, decodeTransactionBatch, encodeCertifiedBlock } from '../../network/index.ts'
+import type { ConsensusReactor } from '../consensus/reactor.ts'
+import type { ConsensusOptions } from '../consensus/validator-sets.ts'
+import { importAnnounced } from '../chain/block-import.ts'
+import type { CommittedBlock, CommonDependencies } from '../chain/chain.ts'
+import { isNeverValid } from '../mempool/entry.ts'
+import type { Mempool } from '../mempool/mempool.ts'
+import type { RestScheduler } from '../idle/rest-scheduler.ts'
+import type { BlockSync } from '../block-sync/block-sync.ts'
+import { MAX_ACCELERATOR_RATIO } from '../rpc/limits.ts'
+import type { Publish } from './publish.ts'
+import { isPeerOf } from './validator-peers.ts'
+
+export interface GossipDependencies extends Omit<CommonDependencies, 'clock'> {
+  readonly pool: Mempool
+  readonly agreement: ConsensusReactor
+  readonly sync: BlockSync
+  readonly rest: Pick<RestScheduler, 'receive'>
+}
+
+export function receiveGossip(options: ConsensusOptions, dependencies: GossipDependencies): void {
+  const { transport, agreement } = dependencies
+  const subscribe = (topic: Topic, judge: GossipHandler): void =>
+    transport.subscribe(topic, async (from, payload) => {
+      const result = await judge(from, payload)
+      return result === 'reject' && isValidator(from, options) ? 'ignore' : result
+    })
+  subscribe('transactions', (from, payload) => receiveTransactions(dependencies, from, payload))
+  subscribe('consensus', (from, payload) => agreement.receive(from, payload))
+  subscribe('pulses', async (from, payload) => dependencies.rest.receive(from, payload))
+  subscribe('blocks', (from, payload) => receiveBlock(options, dependencies, from, payload))
+}
+
+/**
+ * Whether this peer is a validator's node. A validator is never penalised for gossip, because it may merely
+ * have forwarded another node's bad message. Also, disconnecting it could cost the network its quorum.
+ */
+function isValidator(peer: PeerName, { validatorSets }: ConsensusOptions): boolean {
+  const { validators } = validatorSets.genesis()
+  return validators.some((validator) => isPeerOf(validator, peer))
+}
+
+async function receiveTransactions(
+  { pool, transport }: GossipDependencies,
+  from: PeerName,
+  payload: Uint8Array,
+): Promise<ValidationResult> {
+  const batch = decodeTransactionBatch(payload)
+  if (!batch.ok) return 'reject'
+  // Wait until the verifier has space. Meanwhile further messages stay in the gossip queue, which has a limit
+  // for each peer. So a node reads transactions no faster than it can verify them.
+  await pool.room()
+  await transport.takeTurn?.(from, 'transactions')
+  const outcomes = await pool.addMany(batch.value, from, false)
+  const bad = outcomes.filter(
+    ({ code, hasWrongAccelerator }) => isNeverValid(code) || hasWrongAccelerator === true,
+  )
+  // Blame the sender only if every transaction in the batch is invalid. An already known transaction counts
+  // as valid. An honest node may forward a batch because one transaction is valid, without having verified
+  // the rest. With a stricter rule, an attacker could make honest nodes penalise each other.
+  if (bad.length > 0) return bad.length === outcomes.length ? 'reject' : 'ignore'
+  // Do not forward a batch in which a ballot's accelerator (extra data that speeds up verification) is too
+  // large. Do not blame the sender either, because older releases forward such batches.
+  const isPadded = batch.value.some(
+    ({ bytes, accelerator }) => (accelerator?.length ?? 0) > MAX_ACCELERATOR_RATIO * bytes.length,
+  )
+  return !isPadded && outcomes.some(({ code }) => code === 'accepted') ? 'accept' : 'ignore'
+}
+
+async function receiveBlock(
+  options: ConsensusOptions,
+  { chain, sync, agreement, logger, onFailure }: GossipDependencies,
+  from: PeerName,
+  payload: Uint8Array,
+): Promise<ValidationResult> {
+  const certified = decodeCertifiedBlock(payload)
+  if (!certified.ok) return 'reject'
+  const header = decodeHeaderOf(certified.value.block)
+  if (!header.ok) return 'reject'
+  const { height } = header.value
+  // Tell `sync` about the height, so that it downloads the block if the import below fails.
+  if (height > chain.height()) sync.noteHeight(from, height)
+  try {
+    const complete = (block: ReferringBlock): ReturnType<ConsensusReactor['complete']> =>
+      agreement.complete(block, from)
+    const imported = await importAnnounced(header.value, certified.value, complete, options, {
+      chain,
+      logger,
+    })
+    if (imported.ok) return 'accept'
+    return imported.error.code === 'not-next' ? 'ignore' : 'reject'
+  } catch (error) {
+    onFailure(error)
+    return 'ignore'
+  }
+}
+
+/**
+ * Announces a final block, for the nodes that take no part in consensus. Only one validator announces each
+ * block: the proposer of the round in which the block became final.
+ */
+export function announceBlock(
+  { height, round, block, certificate }: CommittedBlock,
+  { validatorSets }: ConsensusOptions,
+  publish: Publish,
+): void {
+  const { keys } = validatorSets.at(height)
+  if (validatorSets.selfAt(height)?.index !== proposerOf(height, round, keys.length)) return
+  publish('blocks', encodeCertifiedBlock({ block: encodeReferring(block), certificate }))
+}

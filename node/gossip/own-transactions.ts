@@ -1,0 +1,164 @@
+/**
+ * Gossips the transactions that this node received from clients or created itself. Transactions are collected
+ * for a short time, so that one message carries many of them. They are resent until they are final (T27).
+ */
+import { encodeTransactionBatch, type OfferedTransaction } from '../../network/index.ts'
+import type { Clock, Timer } from '../system/time/clock.ts'
+import type { QueueFill } from '../metrics/meter.ts'
+import type { MempoolEntry } from '../mempool/entry.ts'
+import type { Mempool } from '../mempool/mempool.ts'
+import {
+  GOSSIP_BATCH_INTERVAL_MS,
+  GOSSIP_BATCH_TRANSACTION_MS,
+  MAX_GOSSIP_BATCH_BYTES,
+  MAX_GOSSIP_BATCH_TRANSACTIONS,
+  MAX_REPUBLISHED_TRANSACTIONS,
+  MIN_REPUBLISHED_TRANSACTIONS,
+  REPUBLISH_AFTER_MS,
+  REPUBLISH_PAUSE_MAX_MS,
+  SETTLED_PER_REPUBLISHED,
+} from '../rpc/limits.ts'
+import type { Publish } from './publish.ts'
+
+export interface OwnTransactionsDependencies {
+  readonly clock: Clock
+  /** The pool of waiting transactions. A transaction that is no longer in the pool is not sent again. */
+  readonly pool: Pick<Mempool, 'get' | 'onAdded' | 'onAdopted'>
+  readonly publish: Publish
+}
+
+/**
+ * When a transaction was first sent (`firstAt`) and last sent (`at`), and the pause until it is sent again.
+ */
+interface Offered {
+  readonly firstAt: number
+  readonly at: number
+  readonly pauseMs: number
+}
+
+/**
+ * A batch that is resent cycles through this many different encodings (see `withCopies`). By the time an
+ * encoding is used again, the gossip layer has forgotten it.
+ */
+const REPEAT_CYCLE = 4
+
+export class OwnTransactions {
+  readonly #dependencies: OwnTransactionsDependencies
+  #batch: OfferedTransaction[] = []
+  #batchBytes = 0
+  #batchTimer: Timer | undefined
+  /** The earliest time at which the next batch may be sent, unless the batch is full. */
+  #nextAt = Number.NEGATIVE_INFINITY
+  /** Whether the batch has transactions that were sent before. `#repeats` counts the calls of `#repeat`. */
+  #isRepeated = false
+  #repeats = 0
+  #repeatTimer: Timer | undefined
+  #isStopped = false
+  /** The sent transactions by id, the least recently sent first. */
+  readonly #offered = new Map<string, Offered>()
+
+  constructor(dependencies: OwnTransactionsDependencies) {
+    this.#dependencies = dependencies
+    dependencies.pool.onAdded((entry) => {
+      if (entry.isOurs && !this.#isStopped) this.#gather(entry, false)
+    })
+    // The pool "adopts" a transaction if a client submits it after it has arrived by gossip. Treat it as
+    // already sent, because another node has usually just gossiped it.
+    dependencies.pool.onAdopted(({ id }) => {
+      if (this.#offered.has(id)) return
+      const now = dependencies.clock.monotonic()
+      this.#offered.set(id, { firstAt: now, at: now, pauseMs: REPUBLISH_AFTER_MS })
+    })
+  }
+
+  start(): void {
+    this.#repeatTimer = this.#dependencies.clock.setTimer(REPUBLISH_AFTER_MS, () => {
+      this.#repeat()
+      this.start()
+    })
+  }
+
+  stop(): void {
+    this.#isStopped = true
+    this.#batchTimer?.cancel()
+    this.#repeatTimer?.cancel()
+  }
+
+  queue(): QueueFill {
+    return { queue: 'gossip batch', length: this.#batch.length, limit: MAX_GOSSIP_BATCH_TRANSACTIONS }
+  }
+
+  #gather({ id, bytes, accelerator }: MempoolEntry, isRepeated: boolean): void {
+    const { clock } = this.#dependencies
+    const now = clock.monotonic()
+    const before = isRepeated ? this.#offered.get(id) : undefined
+    const pauseMs = before ? Math.min(2 * before.pauseMs, REPUBLISH_PAUSE_MAX_MS) : REPUBLISH_AFTER_MS
+    this.#offered.delete(id)
+    this.#offered.set(id, { firstAt: before?.firstAt ?? now, at: now, pauseMs })
+    const size = bytes.length + (accelerator?.length ?? 0)
+    if (this.#batchBytes + size > MAX_GOSSIP_BATCH_BYTES) this.flush()
+    this.#isRepeated ||= isRepeated
+    this.#batch.push({ bytes, accelerator })
+    this.#batchBytes += size
+    if (this.#batch.length >= MAX_GOSSIP_BATCH_TRANSACTIONS) {
+      this.flush()
+      return
+    }
+    this.#batchTimer ??= clock.setTimer(Math.max(0, this.#nextAt - now), () => this.flush())
+  }
+
+  flush(): void {
+    this.#batchTimer?.cancel()
+    this.#batchTimer = undefined
+    if (this.#batch.length === 0) return
+    const batch = this.#batch
+    this.#batch = []
+    this.#batchBytes = 0
+    const copies = this.#isRepeated ? 1 + (this.#repeats % REPEAT_CYCLE) : 0
+    this.#isRepeated = false
+    const pauseMs = Math.min(GOSSIP_BATCH_INTERVAL_MS, batch.length * GOSSIP_BATCH_TRANSACTION_MS)
+    this.#nextAt = this.#dependencies.clock.monotonic() + pauseMs
+    this.#dependencies.publish('transactions', encodeTransactionBatch(withCopies(batch, copies)))
+  }
+
+  /**
+   * Resends transactions that are still not final after a while, because gossip may have lost them.
+   *
+   * Under overload, late transactions are usually queued rather than lost, and resending them would add load.
+   * So as long as some transactions are becoming final, a transaction is resent only if one that was sent
+   * after it is already final. The number of resent transactions is limited, and the least recently sent go
+   * first. Each resend doubles the pause before that transaction's next resend.
+   */
+  #repeat(): void {
+    const { clock, pool } = this.#dependencies
+    const now = clock.monotonic()
+    let settled = 0
+    let newestSettledAt = Number.NEGATIVE_INFINITY
+    for (const [id, { firstAt }] of this.#offered) {
+      if (pool.get(id) !== undefined) continue
+      this.#offered.delete(id)
+      settled++
+      newestSettledAt = Math.max(newestSettledAt, firstAt)
+    }
+    const max = Math.max(MIN_REPUBLISHED_TRANSACTIONS, Math.floor(settled / SETTLED_PER_REPUBLISHED))
+    const due: MempoolEntry[] = []
+    for (const [id, { firstAt, at, pauseMs }] of this.#offered) {
+      if (due.length >= Math.min(max, MAX_REPUBLISHED_TRANSACTIONS)) break
+      const mayBeLost = settled === 0 || firstAt <= newestSettledAt
+      if (mayBeLost && at + pauseMs <= now) due.push(pool.get(id)!)
+    }
+    this.#repeats++
+    for (const entry of due) this.#gather(entry, true)
+  }
+}
+
+/**
+ * Pads a resent batch with copies of its smallest transaction, so that the batch's bytes differ from those
+ * sent last time. Otherwise gossip would drop the batch as a message that it has already seen.
+ */
+function withCopies(batch: readonly OfferedTransaction[], copies: number): readonly OfferedTransaction[] {
+  const smallest = batch.reduce((least, one) => (one.bytes.length < least.bytes.length ? one : least))
+  const { bytes } = smallest
+  const room = Math.floor(MAX_GOSSIP_BATCH_BYTES / bytes.length)
+  return [...batch, ...Array.from({ length: Math.min(copies, room) }, () => ({ bytes }))]
+}

@@ -1,0 +1,209 @@
+/**
+ * Explains in words what a node is waiting for. The texts appear in `psephos status`, `psephos top`,
+ * `/consensus` and the log, with the most important situation first. A node cannot know whether a silent
+ * validator is down or merely unreachable, so the texts mention both possibilities.
+ */
+
+import type { HeightReport } from '../../consensus/index.ts'
+import { durationText, listText } from '../../core/base/index.ts'
+import type { Parameters } from '../../core/ledger/index.ts'
+import { MAX_CLOCK_LEAD_MS } from '../consensus/limits.ts'
+import { machineWarnings, timeText } from './checks.ts'
+import { type PastHeight, slowHeightText } from './heights.ts'
+import { SLOW_HEIGHT_MEMORY_MS, WAITING_AFTER_HEARTBEATS } from './limits.ts'
+import { type ValidatorPresence, silenceLimitMs, type Vitals } from './vitals.ts'
+
+export interface ConditionInputs {
+  readonly timing: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>
+  readonly vitals: Vitals
+  /** The state of consensus on the next block. Undefined while this node does not take part. */
+  readonly report?: HeightReport | undefined
+  /**
+   * Whether the journal is ahead of the chain, that is, its height is greater than the height of the next
+   * block.
+   */
+  readonly isBehindJournal?: boolean
+  /** Set if this validator was restored from a backup and cannot vote yet. The text says why. */
+  readonly restored?: string | undefined
+  readonly slow?: (PastHeight & { readonly agoMs: number }) | undefined
+}
+
+export type NodeConditionCode =
+  | 'cut-off'
+  | 'catching-up'
+  | 'restored'
+  | 'behind-journal'
+  | 'no-quorum'
+  | 'clocks-behind'
+  | 'stalled'
+  | 'silent-validators'
+  | 'late-validators'
+  | 'machine'
+
+export interface NodeCondition {
+  readonly code: NodeConditionCode
+  /** Whether this situation keeps blocks from becoming final on this node. */
+  readonly isWaiting: boolean
+  readonly text: string
+}
+
+interface Row extends Omit<NodeCondition, 'text'> {
+  readonly say: (scene: ConditionInputs) => string | undefined
+}
+
+const ROWS: readonly Row[] = [
+  { code: 'cut-off', isWaiting: true, say: cutOff },
+  { code: 'catching-up', isWaiting: true, say: catchingUp },
+  { code: 'restored', isWaiting: true, say: ({ restored }) => restored },
+  {
+    code: 'behind-journal',
+    isWaiting: true,
+    say: ({ isBehindJournal }) =>
+      isBehindJournal ? 'the journal is ahead of the chain: waiting for the blocks in between' : undefined,
+  },
+  { code: 'no-quorum', isWaiting: true, say: noQuorum },
+  { code: 'clocks-behind', isWaiting: true, say: clocksBehind },
+  { code: 'stalled', isWaiting: true, say: stalled },
+  { code: 'silent-validators', isWaiting: false, say: silentValidators },
+  { code: 'late-validators', isWaiting: false, say: lateValidators },
+]
+
+export const CONDITION_CODES: readonly NodeConditionCode[] = [...ROWS.map(({ code }) => code), 'machine']
+
+/**
+ * Lists the current problems. First comes the problem that keeps this node from finalising blocks (at most
+ * one is listed), then silent or late validators, then problems with the machine.
+ */
+export function conditionsOf(scene: ConditionInputs): readonly NodeCondition[] {
+  const found: NodeCondition[] = []
+  for (const { code, isWaiting, say } of ROWS) {
+    if (isWaiting && found.length > 0) continue
+    const text = say(scene)
+    if (text !== undefined) found.push({ code, isWaiting, text })
+  }
+  const isTold = found.some(({ code }) => code === 'clocks-behind')
+  for (const { name, text } of machineWarnings(scene.vitals))
+    if (name !== 'chain-time' || !isTold) found.push({ code: 'machine', isWaiting: false, text })
+  return found
+}
+
+function cutOff({ restored, vitals: { peers, validators, isCatchingUp } }: ConditionInputs): string | undefined {
+  const others = validators.filter(({ isSelf }) => !isSelf)
+  const isUnheard = ({ isSilent, answersForMs }: ValidatorPresence): boolean => isSilent && answersForMs === undefined
+  if (others.length === 0 || !others.every(isUnheard)) return undefined
+  // A connection proves little: a sentry stays connected, and a cut line takes long to time out.
+  if (peers > 0 && (isCatchingUp || restored !== undefined)) return undefined
+  const whom = others.length === 1 ? 'the other validator' : `any of the ${others.length} other validators`
+  const why = peers > 0 ? 'no other validator answers' : 'no other node is connected'
+  return (
+    `this node is cut off: ${why}, and nothing has been heard of ${whom} for ` +
+    `${silence(others)}. Look at the network of this machine first, then at the addresses in node.yaml`
+  )
+}
+
+function catchingUp({ vitals: { isCatchingUp, height, othersHeight = 0 } }: ConditionInputs): string | undefined {
+  if (!isCatchingUp) return undefined
+  return othersHeight > height
+    ? `catching up: at height ${height}, the others are at ${othersHeight}`
+    : 'catching up: asking the peers where they stand and for what is missing'
+}
+
+function noQuorum({ timing, vitals: { validators, quorum, progressAgeMs } }: ConditionInputs): string | undefined {
+  const silent = validators.filter(({ isSilent }) => isSilent)
+  if (validators.length - silent.length >= quorum) return undefined
+  const whom = silent.length === 1 ? 'it' : 'them'
+  return (
+    `nothing was finalised for ${durationText(progressAgeMs)}: ${silentText(silent, timing)}; ` +
+    `${presenceText(validators, silent, quorum)}. Call those who run ${whom}; where they do run, the ` +
+    'connection to them is cut. If they are lost for good, see docs/guides/recovery.md'
+  )
+}
+
+/**
+ * Explains a stall that occurs if the chain's time is ahead of the clocks. Validators of older releases then
+ * refuse to vote until their clocks have caught up.
+ */
+function clocksBehind({ timing, vitals }: ConditionInputs): string | undefined {
+  const { progressAgeMs, chainLeadMs } = vitals
+  if (chainLeadMs <= MAX_CLOCK_LEAD_MS || !isOverdue(vitals, timing)) return undefined
+  return (
+    `nothing was finalised for ${durationText(progressAgeMs)}: the time of the chain is ` +
+    `${durationText(chainLeadMs)} ahead of the clock of this machine. Clocks were set back, and ` +
+    'validators of an older release wait until theirs have caught up. Nobody needs to be called; ' +
+    'update those validators'
+  )
+}
+
+function isOverdue({ progressAgeMs, restedMs }: Vitals, { heartbeatMs }: ConditionInputs['timing']): boolean {
+  return progressAgeMs - restedMs >= WAITING_AFTER_HEARTBEATS * heartbeatMs
+}
+
+function stalled({ timing, report, vitals }: ConditionInputs): string | undefined {
+  const { progressAgeMs, validators, quorum } = vitals
+  if (report === undefined || !isOverdue(vitals, timing)) return undefined
+  const { height, round, proposer, phase } = report
+  const name = validators[proposer]?.name ?? `validator ${proposer}`
+  const votes = report.rounds.find((one) => one.round === round)
+  const count = (said: readonly number[] = [], what: string): string => {
+    const missing = validators.filter(({ index }) => !said.includes(index)).map((one) => one.name)
+    return `${said.length} of ${quorum} ${what}, without ${listText(missing)}`
+  }
+  const what: Readonly<Record<HeightReport['phase'], () => string>> = {
+    'waiting-for-work': () => 'waiting for something to put into a block',
+    'waiting-for-proposal': () => {
+      const waiting = `waiting for the proposal of ${name}`
+      return round === 0 ? waiting : `${waiting}; ${count(votes?.roundChanges, 'round changes')}`
+    },
+    checking: () => `checking the proposal of ${name}`,
+    preparing: () => count(votes?.prepares, 'prepares'),
+    committing: () => count(votes?.commits, 'commits'),
+    finalised: () => 'waiting for the bytes of the finalised block',
+  }
+  return `nothing was finalised for ${durationText(progressAgeMs)}; height ${height}, round ${round}: ${what[phase]()}`
+}
+
+function silentValidators({ timing, restored, vitals: { validators, quorum } }: ConditionInputs): string | undefined {
+  // A restored node that does not vote yet cannot know whether the network is still making blocks. The
+  // `restored` situation already names the validators that the node is waiting for.
+  if (restored !== undefined) return undefined
+  const silent = validators.filter(({ isSilent }) => isSilent)
+  const spare = validators.length - silent.length - quorum
+  if (silent.length === 0 || spare < 0) return undefined
+  const turn =
+    `a round of ${timeText(timing.roundTimeoutMs)} whenever it would be ` +
+    `${silent.length === 1 ? 'its' : 'their'} turn to propose`
+  const left = spare === 0 ? 'not one more may be missing' : `${spare} more may be missing`
+  return (
+    `${silentText(silent, timing)}. The network goes on, and loses ${turn}; ` +
+    `${presenceText(validators, silent, quorum)}: ${left}`
+  )
+}
+
+function lateValidators({ slow, vitals: { validators } }: ConditionInputs): string | undefined {
+  if (slow === undefined || slow.agoMs > SLOW_HEIGHT_MEMORY_MS) return undefined
+  const isSilent = (name: string): boolean => validators.some((one) => one.name === name && one.isSilent)
+  if (slow.late.length > 0 && slow.late.every(isSilent)) return undefined
+  return `${slowHeightText(slow)}, ${durationText(slow.agoMs)} ago`
+}
+
+function silentText(silent: readonly ValidatorPresence[], timing: ConditionInputs['timing']): string {
+  const have = silent.length === 1 ? 'has' : 'have'
+  const text = `${listText(silent.map(({ name }) => name))} ${have} not been heard for ${silence(silent)}`
+  const answering = silent.filter(({ answersForMs }) => answersForMs !== undefined)
+  if (answering.length === 0) return text
+  const notes = answering.map(({ name, standsAt, answersForMs = 0 }) =>
+    answersForMs > silenceLimitMs(timing)
+      ? `${name} answers at height ${standsAt}, but does not vote: psephos status of that node says why`
+      : `${name} answers again, since ${durationText(answersForMs)}`,
+  )
+  return `${text} (${notes.join('; ')})`
+}
+
+function presenceText(all: readonly ValidatorPresence[], silent: readonly ValidatorPresence[], quorum: number): string {
+  const there = all.length - silent.length
+  return `${there} of ${all.length} validators ${there === 1 ? 'is' : 'are'} there, ${quorum} are needed`
+}
+
+function silence(silent: readonly ValidatorPresence[]): string {
+  return durationText(Math.min(...silent.map(({ silentMs }) => silentMs)))
+}

@@ -1,0 +1,81 @@
+/**
+ * Collects the faults that a daemon outlives, from which tasks follow (`operator-tasks.ts`). A passing fault is
+ * remembered for a while, so that its alert fires and the operator still finds it.
+ */
+import type { Clock } from '../system/time/clock.ts'
+import type { GuardedClock } from '../system/time/guarded-clock.ts'
+import type { Logger } from '../system/log/logger.ts'
+import type { ClosedPort } from '../web/closed-port.ts'
+import { INCIDENT_MEMORY_MS, MIN_JUMP_DURATION_MS } from './limits.ts'
+
+/** A loss that has happened lately. */
+interface Loss {
+  /** The number since the node started. */
+  readonly count: number
+  /** Milliseconds since the last one. */
+  readonly agoMs: number
+}
+
+export interface Incidents {
+  /** The ports that the node keeps trying to open. */
+  readonly closedPorts: readonly ClosedPort[]
+  /** Log lines that could not be written. */
+  readonly droppedLogLines?: Loss
+  /** Connections to the pages that were closed for lack of room. */
+  readonly refusedVisitors?: Loss
+  /** Whether the limit of open files allows the pages fewer connections than usual. */
+  readonly isShortOfFiles: boolean
+  /** A recent jump of the machine's clock, negative if backward. While it is held, the node ignores it. */
+  readonly clockJump?: { readonly byMs: number; readonly isHeld: boolean }
+}
+
+export interface IncidentSources {
+  readonly clock: Pick<GuardedClock, 'monotonic' | 'jumpMs'>
+  readonly logger: Pick<Logger, 'error'>
+  readonly isShortOfFiles: boolean
+  closedPorts(): readonly ClosedPort[]
+  droppedLogLines(): number
+  refusedVisitors(): number
+}
+
+/** Returns a function that reads the faults. The health checks call it every few seconds. */
+export function watchIncidents(sources: IncidentSources): () => Incidents {
+  const readLog = watchLoss(sources.droppedLogLines, sources.clock)
+  const readVisitors = watchLoss(sources.refusedVisitors, sources.clock)
+  const readJump = watchJumps(sources)
+  return () => {
+    const [droppedLogLines, refusedVisitors, clockJump] = [readLog(), readVisitors(), readJump()]
+    return {
+      closedPorts: sources.closedPorts(),
+      isShortOfFiles: sources.isShortOfFiles,
+      ...(droppedLogLines && { droppedLogLines }),
+      ...(refusedVisitors && { refusedVisitors }),
+      ...(clockJump && { clockJump }),
+    }
+  }
+}
+
+function watchLoss(read: () => number, clock: Pick<Clock, 'monotonic'>): () => Loss | undefined {
+  let [count, at] = [0, Number.NEGATIVE_INFINITY]
+  return () => {
+    if (read() > count) [count, at] = [read(), clock.monotonic()]
+    const agoMs = clock.monotonic() - at
+    return agoMs > INCIDENT_MEMORY_MS ? undefined : { count, agoMs }
+  }
+}
+
+function watchJumps({ clock, logger }: IncidentSources): () => Incidents['clockJump'] {
+  let since: number | undefined
+  let last = { byMs: 0, at: Number.NEGATIVE_INFINITY }
+  return () => {
+    const [byMs, at] = [clock.jumpMs(), clock.monotonic()]
+    since = byMs === 0 ? undefined : (since ?? at)
+    if (since !== undefined && at - since >= MIN_JUMP_DURATION_MS) {
+      if (last.at < since) logger.error('the clock of this machine has jumped: check it', { byMs })
+      last = { byMs, at }
+    }
+    return at - last.at > INCIDENT_MEMORY_MS
+      ? undefined
+      : { byMs: last.byMs, isHeld: last.at === at && byMs > 0 }
+  }
+}

@@ -1,0 +1,393 @@
+/**
+ * Lists what an operator must do. `psephos status`, `top` and `doctor`, the route `/status` and the metric
+ * `psephos_operator_tasks` all show this list.
+ *
+ * The reader makes the list, from a node's report and from the files of a home. So tasks cost a daemon
+ * nothing until it is asked, a node of an older release has tasks too, peers learn nothing about the home,
+ * and a peer cannot choose a command that the operator is told to run.
+ */
+import { dirname } from 'node:path'
+import { durationText, listText, optionArgs, shell } from '../../core/base/index.ts'
+import { applies } from '../../core/ledger/index.ts'
+import type { Diagnostics } from './diagnostics.ts'
+import type { HomeNotes } from '../home/notes.ts'
+import type { WaitingDecryption } from '../home/trustee-decryptions.ts'
+import { CLOCK_HOLD_MS } from '../limits.ts'
+import { closedPortText } from '../web/closed-port.ts'
+import {
+  BACKUP_AGE_MS,
+  CERTIFICATE_LEFT,
+  MAX_TASKS_OF_A_KIND,
+  NIGHTLY_BACKUP_AGE_MS,
+  URGENT_UPGRADE_MS,
+} from './limits.ts'
+
+/** The kinds of task, in the order of the list. */
+export const TASK_CODES = [
+  'decryption',
+  'damage',
+  'clock',
+  'port',
+  'certificate',
+  'backup',
+  'copy',
+  'recovery',
+  'release',
+  'motion',
+  'protocol',
+  'limit',
+  'log',
+  'visitors',
+] as const
+export type OperatorTaskCode = (typeof TASK_CODES)[number]
+
+/** `now` is worth waking the operator. */
+export const URGENCIES = ['now', 'soon'] as const
+export type TaskUrgency = (typeof URGENCIES)[number]
+
+export interface OperatorTask {
+  readonly code: OperatorTaskCode
+  readonly urgency: TaskUrgency
+  /** May quote names from the chain, so a terminal needs `oneLine`. */
+  readonly text: string
+  readonly command: string
+}
+
+/** The facts in the files of a home (`home-facts.ts`). */
+export interface HomeFacts {
+  readonly directory: string
+  readonly name: string
+  readonly peerId?: string | undefined
+  /** The command that stops the node, if psephos knows how it is run. */
+  readonly stop?: string | undefined
+  readonly waiting: readonly Pick<WaitingDecryption, 'election' | 'name' | 'kind' | 'reason'>[]
+  readonly damage?: HomeNotes['damage'] | undefined
+  readonly backup?: HomeNotes['backup'] | undefined
+  /** The folder for backups that `psephos setup` was given. */
+  readonly backupFolder?: string | undefined
+  /** When a key or the checkpoint last changed. Absent if the home has nothing that needs a backup. */
+  readonly changedAt?: number | undefined
+  readonly certificate?: HomeNotes['certificate'] | undefined
+}
+
+export type NodeFacts = Pick<
+  Diagnostics,
+  | 'name'
+  | 'peerId'
+  | 'role'
+  | 'height'
+  | 'isCatchingUp'
+  | 'protocol'
+  | 'motions'
+  | 'situations'
+  | 'validators'
+  | 'faults'
+  | 'liveCopies'
+  | 'awaitsConsent'
+  | 'nearLimits'
+>
+
+interface Facts {
+  readonly home: HomeFacts | undefined
+  /** The report of the operator's own node. */
+  readonly node: NodeFacts | undefined
+  /** The report of any node of the network. */
+  readonly network: NodeFacts | undefined
+  readonly now: number
+  /** The option `--home` of a command. */
+  readonly atHome: readonly string[]
+}
+
+type Rule = (facts: Facts) => readonly Omit<OperatorTask, 'code'>[]
+
+const RULES: Readonly<Record<OperatorTaskCode, Rule>> = {
+  decryption: decryptionTasks,
+  damage: damageTasks,
+  clock: clockTasks,
+  port: portTasks,
+  certificate: certificateTasks,
+  backup: backupTasks,
+  copy: copyTasks,
+  recovery: recoveryTasks,
+  release: releaseTasks,
+  motion: motionTasks,
+  protocol: protocolTasks,
+  limit: limitTasks,
+  log: logTasks,
+  visitors: visitorTasks,
+}
+
+/** Lists the tasks. If the report is not of the home's own node, only its facts about the network count. */
+export function tasksOf(
+  report: NodeFacts | undefined,
+  home: HomeFacts | undefined,
+  now: number,
+): readonly OperatorTask[] {
+  const node = report !== undefined && (home === undefined || isNodeOf(home, report)) ? report : undefined
+  const facts = { home, node, network: report, now, atHome: optionArgs('--home', home?.directory ?? 'DIR') }
+  return TASK_CODES.flatMap((code) => RULES[code](facts).map((task) => ({ code, ...task })))
+}
+
+function isNodeOf({ peerId, name }: HomeFacts, report: NodeFacts): boolean {
+  return peerId === undefined ? name === report.name : peerId === report.peerId
+}
+
+function decryptionTasks({ home, atHome }: Facts): ReturnType<Rule> {
+  return (home?.waiting ?? []).map((waiting) => ({
+    urgency: 'now',
+    text: decryptionText(waiting),
+    command: shell`psephos trustee allow ${waiting.election} ${atHome}`,
+  }))
+}
+
+function decryptionText({ name, kind, reason }: HomeFacts['waiting'][number]): string {
+  if (kind === 'ceremony')
+    return (
+      `The key ceremony of "${name}" waits for your permission, because an earlier release began it. ` +
+      'Do not allow it if the election has ever opened.'
+    )
+  if (reason === 'no-copy')
+    return (
+      `A decryption for "${name}" waits until the live copy has its block. Start the copy. Allow it only ` +
+      'if the copy is lost, and never if a result of this election was ever published.'
+    )
+  if (kind === 'tickets') {
+    const why = reason === 'restored' ? 'this home was restored' : 'a registrar has a successor'
+    return `Striking off the paper voters of "${name}" waits for your permission, because ${why}.`
+  }
+  const waits = `The result of "${name}" waits for your permission, because`
+  return reason === 'restored'
+    ? `${waits} this home was restored. Do not allow it if a result of this election was ever published.`
+    : `${waits} few voters have voted.`
+}
+
+function stopFirst(home: HomeFacts | undefined): string {
+  return home?.stop === undefined ? 'Stop the node first.' : `Stop the node first: ${home.stop}`
+}
+
+function damageTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
+  const [failed, damage] = [home?.backup?.failed, home?.damage]
+  const found = failed?.isDamage
+    ? `A backup found damage ${durationText(now - failed.at)} ago: ${sentence(failed.reason)}`
+    : damage &&
+      `The node found damage ${durationText(now - damage.at)} ago in the ended election "${damage.name}" ` +
+        `(${damage.uuid}), and cannot serve its receipts or its archive.`
+  if (found === undefined) return []
+  return [{ urgency: 'now', text: `${found} ${stopFirst(home)}`, command: shell`psephos repair ${atHome}` }]
+}
+
+function clockTasks({ node }: Facts): ReturnType<Rule> {
+  const jump = node?.faults?.clockJump
+  if (jump === undefined) return []
+  const way = `${durationText(Math.abs(jump.byMs))} ${jump.byMs > 0 ? 'forward' : 'back'}`
+  const advice = jump.isHeld
+    ? `The node believes that after ${durationText(CLOCK_HOLD_MS)}, or at a restart. If the time is wrong, ` +
+      'correct it or stop the node now, because elections could close early.'
+    : 'Check the time, and find out what has set it.'
+  const text = `The clock of this machine has jumped ${way}. ${advice}`
+  return [{ urgency: jump.isHeld ? 'now' : 'soon', text, command: 'timedatectl' }]
+}
+
+function portTasks({ node, atHome }: Facts): ReturnType<Rule> {
+  return (node?.faults?.closedPorts ?? []).slice(0, MAX_TASKS_OF_A_KIND).map((closed) => ({
+    urgency: closed.setting === 'httpListen' ? 'soon' : 'now',
+    text: `The node keeps trying, but ${closedPortText(closed)}.`,
+    command:
+      closed.code === 'EADDRINUSE'
+        ? shell`ss -ltnp sport eq ${closed.port}`
+        : shell`psephos doctor ${atHome}`,
+  }))
+}
+
+function logTasks({ node }: Facts): ReturnType<Rule> {
+  const dropped = node?.faults?.droppedLogLines
+  if (dropped === undefined) return []
+  const text =
+    `The node has dropped ${dropped.count} of its log lines, the last one ${durationText(dropped.agoMs)} ` +
+    "ago. Make room on the log's disk, or restart the program that reads the log."
+  return [{ urgency: 'soon', text, command: 'df -h' }]
+}
+
+function visitorTasks({ node, atHome }: Facts): ReturnType<Rule> {
+  const { refusedVisitors: refused, isShortOfFiles } = node?.faults ?? {}
+  if (refused === undefined) return []
+  const advice = isShortOfFiles
+    ? "Raise the node's limit of open files to 16384 (LimitNOFILE or ulimit -n), and restart it."
+    : 'If few people are voting, block the flood in the firewall. Otherwise serve the pages on more nodes.'
+  const text =
+    `The pages had no room for ${refused.count} of their connections, the last one ` +
+    `${durationText(refused.agoMs)} ago. ${advice}`
+  return [{ urgency: 'soon', text, command: shell`psephos doctor ${atHome}` }]
+}
+
+/** Says how urgent the renewal of a certificate is. Returns undefined if it has enough time left. */
+export function certificateUrgency(
+  { beginsAt, expiresAt }: NonNullable<HomeNotes['certificate']['served']>,
+  now: number,
+): TaskUrgency | undefined {
+  return URGENCIES.find((urgency) => {
+    const { share, ms } = CERTIFICATE_LEFT[urgency]
+    return expiresAt - now < Math.min(share * (expiresAt - beginsAt), ms)
+  })
+}
+
+function certificateTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
+  const { served, problem } = home?.certificate ?? {}
+  const command = shell`psephos doctor ${atHome}`
+  const cause = problem && `The node gets no new one: ${sentence(problem.reason)} ${advised(problem.advice)}`
+  if (served === undefined) {
+    const text = `The pages have no certificate, so voters cannot open them. ${cause}`
+    return cause === undefined ? [] : [{ urgency: 'now', text, command }]
+  }
+  const urgency = certificateUrgency(served, now)
+  if (urgency === undefined && cause === undefined) return []
+  const leftMs = served.expiresAt - now
+  const state =
+    leftMs > 0
+      ? `The certificate of the pages expires in ${durationText(leftMs)}.`
+      : `The certificate of the pages expired ${durationText(-leftMs)} ago, so voters cannot open them.`
+  return [{ urgency: urgency ?? 'soon', text: `${state} ${cause ?? 'Renew it.'}`, command }]
+}
+
+function sentence(text: string): string {
+  return text.endsWith('.') ? text : `${text}.`
+}
+
+function advised(advice: string): string {
+  return `What to do: ${sentence(advice)}`
+}
+
+function backupTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
+  const { good, keyless } = home?.backup ?? {}
+  // A key that has come back is newer than the backup without it.
+  if (good !== undefined && keyless !== undefined && keyless.at > Math.max(good.at, home?.changedAt ?? 0)) {
+    const text =
+      `The last backup lacks a key that ${good.place} has. Stop the node, and take the key from there. ` +
+      'If you have removed it on purpose, delete the backups that have it, and make a new one.'
+    return [{ urgency: 'soon', text, command: shell`psephos repair ${atHome} --backup ${good.place}` }]
+  }
+  if (home?.changedAt === undefined) return []
+  const text = backupText(home, home.changedAt, now)
+  if (text === undefined) return []
+  const known = good === undefined ? home.backupFolder : dirname(good.place)
+  return [{ urgency: 'soon', text, command: shell`psephos backup ${atHome} --into ${known ?? 'FOLDER'}` }]
+}
+
+function backupText({ backup, backupFolder }: HomeFacts, changedAt: number, now: number): string | undefined {
+  const { good, failed } = backup ?? {}
+  // A damaged home must be repaired before it can have a backup.
+  if (failed?.isDamage === true) return undefined
+  if (failed !== undefined)
+    return `The last backup failed ${durationText(now - failed.at)} ago: ${sentence(failed.reason)}`
+  if (good === undefined)
+    return `This home has no checked backup.${backupFolder ? '' : ' Choose a FOLDER on another disk.'}`
+  if (changedAt > good.at) return 'The validators or the keys have changed since the last backup.'
+  const ageMs = now - good.at
+  const age = `The last checked backup is ${durationText(ageMs)} old.`
+  if (backupFolder === undefined) return ageMs > BACKUP_AGE_MS ? age : undefined
+  return ageMs > NIGHTLY_BACKUP_AGE_MS ? `${age} Find out why last night's backup did not run.` : undefined
+}
+
+function copyTasks({ node, atHome }: Facts): ReturnType<Rule> {
+  const failing = (node?.liveCopies ?? []).filter(({ state }) => state !== 'following')
+  return failing.slice(0, MAX_TASKS_OF_A_KIND).map(({ peerId, state }) => {
+    const [fault, advice] =
+      state === 'other-chain'
+        ? ['has another chain', 'Keep both homes, and see docs/guides/recovery.md.']
+        : state === 'silent'
+          ? ['does not answer', 'Start it. If it is lost, replace it under peers in node.yaml.']
+          : ['lacks blocks', 'If it does not catch up, read its log.']
+    const text =
+      `The live copy ${peerId} ${fault}. New ballots would be lost with this disk, and results wait for ` +
+      `the copy. ${advice} Then check it:`
+    return { urgency: 'now', text, command: shell`psephos status ${atHome}` }
+  })
+}
+
+function recoveryTasks({ node, home, atHome }: Facts): ReturnType<Rule> {
+  if (node?.awaitsConsent === true) {
+    const text =
+      'The validator signs nothing, because no live copy has confirmed that this disk has all blocks. ' +
+      'Go on without that only if every other copy of the chain is lost.'
+    return [{ urgency: 'now', text, command: shell`psephos repair ${atHome} --without-copy` }]
+  }
+  const has = (code: string): boolean => node?.situations.some((one) => one.code === code) === true
+  const isLone = node?.validators.length === 1
+  if (!has('restored') && !(isLone && has('behind-journal'))) return []
+  const why = has('restored') ? 'its home was restored' : 'it has signed blocks that its chain lacks'
+  const needsRepair = isLone && (node.liveCopies ?? []).length === 0
+  const [advice, command] = needsRepair
+    ? [stopFirst(home), 'repair']
+    : ['If this lasts, do what the line "It waits" of its status says.', 'status']
+  const text = `The validator has no vote, because ${why}. ${advice}`
+  return [{ urgency: 'now', text, command: shell`psephos ${command} ${atHome}` }]
+}
+
+function releaseTasks({ node }: Facts): ReturnType<Rule> {
+  const upgrade = node?.protocol.upgrade
+  if (upgrade === undefined || upgrade.isKnown) return []
+  const { version, from, aboutMs } = upgrade
+  const text =
+    `The node will stop before height ${from}, in about ${durationText(aboutMs)}. ` +
+    `Install a release that knows protocol version ${version}, and restart the node.`
+  const urgency = aboutMs < URGENT_UPGRADE_MS ? 'now' : 'soon'
+  return [{ urgency, text, command: 'npm install --global ./psephos-*.tgz' }]
+}
+
+function motionTasks({ node, atHome }: Facts): ReturnType<Rule> {
+  const awaited = (node?.motions ?? []).filter(({ isAwaited }) => isAwaited)
+  return awaited.slice(0, MAX_TASKS_OF_A_KIND).map(({ proposer, until }) => ({
+    urgency: 'soon',
+    text: `A motion of ${proposer} waits for your decision. Undecided, it lapses after height ${until}.`,
+    command: shell`psephos governance list ${atHome}`,
+  }))
+}
+
+function limitTasks({ node, network, atHome }: Facts): ReturnType<Rule> {
+  if (network === undefined || network.isCatchingUp) return []
+  const { version, upgrade } = network.protocol
+  const isUpgrading = upgrade !== undefined || network.motions?.some(({ kind }) => kind === 'upgrade')
+  const task = (text: string, motion: readonly string[] | undefined): Omit<OperatorTask, 'code'> => {
+    const command = motion && node?.role === 'validator' ? ['propose', ...motion] : ['list']
+    return { urgency: 'soon', text, command: shell`psephos governance ${command} ${atHome}` }
+  }
+  return (network.nearLimits ?? []).slice(0, MAX_TASKS_OF_A_KIND).map(({ limit, name, used, max }) => {
+    if (limit === 'amendments')
+      return task(
+        `The validators have made ${used} of ${max} possible amendments. Protocol version 6 allows more.`,
+        isUpgrading ? undefined : ['upgrade', '--protocol', `${version + 1}`],
+      )
+    return task(
+      `The administrator ${name} has used ${Math.floor((100 * used) / max)}% of the room that one key has ` +
+        'for elections. The validators must admit the card of a new key, between two elections.',
+      ['join', 'CARD', ...optionArgs('--in-place-of', name)],
+    )
+  })
+}
+
+function protocolTasks({ node, network, atHome }: Facts): ReturnType<Rule> {
+  // A node that catches up reports a version of the past.
+  if (network === undefined || network.isCatchingUp) return []
+  const { version, upgrade, knownTo } = network.protocol
+  const decided = upgrade?.version ?? version
+  const hasRisks = !applies('factorProofs', decided)
+  if (!hasRisks && (decided >= knownTo || node?.role !== 'validator')) return []
+  const why = hasRisks
+    ? 'has known risks, which psephos status lists'
+    : `lacks the protections of version ${knownTo}, which docs/guides/upgrading.md lists`
+  const task = (advice: string, command = ['list']): ReturnType<Rule> => [
+    {
+      urgency: 'soon',
+      text: `Protocol version ${version} ${why}. ${advice}`,
+      command: shell`psephos governance ${command} ${atHome}`,
+    },
+  ]
+  // The ledger takes a motion only for the version after the present one.
+  if (upgrade !== undefined)
+    return task(`Version ${upgrade.version} begins at height ${upgrade.from}, and needs a further upgrade.`)
+  if (network.motions?.some(({ kind }) => kind === 'upgrade')) return task('An upgrade waits for approvals.')
+  if (node?.role !== 'validator') return task('Ask the validators to upgrade.')
+  const lacking = node.validators.filter((one) => (one.knownTo ?? knownTo) <= version).map(({ name }) => name)
+  if (lacking.length > 0) return task(`First ask ${listText(lacking)} to install a newer release.`)
+  return task('Propose the next version.', ['propose', 'upgrade', '--protocol', `${version + 1}`])
+}

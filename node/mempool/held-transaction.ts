@@ -1,0 +1,80 @@
+/** Defines the pool's record of a transaction, and the outcomes that the pool reports to senders. */
+import { assert } from '../../core/base/index.ts'
+import type { Chain } from '../chain/chain.ts'
+import { ON_BOARD } from './admission.ts'
+import type { MempoolEntry, MempoolOutcome } from './entry.ts'
+import type { LinkedListNode } from './linked-list.ts'
+
+/**
+ * The pool's record of a transaction that is being verified or is waiting for a block. For a brief moment, a
+ * transaction can be in both states.
+ */
+export interface HeldTransaction {
+  entry: MempoolEntry
+  /**
+   * The copy of the entry that `Pool.find` returns while the transaction is being verified. It is made only
+   * once, because a block can name the same transaction thousands of times.
+   */
+  copy?: MempoolEntry | undefined
+  /** The chain's height when the transaction passed the ledger's cheap checks. */
+  readonly height: number
+  /** The outcome of the cheap checks. */
+  readonly admission: MempoolOutcome
+  /**
+   * The name of the transaction's group, if the transaction uses that group's guaranteed space (`space.ts`).
+   */
+  readonly minimumOf: string | undefined
+  isArriving: boolean
+  /** Whether the transaction came by gossip first, and then also from a client or from this node. */
+  isAdopted: boolean
+  /** The transaction's place in its queue (`shares.ts`). Defined only while it waits for a block. */
+  link: LinkedListNode<MempoolEntry> | undefined
+  /** Set when the verification begins; resolves when it is over. */
+  settled: Promise<void> | undefined
+  /** The outcome for the transaction's sender. Undefined until the verification is over. */
+  outcome: MempoolOutcome | undefined
+}
+
+/**
+ * The result of the cheap checks on an offered transaction. It is one of:
+ * - the outcome, if no verification is needed;
+ * - the record of a new transaction that is now being verified;
+ * - the record of an identical transaction that arrived earlier (`repeats`).
+ */
+export type PrecheckResult = MempoolOutcome | HeldTransaction | { readonly repeats: HeldTransaction }
+
+export const KNOWN: MempoolOutcome = { code: 'known', detail: 'waiting for a block' }
+export const BUSY: MempoolOutcome = {
+  code: 'busy',
+  detail: 'the pool, or the share of this election or sender, is full',
+}
+export const SLOT_FULL: MempoolOutcome = { code: 'busy', detail: 'others for the same purpose wait for a block' }
+/**
+ * The outcome for the transactions that the pool skips after it has found too many malformed ones in a batch.
+ * The code is `busy`, not `malformed`, so that the sender is not blamed. The sender may be an honest node
+ * that could not check the whole batch, and forwarded it because of one good transaction.
+ */
+export const UNREAD: MempoolOutcome = { code: 'busy', detail: 'not read, because many before it were malformed' }
+export const RATE_LIMITED: MempoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }
+
+export async function outcomesOf(
+  received: readonly PrecheckResult[],
+  chain: Pick<Chain, 'isFinal'>,
+): Promise<readonly MempoolOutcome[]> {
+  const verifying = received.map((one) => ('repeats' in one ? one.repeats : 'entry' in one ? one : undefined))
+  await Promise.all(new Set(verifying.map((one) => one?.settled)))
+  const outcomes = received.map((one, i): MempoolOutcome => {
+    if ('code' in one) return one
+    const outcome = verifying[i]?.outcome
+    assert(outcome !== undefined, 'a verified transaction has an outcome')
+    if (!('repeats' in one)) return outcome
+    // Leave out `hasWrongAccelerator`. Only the first copy's accelerator was checked, and the duplicate may
+    // have come with a different one.
+    const { hasWrongAccelerator: _, ...repeated } = outcome
+    return outcome.code === 'accepted' ? KNOWN : repeated
+  })
+  for (const [i, { code, detail, unlessFinal }] of outcomes.entries())
+    if (unlessFinal !== undefined)
+      outcomes[i] = (await chain.isFinal(unlessFinal)) ? ON_BOARD : { code, detail }
+  return outcomes
+}

@@ -1,0 +1,39 @@
+/**
+ * Limits how many transactions a peer may send. An honest peer forwards the transactions of all parties (the
+ * "groups" of `shares.ts`), so one party could use up the peer's whole budget and block the others. To
+ * prevent that, a peer also has a small extra budget for each party.
+ */
+import { RateLimiter } from '../../core/base/index.ts'
+import type { Clock } from '../system/time/clock.ts'
+import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
+import type { TransactionSender } from './unverified-quota.ts'
+import { PEER_TRANSACTIONS_BURST, PEER_TRANSACTIONS_PER_SECOND } from './limits.ts'
+
+export class TransactionRateLimits {
+  readonly #clock: Clock
+  readonly #ofPeers = new RateLimiter({
+    perSecond: PEER_TRANSACTIONS_PER_SECOND,
+    burst: PEER_TRANSACTIONS_BURST,
+    keys: MAX_PEER_RATE_LIMITERS,
+  })
+  readonly #ofGroups: RateLimiter
+
+  /** `minimum` is how many transactions of one group a peer may send each second beyond its main budget. */
+  constructor(minimum: number, clock: Clock) {
+    this.#clock = clock
+    this.#ofGroups = new RateLimiter({ perSecond: minimum, burst: minimum, keys: MAX_PEER_RATE_LIMITERS })
+  }
+
+  /** Charges transactions to their sender. Returns false and charges nothing if its budget is too small. */
+  take(from: TransactionSender, count: number): boolean {
+    return from === undefined || this.#ofPeers.consume(from, count, this.#clock.monotonic())
+  }
+
+  /**
+   * Charges one transaction to the sender's extra budget for a group. Returns false if that budget is used
+   * up.
+   */
+  takeMinimum(from: TransactionSender, group: string): boolean {
+    return this.#ofGroups.consume(`${from}${group}`, 1, this.#clock.monotonic())
+  }
+}

@@ -1,0 +1,192 @@
+/**
+ * Queues the transactions that clients submit. A node admits ballots to its pool no faster than the network
+ * makes them final. So even under overload, all validators have verified a ballot before it is proposed.
+ * Ballots wait in this queue until they are admitted. Their clients get a delayed answer, so they need not
+ * send the same ballots again and again.
+ *
+ * Requests take turns, a few transactions at a time, so that a voter does not wait behind thousands of
+ * ballots from a single client.
+ *
+ * Gossiped ballots bypass this queue, and can take all the places that the pool has for ballots. Even then,
+ * the queue admits a ballot if its election holds less than its fair share of those places (`shares.ts`).
+ * While the verifier is busy, the queue admits a transaction only if the transaction's group has guaranteed
+ * space left (`space.ts`).
+ *
+ * The transactions in a request keep their order. They go to the pool only when it is the client's turn to
+ * use the main thread (`network/fair-scheduler.ts`).
+ */
+import type { OfferedTransaction, PeerName, Transport } from '../../network/index.ts'
+import type { Chain } from '../chain/chain.ts'
+import type { Clock, Timer } from '../system/time/clock.ts'
+import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
+import type { QuotaClaim, MempoolOutcome } from './entry.ts'
+import {
+  MIN_WAITING_TRANSACTIONS,
+  ROOM_SHARE,
+  SUBMISSION_LOOK_MS,
+  SUBMISSION_PATIENCE_MS,
+  SUBMISSION_QUANTUM,
+  WAITING_BLOCKS,
+  WAITING_BLOCKS_MEMORY,
+} from './limits.ts'
+import type { Mempool } from './mempool.ts'
+
+export interface SubmissionQueueDependencies {
+  readonly clock: Clock
+  readonly chain: Pick<Chain, 'onCommit'>
+  readonly pool: Pick<Mempool, 'ballots' | 'verifying' | 'addMany' | 'claimOf' | 'placesOf' | 'hasMinimum'>
+  readonly transport?: Pick<Transport, 'takeTurn'>
+}
+
+/** A client's request in the queue. */
+interface Waiting {
+  readonly from: PeerName
+  readonly batch: readonly OfferedTransaction[]
+  /** When the request times out, by the monotonic clock. */
+  readonly until: number
+  /** How many of the request's transactions were given to the pool so far. `parts` has their outcomes. */
+  taken: number
+  readonly parts: Promise<readonly MempoolOutcome[]>[]
+  /** The group and share (`shares.ts`) of the request's next transaction. Computed only when needed. */
+  claim: QuotaClaim | undefined
+}
+
+const BUSY: MempoolOutcome = { code: 'busy', detail: 'the network gets more than it can process; try again' }
+
+/**
+ * Maximum number of transactions under verification before clients must wait. The pool applies the same limit
+ * to any single sender (`unverified-quota.ts`).
+ */
+const MAX_VERIFYING = Math.floor((MAX_SUBMITTED_JOBS * ROOM_SHARE) / (ROOM_SHARE + 1))
+
+export class SubmissionQueue {
+  readonly #dependencies: SubmissionQueueDependencies
+  /** Number of requests in the queue. */
+  #length = 0
+  /** The requests that are waiting for space in the pool. Each maps to the function that wakes it. */
+  readonly #sleeping = new Map<Waiting, () => void>()
+  /** Number of transactions in each recent block. */
+  #blocks: readonly number[] = []
+  /** Maximum number of ballots that wait for a block. */
+  #most = MIN_WAITING_TRANSACTIONS
+  #timer: Timer | undefined
+
+  constructor(dependencies: SubmissionQueueDependencies) {
+    this.#dependencies = dependencies
+    dependencies.chain.onCommit(({ block }) => {
+      this.#blocks = [...this.#blocks, block.transactions.length].slice(-WAITING_BLOCKS_MEMORY)
+      this.#most = Math.max(MIN_WAITING_TRANSACTIONS, WAITING_BLOCKS * Math.max(...this.#blocks))
+    })
+  }
+
+  /**
+   * Gives a client's transactions to the pool as soon as the pool has space. Returns their outcomes in order.
+   * A transaction gets `busy` if no space becomes free within `SUBMISSION_PATIENCE_MS`.
+   */
+  async take(
+    batch: readonly OfferedTransaction[],
+    from: PeerName,
+    signal?: AbortSignal,
+  ): Promise<readonly MempoolOutcome[]> {
+    const { clock } = this.#dependencies
+    const until = clock.monotonic() + SUBMISSION_PATIENCE_MS
+    const one: Waiting = { from, batch, until, taken: 0, parts: [], claim: undefined }
+    this.#length += 1
+    try {
+      // A running timer means that earlier requests are still waiting, and this request must not overtake
+      // them.
+      let isServed = this.#timer === undefined && this.#serve(one)
+      while (one.taken < batch.length && clock.monotonic() < until) {
+        if (!isServed) await this.#sleep(one, signal)
+        if (!(await this.#getsTurn(from, signal))) break
+        isServed = this.#serve(one)
+      }
+    } finally {
+      this.#length -= 1
+    }
+    const outcomes = (await Promise.all(one.parts)).flat()
+    return [...outcomes, ...batch.slice(outcomes.length).map(() => BUSY)]
+  }
+
+  /** Waits for the client's turn to use the main thread. Returns false if the request is cancelled first. */
+  async #getsTurn(from: PeerName, signal: AbortSignal | undefined): Promise<boolean> {
+    await this.#dependencies.transport?.takeTurn?.(from, 'transactions', signal).catch(() => undefined)
+    return signal?.aborted !== true
+  }
+
+  /**
+   * Returns how many more transactions the pool can take from clients. Waiting ballots count against the
+   * limit, but other waiting transactions do not, so that drafts and rolls cannot keep voters out.
+   */
+  #places(): number {
+    const { pool } = this.#dependencies
+    return Math.min(this.#most - pool.ballots, MAX_VERIFYING) - pool.verifying
+  }
+
+  /**
+   * Whether a request's next transaction may enter although the pool is crowded. It may if its share
+   * (`shares.ts`) holds less than a fair part of the places, or if it fits into guaranteed space
+   * (`space.ts`).
+   */
+  #mayPass({ claim, from }: Waiting): boolean {
+    const { pool } = this.#dependencies
+    // An empty request or a malformed transaction needs no place.
+    if (claim === undefined) return true
+    if (pool.verifying < MAX_VERIFYING && pool.verifying < pool.placesOf(claim, this.#most)) return true
+    return pool.hasMinimum(claim, from)
+  }
+
+  /** Gives the next part of a request to the pool. Returns false if there is no place for it. */
+  #serve(one: Waiting): boolean {
+    const { pool } = this.#dependencies
+    const places = this.#places()
+    if (places <= 0) {
+      const next = one.batch[one.taken]
+      one.claim ??= next && pool.claimOf(next.bytes)
+      if (!this.#mayPass(one)) return false
+    }
+    // Split a request into small parts only if other requests wait, because a large batch is cheaper to
+    // verify per ballot.
+    const turn = this.#length === 1 ? one.batch.length : SUBMISSION_QUANTUM
+    const part = one.batch.slice(one.taken, one.taken + Math.max(1, Math.min(turn, places)))
+    one.taken += part.length
+    one.claim = undefined
+    const outcomes = pool.addMany(part, one.from, true)
+    // Prevents an unhandled rejection: `take` awaits the outcomes only after the request has left the queue.
+    outcomes.catch(() => undefined)
+    one.parts.push(outcomes)
+    return true
+  }
+
+  /** Resolves when the pool may have space for the request, or the request has timed out or is cancelled. */
+  #sleep(one: Waiting, signal: AbortSignal | undefined): Promise<void> {
+    return new Promise((resolve) => {
+      if (signal?.aborted) return resolve()
+      const wake = (): void => {
+        signal?.removeEventListener('abort', wake)
+        this.#sleeping.delete(one)
+        resolve()
+      }
+      signal?.addEventListener('abort', wake, { once: true })
+      this.#sleeping.set(one, wake)
+      this.#lookSoon()
+    })
+  }
+
+  /**
+   * Schedules a check for free space in the pool. The timer only wakes the requests. Each request is served
+   * later, when it is its client's turn to use the main thread.
+   */
+  #lookSoon(): void {
+    const { clock } = this.#dependencies
+    this.#timer ??= clock.setTimer(SUBMISSION_LOOK_MS, () => {
+      this.#timer = undefined
+      // Each request needs a place, so waking more of them would only cost turns.
+      let places = this.#places()
+      const now = clock.monotonic()
+      for (const [one, wake] of this.#sleeping)
+        if (places-- > 0 || one.until <= now || this.#mayPass(one)) wake()
+      if (this.#sleeping.size > 0) this.#lookSoon()
+    })
+  }
+}

@@ -1,0 +1,97 @@
+/** Gathers what a plan of recovery depends on: the checked home, its notes, and other nodes' answers. */
+import { readdir } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { shell } from '../../core/base/index.ts'
+import { closingOf, elections, type State, statusOf } from '../../core/ledger/index.ts'
+import { peerAt } from '../../network/multiaddrs.ts'
+import { hashIn, loadManifest } from '../backup/manifest.ts'
+import { BACKUP_MANIFEST, exists } from '../home/home.ts'
+import { chosenBackupFolder, loadNote } from '../home/notes.ts'
+import { serviceCommands } from '../home/service.ts'
+import type { LiveElection, RepairContext } from './advice.ts'
+import type { CheckedHome } from './check-home.ts'
+import { copiesAmong } from './live-copies.ts'
+import { queryOtherNodes } from './peer-heads.ts'
+import { type RepairChoices, canOthersGoOn, type KnownBackup, planRepair } from './plan.ts'
+
+export interface RepairContextOptions {
+  /** The home's path in commands. A home that is being restored does not lie there yet. */
+  readonly home: string
+  /** Multiaddrs of nodes that the operator names. */
+  readonly peers: readonly string[]
+  /** The current time in milliseconds since 1970. */
+  readonly now: number
+  readonly choices?: RepairChoices
+  /** A backup to name in place of the one in the home's note. */
+  readonly backup?: KnownBackup | undefined
+  /** Whether `psephos setup` must be given the passphrase of the keys. */
+  readonly lacksPassphrase?: boolean
+  /** Whether to find out if another process runs at this node's published address. */
+  readonly asksOwnAddress: boolean
+  readonly onAsk?: (() => void) | undefined
+}
+
+/**
+ * Returns a home's story. Asks the known nodes if the operator names one, if the home has live copies or may
+ * have a twin, or if a validator that the network cannot spare has something to repair. In a larger network
+ * the daemon asks (`signing-recovery.ts`).
+ */
+export async function gatherRepairContext(checked: CheckedHome, options: RepairContextOptions): Promise<RepairContext> {
+  const { directory, files, chain, findings, members } = checked
+  const { home } = options
+  const { good, keyless } = (await loadNote(directory, 'backup')) ?? {}
+  const noted = (keyless?.height ?? 0) > (good?.height ?? 0) ? keyless : good
+  const folder = good === undefined ? await chosenBackupFolder(directory) : dirname(good.place)
+  const ceremonies = await readdir(join(directory, 'trustee', 'ceremonies')).catch(() => [])
+  const isNotedThere = noted !== undefined && (await exists(join(noted.place, BACKUP_MANIFEST)))
+  const story: RepairContext = {
+    ...findings,
+    members,
+    others: [],
+    hasRun: (noted?.height ?? 0) > 0 || ceremonies.length > 0,
+    backup: options.backup ?? (isNotedThere ? noted : undefined),
+    home,
+    start: options.lacksPassphrase
+      ? shell`psephos setup --home ${home} --passphrase-file FILE`
+      : serviceCommands(home, directory).start,
+    backupFolder: folder ?? 'FOLDER',
+    fileBackup: good && (await hasMissingKeys(good.place, checked)) ? good.place : 'BACKUP',
+    time: chain.height > 0 ? chain.state?.head.time : undefined,
+    elections: chain.state === undefined ? [] : liveElections(chain.state, options.now),
+  }
+  if (files.trust === undefined || findings.faults.some(({ kind }) => kind === 'file')) return story
+  const plan = planRepair(story, options.choices)
+  const isAtStake = files.hasValidatorKey && !canOthersGoOn(members) && (!plan.ok || plan.steps.length > 0)
+  const peers = members.isLone ? (files.settings?.peers ?? []) : []
+  const self = { key: files.validator, peer: files.peerId }
+  const copies = copiesAmong(peers, chain.state ?? files.trust, self).map(peerAt)
+  if (options.peers.length + copies.length === 0 && !isAtStake && !findings.isKeyInUse) return story
+  const isOwn = (address: string): boolean => peerAt(address) === files.peerId
+  const known = [...options.peers, ...(files.settings?.peers ?? []), ...members.addresses]
+  const asked = known.filter((address) => options.asksOwnAddress || !isOwn(address))
+  if (asked.length > 0) options.onAsk?.()
+  const answers = await queryOtherNodes(files.trust, asked, chain.count === 0 ? chain.store : undefined)
+  return {
+    ...story,
+    others: answers.filter(({ address }) => !isOwn(address)),
+    copies: answers.filter(({ address }) => copies.includes(peerAt(address))),
+    runsAt: answers.find(({ address, is }) => isOwn(address) && is !== 'silent')?.address,
+  }
+}
+
+async function hasMissingKeys(backup: string, { findings: { faults } }: CheckedHome): Promise<boolean> {
+  const manifest = await loadManifest(backup).catch(() => undefined)
+  return (
+    manifest !== undefined &&
+    faults.every(({ kind, path }) => kind !== 'missing-key' || hashIn(manifest, path))
+  )
+}
+
+function liveElections(state: State, now: number): readonly LiveElection[] {
+  return elections(state)
+    .filter((record) => ['frozen', 'open', 'on-hold'].includes(statusOf(record)))
+    .map((record) => {
+      const { uuid, name } = record.draft
+      return { uuid, name, ballots: record.ballots, hasClosed: closingOf(record) <= now }
+    })
+}

@@ -1,0 +1,54 @@
+/** Reads the files with which `psephos repair --backup` replaces damaged ones, and checks that they fit. */
+import { readdir, readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { type BackupManifest, hashIn, invalidBackup, loadManifest } from '../backup/manifest.ts'
+import { asCaller } from '../home/owner.ts'
+import { FORGOTTEN_FOLDER } from '../home/trustee-forgotten.ts'
+import type { AskPassphrase } from '../keys/keys.ts'
+import { isAsInBackup } from './compare-backup.ts'
+import { checkFiles } from './check-files.ts'
+
+const SEED = 'keys/trustee.seed'
+
+export interface ReplacementFiles {
+  readonly files: ReadonlyMap<string, Uint8Array>
+  /** What the operator loses with them. */
+  readonly lines: readonly string[]
+}
+
+/** Loads these files from a backup of the same home. Fails with `backup-invalid`. */
+export async function loadReplacementFiles(
+  { home, backup }: { readonly home: string; readonly backup: string },
+  paths: readonly string[],
+  ask: AskPassphrase,
+): Promise<ReplacementFiles> {
+  const manifest = await loadManifest(backup)
+  const marks = ['peer-id', 'card.json', 'keys/network.key'].map((path) => isAsInBackup(home, manifest, path))
+  if (!(await Promise.all(marks)).includes(true)) throw invalidBackup(`${backup} is of another home`)
+  const files = new Map<string, Uint8Array>()
+  for (const path of paths) {
+    if (!(await isAsInBackup(backup, manifest, path)))
+      throw invalidBackup(`${join(backup, path)} is missing, or was changed after the backup`)
+    files.set(path, await asCaller(backup, () => readFile(join(backup, path))))
+  }
+  const keys = paths.filter((path) => path.startsWith('keys/'))
+  if (keys.length > 0) {
+    const { faults } = await checkFiles(home, { ask, replaced: { backup, paths: keys } })
+    // If another file is taken as well, that one may be the cause. The next repair shows it.
+    const fault = keys.length === paths.length ? faults.find(({ path }) => keys.includes(path)) : undefined
+    if (fault !== undefined) throw invalidBackup(fault.what)
+  }
+  if (paths.includes(SEED)) await refuseForgotten(home, manifest)
+  const { madeAt } = manifest
+  const losses = {
+    [SEED]: `Month keys made after ${madeAt} are not in this backup: psephos trustee restore has them.`,
+    'node.yaml': `node.yaml gets the settings of ${madeAt}.`,
+  }
+  return { files, lines: Object.entries(losses).flatMap(([path, line]) => (files.has(path) ? [line] : [])) }
+}
+
+async function refuseForgotten(home: string, manifest: BackupManifest): Promise<void> {
+  for (const name of await readdir(join(home, FORGOTTEN_FOLDER)).catch(() => []))
+    if (/^\d+-\d+\.json$/.test(name) && hashIn(manifest, `${FORGOTTEN_FOLDER}/${name}`) === undefined)
+      throw invalidBackup('this backup has month keys that the trustee has forgotten since, so destroy it')
+}

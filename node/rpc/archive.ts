@@ -1,0 +1,113 @@
+/**
+ * Serves election archives. Each archive is generated while the client reads it: ballots are read from the
+ * database one by one, and the next piece is generated only after the previous one has been sent. As a
+ * result, the ballots take little memory, and the work stops when the client disconnects or stops reading. A
+ * reader of a large count also holds its sorted ciphertexts, and one shuffle or decryption.
+ *
+ * A node sends at most 16 archives at once. While other clients wait, it ends a download that stays slower
+ * than 64 KiB a second, so that slow readers cannot prevent a recount.
+ */
+import { archivePieces } from '../../core/election/index.ts'
+import {
+  archiveTimestamp,
+  boardStream,
+  electionRecord,
+  encodeElectionProof,
+  proveElection,
+} from '../../core/ledger/index.ts'
+import { decodeUuid, displace, type SlotHolder, NetworkError } from '../../network/index.ts'
+import type { BoardArchive } from '../chain/ballot-archive.ts'
+import type { Clock } from '../system/time/clock.ts'
+import { type QuerySource, accepted, certified } from './election-queries.ts'
+import {
+  ARCHIVE_PATIENCE_MS,
+  ARCHIVE_CHUNK_BYTES,
+  MAX_ARCHIVES_AT_ONCE,
+  MIN_ARCHIVE_BYTES_PER_SECOND,
+} from './limits.ts'
+
+export interface ArchiveSource extends QuerySource {
+  readonly ballots: Pick<BoardArchive, 'texts' | 'piece'>
+  readonly clock: Pick<Clock, 'pause' | 'monotonic'>
+}
+
+/**
+ * Answers a request for an election's archive: first with a certified proof of the election's state, then
+ * with the archive's bytes.
+ */
+export type ArchiveHandler = (
+  request: Uint8Array,
+  signal: AbortSignal,
+  host?: string,
+) => AsyncGenerator<Uint8Array>
+
+/**
+ * Creates the handler for archive requests. It runs at most `MAX_ARCHIVES_AT_ONCE` downloads at once, and
+ * divides this capacity fairly among the clients' hosts. If there is no room for a client, its request is
+ * refused as `busy`.
+ */
+export function createArchiveHandler(source: ArchiveSource): ArchiveHandler {
+  const { clock } = source
+  const readers = new Set<SlotHolder>()
+  let refusedAt = Number.NEGATIVE_INFINITY
+  const isWanted = (): boolean => clock.monotonic() - refusedAt < ARCHIVE_PATIENCE_MS
+  return async function* (request, signal, host = '') {
+    const uuid = accepted(decodeUuid(request))
+    if (readers.size >= MAX_ARCHIVES_AT_ONCE) {
+      const freed = displace(readers, host)
+      if (freed === undefined) {
+        refusedAt = clock.monotonic()
+        throw new NetworkError('refused', 'busy: too many others are reading archives, try again later')
+      }
+      readers.delete(freed)
+    }
+    const displaced = new AbortController()
+    const reader: SlotHolder = { host, end: (reason) => displaced.abort(reason) }
+    readers.add(reader)
+    try {
+      let [taken, waitedMs] = [0, 0]
+      for await (const chunk of openArchive(source, uuid, host)) {
+        if (signal.aborted) return
+        const offeredAt = clock.monotonic()
+        yield chunk
+        displaced.signal.throwIfAborted()
+        await clock.pause()
+        waitedMs += clock.monotonic() - offeredAt
+        taken += chunk.length
+        const leastBytes = ((waitedMs - ARCHIVE_PATIENCE_MS) / 1000) * MIN_ARCHIVE_BYTES_PER_SECOND
+        if (taken < leastBytes && isWanted())
+          throw new NetworkError('refused', 'busy: others are waiting, and this archive is read too slowly')
+      }
+    } finally {
+      readers.delete(reader)
+    }
+  }
+}
+
+/**
+ * Yields the certified proof of an election, then the election's archive. Both come from the state at the
+ * time of the request, so blocks that become final during the download are not included.
+ */
+async function* openArchive(
+  { chain, ballots, clock }: ArchiveSource,
+  uuid: string,
+  host: string,
+): AsyncGenerator<Uint8Array> {
+  const snapshot = await chain.snapshot(uuid, host)
+  const state = snapshot.state()
+  const unpin = chain.pinLists(uuid)
+  try {
+    yield certified(snapshot, encodeElectionProof(proveElection(state, uuid)))
+    const record = electionRecord(state, uuid)
+    if (record?.board === undefined) return
+    const textOf = ballots.texts()
+    const text = async (id: Uint8Array): Promise<string> => {
+      await clock.pause()
+      return textOf(id)
+    }
+    const entries = boardStream(state, uuid, text, ballots.piece)
+    yield* archivePieces(archiveTimestamp(record), entries, ARCHIVE_CHUNK_BYTES)
+  } finally {
+    unpin()
+  }
+}

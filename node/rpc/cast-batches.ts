@@ -1,0 +1,46 @@
+/**
+ * Holds voters' ballots until shortly before the next block, so that a node verifies and gossips them
+ * together. Most of the cost of a small batch is fixed.
+ */
+import type { CommonDependencies } from '../chain/chain.ts'
+import type { Timer } from '../system/time/clock.ts'
+import { MAX_HELD_CASTS } from './limits.ts'
+
+export interface CastBatchDependencies {
+  readonly chain: Pick<CommonDependencies['chain'], 'onCommit'>
+  readonly clock: CommonDependencies['clock']
+  /** Returns how long a ballot can wait, and still reach the block that it would reach now. */
+  readonly slackMs: () => number
+}
+
+/** Returns a function that resolves when the caller's ballot should enter the pool. */
+export function createCastBatches({ chain, clock, slackMs }: CastBatchDependencies): () => Promise<void> {
+  const held: (() => void)[] = []
+  let timer: Timer | undefined
+  let releaseAt = Number.POSITIVE_INFINITY
+  const release = (): void => {
+    timer?.cancel()
+    releaseAt = Number.POSITIVE_INFINITY
+    for (const resolve of held.splice(0)) resolve()
+  }
+  // A release only moves forward, so that no ballot waits for two batches.
+  const schedule = (): void => {
+    if (held.length === 0) return
+    const waitMs = held.length < MAX_HELD_CASTS ? slackMs() : 0
+    if (waitMs === 0) release()
+    else if (clock.monotonic() + waitMs < releaseAt - 1) {
+      releaseAt = clock.monotonic() + waitMs
+      timer?.cancel()
+      timer = clock.setTimer(waitMs, release)
+    }
+  }
+  // A block can announce a closing. The timer lets the pace see that block first.
+  chain.onCommit(() => {
+    if (held.length > 0) clock.setTimer(0, schedule)
+  })
+  return () =>
+    new Promise((resolve) => {
+      held.push(resolve)
+      schedule()
+    })
+}

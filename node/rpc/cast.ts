@@ -1,0 +1,85 @@
+/**
+ * Answers `cast`: takes a voter's ballot, and holds the answer back until the ballot has left the pool. So a
+ * voter needs one request for the ballot and its proof.
+ */
+import { equalBytes, toHex } from '../../core/base/index.ts'
+import { encodeBallotProof, isEvicted, isOnBoard, proveBallot, replacingId } from '../../core/ledger/index.ts'
+import {
+  decodeCastRequest,
+  encodeOutcomes,
+  MAX_CAST_WAIT_MS,
+  type RequestHandler,
+} from '../../network/index.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
+import type { Timer } from '../system/time/clock.ts'
+import type { Mempool } from '../mempool/mempool.ts'
+import type { SubmissionQueue } from '../mempool/submission-queue.ts'
+import { accepted, certified } from './election-queries.ts'
+import { createCastBatches } from './cast-batches.ts'
+import { CAST_LOOK_MS, PROOFS_AT_ONCE } from './limits.ts'
+
+export interface CastDependencies extends Pick<CommonDependencies, 'chain' | 'clock'> {
+  readonly pool: Pick<Mempool, 'get' | 'dueAt'>
+  readonly submissions: Pick<SubmissionQueue, 'take'>
+  readonly slackMs: () => number
+}
+
+export function createCastHandler(dependencies: CastDependencies): RequestHandler {
+  const { chain, clock, pool, submissions } = dependencies
+  const waitUntil = createWaits(dependencies)
+  const nextBatch = createCastBatches(dependencies)
+  return async function* (from, request, signal, host = from) {
+    const cast = accepted(decodeCastRequest(request))
+    const { uuid, ballotId, credential } = cast
+    const until = clock.monotonic() + Math.min(cast.waitMs, MAX_CAST_WAIT_MS)
+    await nextBatch()
+    const outcomes = await submissions.take([cast], from, signal)
+    const id = toHex(replacingId(cast.bytes) ?? ballotId)
+    const isOver = (): boolean => pool.get(id) === undefined || clock.monotonic() >= until || signal.aborted
+    // Wait only if this request's ballot can go into the next block. Otherwise a stranger could occupy slots
+    // by naming a ballot that stays in the pool.
+    const entry = pool.get(id)
+    const isDue = entry !== undefined && equalBytes(entry.bytes, cast.bytes) && pool.dueAt([entry]) === 0
+    if (isDue && !isOver()) await waitUntil(isOver)
+    yield encodeOutcomes(outcomes)
+    // A refused ballot must not make the node load an ended election.
+    const isTaken = outcomes.some(({ code }) => code === 'accepted' || code === 'known')
+    if (signal.aborted || (!isTaken && isEvicted(chain.state(), uuid))) return
+    // Without a proof, the client asks again.
+    const snapshot = await chain.snapshot(uuid, host).catch(() => undefined)
+    if (snapshot === undefined || !isOnBoard(snapshot.state(), uuid, ballotId)) return
+    yield certified(
+      snapshot,
+      encodeBallotProof(proveBallot(snapshot.state(), { uuid, ballotId, credential })),
+    )
+  }
+}
+
+/**
+ * Returns a function that waits for a condition, which is checked after each block and every `CAST_LOOK_MS`.
+ * These voters take no further turn on the thread, so that ballots that were taken come before new visitors.
+ */
+function createWaits({ chain, clock }: CastDependencies): (isOver: () => boolean) => Promise<void> {
+  const waiting = new Map<() => boolean, () => void>()
+  let timer: Timer | undefined
+  const lookIn = (afterMs: number): void => {
+    timer?.cancel()
+    timer = waiting.size > 0 ? clock.setTimer(afterMs, look) : undefined
+  }
+  const look = (): void => {
+    let left = PROOFS_AT_ONCE
+    for (const [isOver, resolve] of waiting) {
+      if (!isOver()) continue
+      waiting.delete(isOver)
+      resolve()
+      if (--left === 0) break
+    }
+    lookIn(left === 0 ? 0 : CAST_LOOK_MS)
+  }
+  chain.onCommit(() => lookIn(0))
+  return (isOver) =>
+    new Promise((resolve) => {
+      waiting.set(isOver, resolve)
+      if (timer === undefined) lookIn(CAST_LOOK_MS)
+    })
+}

@@ -1,0 +1,185 @@
+/**
+ * Answers requests from clients and from peers that follow the chain. Requests about elections are answered
+ * in `election-queries.ts`.
+ */
+
+import { decodeSigned, encodeSigned, reachedBytes } from '../../consensus/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import { subjectOf } from '../../core/ledger/index.ts'
+import {
+  decodeActsRequest,
+  decodeBlocksRequest,
+  decodeEnvelopesRequest,
+  decodeIds,
+  decodeLightRequest,
+  decodeReachedRequest,
+  decodeStatementRequest,
+  decodeTransactionBatch,
+  encodeCertifiedBlock,
+  encodeHeights,
+  encodeOutcomes,
+  encodeReached,
+  encodeStatus,
+  idInSubject,
+  MAX_ACT_HEIGHTS,
+} from '../../network/index.ts'
+import type { ChainStore, LastSigned } from '../../storage/index.ts'
+import type { ConsensusReactor } from '../consensus/reactor.ts'
+import type { ValidatorSets } from '../consensus/validator-sets.ts'
+import type { BoardArchive } from '../chain/ballot-archive.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
+import { type Diagnostics, reportForPeers } from '../health/diagnostics.ts'
+import type { Mempool } from '../mempool/mempool.ts'
+import { SubmissionQueue } from '../mempool/submission-queue.ts'
+import type { LiveCopies } from '../repair/live-copies.ts'
+import { mayReportHeight } from '../repair/signing-recovery.ts'
+import type { BlockSync } from '../block-sync/block-sync.ts'
+import type { EnvelopeHandler } from '../trustee/envelopes.ts'
+import { accepted, serveElectionQueries, voterResponse } from './election-queries.ts'
+import { createArchiveHandler } from './archive.ts'
+import { createCastHandler } from './cast.ts'
+import { leftOutResponse } from './left-out.ts'
+import { lightResponse } from './light-blocks.ts'
+import { MAX_BLOCKS_RESPONSE_BYTES } from './limits.ts'
+import { offeredResponse } from './offered.ts'
+import { createAroundHandler, createEnvelopesHandler, type RelayDependencies } from './relay.ts'
+import { type WatchDependencies, createWatchHandler } from './watch.ts'
+
+export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'onFailure'>, RelayDependencies {
+  readonly store: ChainStore
+  readonly ballots: BoardArchive
+  readonly pool: Mempool
+  readonly agreement: ConsensusReactor
+  readonly lastSigned: LastSigned
+  readonly validatorSets: ValidatorSets
+  readonly sync: Pick<BlockSync, 'isCaughtUp' | 'nodes'>
+  readonly copies: Pick<LiveCopies, 'noteMissing'>
+  readonly envelopes: EnvelopeHandler
+  readonly diagnostics: () => Diagnostics
+}
+
+/** Registers the handlers of all protocols. */
+export function registerRpcHandlers(dependencies: RpcDependencies): void {
+  const { transport, chain } = dependencies
+  serveElectionQueries(transport, dependencies)
+  serveChain(dependencies)
+  serveNode(dependencies)
+  const lookUp: WatchDependencies['lookUp'] = (voter, host) =>
+    chain.snapshot(voter.uuid, host).then(
+      (snapshot) => voterResponse(snapshot, voter),
+      () => [],
+    )
+  transport.handle('watch', createWatchHandler({ ...dependencies, lookUp }))
+  const archive = createArchiveHandler(dependencies)
+  transport.handle('archive', (from, request, signal, host = from) => archive(request, signal, host))
+  transport.handle('left-out', (from, request, signal, host = from) =>
+    leftOutResponse(request, dependencies, signal, host),
+  )
+  transport.handle(
+    'envelopes',
+    createEnvelopesHandler(dependencies, async function* (from, request, signal, host = from) {
+      yield await dependencies.envelopes.answer(accepted(decodeEnvelopesRequest(request)), host, signal)
+    }),
+  )
+  transport.handle('light', (_from, request) =>
+    lightResponse(accepted(decodeLightRequest(request)), dependencies),
+  )
+}
+
+/** Serves blocks and transactions, and accepts submitted transactions. */
+function serveChain(dependencies: RpcDependencies): void {
+  const { transport, store, ballots, agreement } = dependencies
+  transport.handle('blocks', async function* (peer, request) {
+    const { from, count } = accepted(decodeBlocksRequest(request))
+    dependencies.copies.noteMissing(peer, from)
+    let left = MAX_BLOCKS_RESPONSE_BYTES
+    for (let height = from; height < from + count; height++) {
+      const stored = await store.block(height)
+      if (stored === undefined) return
+      const chunk = encodeCertifiedBlock(stored)
+      left -= chunk.length
+      if (left < 0) return
+      yield chunk
+    }
+  })
+  transport.handle('transactions', async function* (_from, request, signal) {
+    for (const id of wantedIds(request, signal)) {
+      const found = agreement.transaction(toHex(id))?.bytes ?? (await ballots.transaction(id))
+      if (found !== undefined) yield found
+    }
+  })
+  transport.handle('offered', async function* (_from, request, signal) {
+    yield* offeredResponse(wantedIds(request, signal), async (id) => {
+      const waiting = agreement.transaction(toHex(id))
+      if (waiting !== undefined) return waiting
+      const bytes = await ballots.transaction(id)
+      return bytes && { bytes }
+    })
+  })
+  const submissions = new SubmissionQueue(dependencies)
+  transport.handle('submit', async function* (from, request, signal) {
+    const outcomes = await submissions.take(accepted(decodeTransactionBatch(request)), from, signal)
+    await transport.takeTurn?.(from, 'transactions', signal)
+    yield encodeOutcomes(outcomes)
+  })
+  transport.handle('cast', createCastHandler({ ...dependencies, submissions, slackMs: () => agreement.slackMs() }))
+  transport.handle('acts', async function* (_from, request) {
+    const { uuid, from } = accepted(decodeActsRequest(request))
+    yield encodeHeights(await actHeights(store, uuid, from))
+  })
+}
+
+/**
+ * Answers the `acts` protocol. Returns the heights of the blocks that contain transactions about `subject`,
+ * which may be an election, for example.
+ */
+async function actHeights(store: ChainStore, subject: string, from: number): Promise<readonly number[]> {
+  const beginning = idInSubject(subject)
+  if (beginning === undefined) return store.heightsOf(subjectOf(subject), from, MAX_ACT_HEIGHTS)
+  const heights = await store.heightsWithId(beginning, MAX_ACT_HEIGHTS)
+  return [...new Set(heights)].filter((height) => height >= from)
+}
+
+/**
+ * Yields the transaction ids in a request, and stops when the request is cancelled. A cancelled request no
+ * longer counts towards the limit on running requests, so it must cause no further database reads.
+ */
+function* wantedIds(request: Uint8Array, signal: AbortSignal): Generator<Uint8Array> {
+  for (const id of accepted(decodeIds(request))) {
+    if (signal.aborted) return
+    yield id
+  }
+}
+
+/** Serves this node's height, diagnostics, and the latest votes that it has heard. */
+function serveNode(dependencies: RpcDependencies): void {
+  const { transport, chain, clock, agreement, validatorSets, lastSigned, sync, diagnostics } = dependencies
+  transport.handle('status', async function* () {
+    const { networkId, head } = chain.state()
+    yield encodeStatus({ networkId, height: head.height, blockId: head.id, time: clock.now() })
+  })
+  transport.handle('statement', async function* (_from, request) {
+    const signed = agreement.latestVote(accepted(decodeStatementRequest(request)).validator)
+    if (signed !== undefined) yield encodeSigned(signed)
+  })
+  transport.handle('prepared', async function* (_from, request) {
+    const whole = agreement.wholeRoundChange(accepted(decodeSigned(request)))
+    if (whole !== undefined) yield whole
+  })
+  // A restored validator sends this request to learn our height (`repair/signing-recovery.ts`). Answer only if this
+  // node is a validator, has caught up with its peers, and has signed nothing above the height of its next
+  // block.
+  transport.handle('reached', async function* (_from, request) {
+    const { nonce } = accepted(decodeReachedRequest(request))
+    const { networkId, head } = chain.state()
+    const self = validatorSets.selfAt(head.height + 1)
+    if (self === undefined || !sync.isCaughtUp || !mayReportHeight(lastSigned.last(), head.height)) return
+    const signature = self.signer.sign(reachedBytes(networkId, nonce, head.height))
+    const certificate = chain.head()?.certificate ?? new Uint8Array(0)
+    yield encodeReached({ validator: self.index, signature, certificate })
+  })
+  transport.handle('around', createAroundHandler(dependencies))
+  transport.handle('diagnostics', async function* () {
+    yield new TextEncoder().encode(JSON.stringify(reportForPeers(diagnostics())))
+  })
+}

@@ -1,0 +1,124 @@
+/**
+ * Passes requests on to validators that only dial out, so that the asker cannot reach them itself. All
+ * answers are signed or proved, so a relay can withhold them, but not forge them.
+ *
+ * A *sentry* is an observer that serves the pages at a validator's published web address.
+ */
+import { pageAt } from '../../client/index.ts'
+import {
+  decodeAroundRequest,
+  encodeAroundRequest,
+  encodeReachedRequest,
+  encodeRelayed,
+  encodeStatementRequest,
+  MAX_RELAY_HOPS,
+  NetworkError,
+  type PeerName,
+  PROTOCOL_LIMITS,
+  type Protocol,
+  type RequestHandler,
+  type Transport,
+  webAddress,
+} from '../../network/index.ts'
+import { peerAt } from '../../network/multiaddrs.ts'
+import type { ValidatorSets } from '../consensus/validator-sets.ts'
+import type { Clock } from '../system/time/clock.ts'
+import { linkAbort } from '../system/linked-abort.ts'
+import type { BlockSync } from '../block-sync/block-sync.ts'
+import { MAX_LATEST_REQUESTS, MAX_OLDER_HOST_REQUESTS } from '../trustee/limits.ts'
+import { RequestQueue } from '../web/request-queue.ts'
+import { accepted } from './election-queries.ts'
+import { MAX_RELAY_STRANGERS, RELAY_HOP_MS } from './limits.ts'
+import { isPeerOf } from '../gossip/validator-peers.ts'
+
+export interface RelayDependencies {
+  readonly clock: Clock
+  readonly transport: Transport
+  readonly validatorSets: ValidatorSets
+  readonly sync: Pick<BlockSync, 'nodes'>
+  /** The public address of this node's pages. */
+  readonly pageAddress: string | undefined
+  /** Returns the peers of the settings. */
+  readonly peers: () => readonly string[]
+}
+
+/** Answers `around`: asks this node's neighbours on behalf of a restored validator. */
+export function createAroundHandler({ clock, transport, sync }: RelayDependencies): RequestHandler {
+  const isKept = (peer: PeerName): boolean => transport.isKept?.(peer) === true
+  return async function* (from, request, signal) {
+    const asked = accepted(decodeAroundRequest(request))
+    const hops = Math.min(asked.hops, MAX_RELAY_HOPS)
+    const ends = linkAbort(signal)
+    const timer = clock.setTimer(hops * RELAY_HOP_MS, ends.abort)
+    const ask = async (peer: PeerName, protocol: Protocol, bytes: Uint8Array): Promise<Uint8Array[]> => {
+      const chunks: Uint8Array[] = []
+      for await (const chunk of transport.request(peer, protocol, bytes, ends.signal)) chunks.push(chunk)
+      return chunks
+    }
+    const answersOf = async (peer: PeerName): Promise<readonly Uint8Array[]> => {
+      const [[reached], [statement = new Uint8Array(0)]] = await Promise.all([
+        ask(peer, 'reached', encodeReachedRequest(asked)),
+        ask(peer, 'statement', encodeStatementRequest(asked)),
+      ])
+      if (reached !== undefined) return [encodeRelayed({ reached, statement })]
+      // A peer of the settings that tells no height may be another validator's sentry.
+      return hops > 1 && isKept(peer) ? ask(peer, 'around', encodeAroundRequest({ ...asked, hops: 1 })) : []
+    }
+    const nodes = sync.nodes().filter((peer) => peer !== from)
+    const strangers = nodes.filter((peer) => !isKept(peer)).slice(0, MAX_RELAY_STRANGERS)
+    try {
+      const asking = [...nodes.filter(isKept), ...strangers].map((peer) => answersOf(peer).catch(noResponse))
+      // Short lists come first, so that one neighbour cannot crowd out the others.
+      const answers = (await Promise.all(asking)).sort((a, b) => a.length - b.length)
+      yield* answers.flat().slice(0, PROTOCOL_LIMITS.around.chunks)
+    } finally {
+      timer.cancel()
+      ends.letGo()
+    }
+  }
+}
+
+function noResponse(error: unknown): readonly Uint8Array[] {
+  if (error instanceof NetworkError) return []
+  throw error
+}
+
+/** Lets a sentry pass `envelopes` on to its validator. Every other node answers with `own`. */
+export function createEnvelopesHandler(dependencies: RelayDependencies, own: RequestHandler): RequestHandler {
+  // The validator sees all voters as one host. So they take turns here, within its limit for one host.
+  const queue = new RequestQueue({
+    atOnce: MAX_OLDER_HOST_REQUESTS,
+    atOncePerHost: MAX_OLDER_HOST_REQUESTS,
+    waiting: MAX_LATEST_REQUESTS,
+    waitingPerHost: MAX_LATEST_REQUESTS,
+  })
+  return async function* (from, request, signal, host = from) {
+    const validator = validatorBehind(dependencies)
+    if (validator === undefined || validator === from) return yield* own(from, request, signal, host)
+    const leave = await queue.enter(host, signal)
+    if (leave === undefined) throw new NetworkError('refused', 'busy: try again later', undefined, 'busy')
+    const chunks: Uint8Array[] = []
+    try {
+      const answer = dependencies.transport.request(validator, 'envelopes', request, signal)
+      for await (const chunk of answer) chunks.push(chunk)
+    } finally {
+      // Leave before sending, because a slow reader must not keep its place.
+      leave()
+    }
+    yield* chunks
+  }
+}
+
+/** Finds the connected validator that has published this observer's pages. The settings decide a tie. */
+function validatorBehind({
+  validatorSets,
+  pageAddress,
+  sync,
+  peers,
+}: RelayDependencies): PeerName | undefined {
+  const page = pageAddress && webAddress(pageAddress)
+  if (!page || validatorSets.signer !== undefined) return undefined
+  const named = validatorSets.genesis().validators.filter((one) => one.addresses.map(pageAt).includes(page))
+  const nodes = sync.nodes().filter((peer) => named.some((validator) => isPeerOf(validator, peer)))
+  return nodes.find((peer) => peers().map(peerAt).includes(peer)) ?? nodes[0]
+}

@@ -1,0 +1,280 @@
+/**
+ * Writes files and directories so that they survive a power cut, on every platform and file system that
+ * clerks use. It works around these limitations:
+ * - Windows cannot sync a directory, and sometimes refuses to replace a file or an empty directory.
+ * - Windows cannot truncate a file that is open for appending.
+ * - FAT and some network drives have no hard links.
+ *
+ * Only a validator's journal and last-signed record are written by separate code (`storage/files.ts`).
+ */
+
+import { randomUUID } from 'node:crypto'
+import {
+  constants,
+  copyFile,
+  type FileHandle,
+  link,
+  mkdir,
+  mkdtemp,
+  open,
+  readdir,
+  rename,
+  rm,
+  rmdir,
+  unlink,
+} from 'node:fs/promises'
+import { dirname, join, resolve } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
+import { writeWhole } from '../../../storage/writes.ts'
+import { NodeError } from '../../error.ts'
+
+/** The operating system's file functions. Tests replace them to simulate the errors of other platforms. */
+export interface FileSystem {
+  readonly platform: NodeJS.Platform
+  readonly copyFile: (from: string, to: string) => Promise<void>
+  readonly link: (from: string, to: string) => Promise<void>
+  readonly rename: (from: string, to: string) => Promise<void>
+  readonly rmdir: (path: string) => Promise<void>
+  /** Makes a file or directory durable. Windows syncs only files that are open for writing. */
+  readonly sync: (path: string, flags: 'r' | 'r+') => Promise<void>
+}
+
+/**
+ * Error codes that mean that the file system does not support hard links. On Windows, Node.js reports this as
+ * `EISDIR`.
+ */
+const NO_LINKS = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EISDIR']
+
+/**
+ * Error codes that mean that a directory cannot be synced. They occur on some network drives, or without
+ * permission to read the directory.
+ */
+const NO_DIRECTORY_SYNC = ['EINVAL', 'ENOTSUP', 'EOPNOTSUPP', 'EACCES']
+
+const SYSTEM: FileSystem = {
+  platform: process.platform,
+  copyFile: (from, to) => copyFile(from, to, constants.COPYFILE_EXCL),
+  link,
+  rename,
+  rmdir,
+  sync,
+}
+
+/** Maximum number of attempts to rename a file on Windows, where a virus scanner often has the file open. */
+const RENAME_ATTEMPTS = 20
+const RENAME_WAIT_MS = 100
+
+/**
+ * Matches the names of temporary files. Such a file is left behind if a process is killed while writing it.
+ */
+export const TEMPORARY_NAME: RegExp = /^\.[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/
+
+/** A file that is being written. */
+export interface PendingFile {
+  readonly path: string
+  write(chunk: Uint8Array | string): Promise<void>
+  /** Discards all pieces that were written so far. */
+  restart(): Promise<void>
+}
+
+export interface WriteOptions {
+  readonly mode: number
+  /** Moves the complete temporary file to its final path. The default replaces an existing file. */
+  readonly place?: (draft: string, path: string) => Promise<void>
+  /**
+   * Called when a file operation fails, so that the caller can throw its own error in place of the operating
+   * system's.
+   */
+  readonly failed?: (error: unknown) => never
+}
+
+/** Writes a file under a temporary name, and moves it to `path` only when it is complete and durable. */
+export async function writeAtomically<T>(
+  path: string,
+  options: WriteOptions,
+  write: (draft: PendingFile) => Promise<T>,
+): Promise<T> {
+  const { place = moveOver, failed } = options
+  const draft = join(dirname(path), `.${randomUUID()}`)
+  const value = await writeAndSync(draft, options, write)
+  try {
+    await place(draft, path).catch(failed)
+  } finally {
+    await unlink(draft).catch(() => {})
+  }
+  await syncDirectory(dirname(path)).catch(failed)
+  return value
+}
+
+/** Writes a new file durably, without a temporary file. Fails with `EEXIST` if the name is taken. */
+export async function writeDirectly(
+  path: string,
+  options: Omit<WriteOptions, 'place'>,
+  write: (draft: PendingFile) => Promise<void>,
+): Promise<void> {
+  await writeAndSync(path, options, write)
+  await syncDirectory(dirname(path)).catch(options.failed)
+}
+
+/** Creates, fills and syncs a file. Deletes it if a step fails. */
+async function writeAndSync<T>(
+  path: string,
+  { mode, failed }: WriteOptions,
+  write: (draft: PendingFile) => Promise<T>,
+): Promise<T> {
+  const file = await open(path, 'wx', mode).catch(failed)
+  try {
+    const value = await write({ path, ...writerOf(file, failed) })
+    await file.sync().catch(failed)
+    await file.close()
+    return value
+  } catch (error) {
+    await file.close().catch(() => {})
+    await unlink(path).catch(() => {})
+    throw error
+  }
+}
+
+/** Fills an empty file, piece by piece. The file must not be open for appending. */
+export function writerOf(
+  file: FileHandle,
+  failed: WriteOptions['failed'],
+): Omit<PendingFile, 'path'> & { length(): number } {
+  let length = 0
+  return {
+    length: () => length,
+    write: (chunk) => {
+      const bytes = typeof chunk === 'string' ? Buffer.from(chunk) : chunk
+      const position = length
+      length += bytes.length
+      return writeWhole(file, bytes, position).catch(failed)
+    },
+    restart: () => {
+      length = 0
+      return file.truncate(0).catch(failed)
+    },
+  }
+}
+
+/** Creates a file atomically and durably. Fails with `home-exists` if the name is taken. */
+export async function createFile(path: string, content: Uint8Array, mode: number): Promise<void> {
+  try {
+    await writeAtomically(path, { mode, place: moveIfAbsent }, (draft) => draft.write(content))
+  } catch (error) {
+    if (!hasCode(error, 'EEXIST')) throw error
+    throw new NodeError('home-exists', `${path} exists already; it is not overwritten`, error)
+  }
+}
+
+/**
+ * Creates or replaces a file durably. After a crash, `path` holds either the complete old file or the
+ * complete new one.
+ */
+export async function replaceFile(path: string, content: Uint8Array, mode: number): Promise<void> {
+  await writeAtomically(path, { mode }, (draft) => draft.write(content))
+}
+
+/** Renames a file or directory durably. If a file already exists at `to`, it is replaced. */
+export async function moveDurably(from: string, to: string): Promise<void> {
+  await moveOver(from, to)
+  for (const directory of new Set([dirname(to), dirname(from)])) await syncDirectory(directory)
+}
+
+/**
+ * Hard-links the temporary file `draft` to `path` in the same directory, or copies it if the file system has
+ * no hard links. Fails with `EEXIST` if `path` exists.
+ */
+export async function moveIfAbsent(draft: string, path: string, system: FileSystem = SYSTEM): Promise<void> {
+  try {
+    await system.link(draft, path)
+  } catch (error) {
+    if (!hasCode(error, ...NO_LINKS)) throw error
+    await system.copyFile(draft, path)
+    await system.sync(path, 'r+')
+  }
+}
+
+/** Renames `draft` to `path`. On Windows, retries while another program has one of the two files open. */
+export async function moveOver(draft: string, path: string, system: FileSystem = SYSTEM): Promise<void> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await system.rename(draft, path)
+    } catch (error) {
+      const isInUse = system.platform === 'win32' && hasCode(error, 'EPERM', 'EACCES', 'EBUSY')
+      if (!isInUse || attempt === RENAME_ATTEMPTS) throw error
+    }
+    await wait(RENAME_WAIT_MS)
+  }
+}
+
+/**
+ * Renames the directory `draft` to `path`. Replaces an empty directory at `path`, and fails with `ENOTEMPTY`
+ * or `EEXIST` if that directory is not empty.
+ */
+export async function moveDirectory(
+  draft: string,
+  path: string,
+  system: FileSystem = SYSTEM,
+): Promise<void> {
+  try {
+    await system.rename(draft, path)
+  } catch (error) {
+    if (system.platform !== 'win32' || !hasCode(error, 'EPERM', 'EACCES')) throw error
+    // Windows cannot replace a directory, not even an empty one.
+    await system.rmdir(path).catch((reason: unknown) => {
+      throw hasCode(reason, 'ENOENT') ? error : reason
+    })
+    await system.rename(draft, path)
+  }
+}
+
+/**
+ * Creates and fills a directory atomically. Only the current user may read the directory. Fails with `code`
+ * if the directory exists and is not empty.
+ */
+export async function createDirectory<T>(
+  path: string,
+  code: 'home-exists' | 'file-exists',
+  fill: (draft: string) => Promise<T>,
+): Promise<T> {
+  const directory = resolve(path)
+  const taken = (cause?: unknown): NodeError =>
+    new NodeError(
+      code,
+      `${directory} exists and is not empty: name another directory, or move its files away`,
+      cause,
+    )
+  if ((await readdir(directory).catch(() => [])).length > 0) throw taken()
+  const made = await mkdir(dirname(directory), { recursive: true, mode: 0o700 })
+  if (made !== undefined) await syncDirectory(dirname(made))
+  const draft = await mkdtemp(`${directory}.new-`)
+  try {
+    const value = await fill(draft)
+    await moveDirectory(draft, directory)
+    await syncDirectory(dirname(directory))
+    return value
+  } catch (error) {
+    await rm(draft, { recursive: true, force: true })
+    throw hasCode(error, 'ENOTEMPTY', 'EEXIST') ? taken(error) : error
+  }
+}
+
+/**
+ * Makes the entries of a directory durable. Does nothing on Windows, which cannot sync a directory and writes
+ * entries to the file system's journal instead.
+ */
+export async function syncDirectory(path: string, system: FileSystem = SYSTEM): Promise<void> {
+  if (system.platform === 'win32') return
+  await system.sync(path, 'r').catch((error: unknown) => {
+    if (!hasCode(error, ...NO_DIRECTORY_SYNC)) throw error
+  })
+}
+
+async function sync(path: string, flags: 'r' | 'r+'): Promise<void> {
+  const file = await open(path, flags)
+  await file.sync().finally(() => file.close())
+}
+
+function hasCode(error: unknown, ...codes: readonly string[]): boolean {
+  return error instanceof Error && 'code' in error && codes.includes(String(error.code))
+}

@@ -1,0 +1,134 @@
+/**
+ * Defines the `Logger` interface and implements it. A log line consists of a constant message and structured
+ * fields. It never contains a key, a voter's choice, or anything that links a ballot to a connection (T38).
+ *
+ * The level `error` means that an operator must act. The level `info` writes about one line per block, and
+ * `debug` writes about one line per network message.
+ */
+import { type DestinationStream, type Logger as PinoLogger, pino } from 'pino'
+import { LOG_LEVELS, type LogFormat, type LogLevel } from './levels.ts'
+import { openStderr } from './writer.ts'
+
+export * from './levels.ts'
+
+export type LogFields = Readonly<Record<string, unknown>>
+
+export interface Logger {
+  error(message: string, fields?: LogFields): void
+  warn(message: string, fields?: LogFields): void
+  info(message: string, fields?: LogFields): void
+  debug(message: string, fields?: LogFields): void
+  child(fields: LogFields): Logger
+}
+
+export interface LogStream extends DestinationStream {
+  /** Counts the lines that could not be written. */
+  droppedLines?(): number
+}
+
+export interface RootLogger extends Logger, Pick<LogStream, 'droppedLines'> {
+  /** Sets the level of this logger and of all its children from now on. */
+  setLevel(level: LogLevel): void
+}
+
+export function createLogger(level: LogLevel, destination: LogStream): RootLogger {
+  const options = {
+    level: 'debug',
+    base: null,
+    timestamp: pino.stdTimeFunctions.isoTime,
+    formatters: { level: (name: string) => ({ level: name }) },
+  }
+  const volume = { most: level }
+  return {
+    ...adapt(pino(options, destination), volume),
+    droppedLines: () => destination.droppedLines?.() ?? 0,
+    setLevel: (next) => {
+      volume.most = next
+    },
+  }
+}
+
+/** The terminal that shows a log. */
+export interface LogTerminal {
+  readonly hasColours: boolean
+  wrap(line: string): readonly string[]
+  nameOf(peer: string): string
+}
+
+/** The number of digits of a block id at a terminal, with which a finalised block takes one line. */
+const BLOCK_ID_DIGITS = 8
+
+/** Returns a log stream that writes to stderr, because commands print their results to stdout. */
+export async function logStream(format: LogFormat, terminal?: LogTerminal): Promise<LogStream> {
+  const stream = openStderr()
+  if (format === 'json' || (format === 'auto' && terminal === undefined)) return stream
+  const pretty = await prettyLine(terminal)
+  return { write: (line) => stream.write(pretty(line)), droppedLines: () => stream.droppedLines() }
+}
+
+/**
+ * Returns a function that makes a JSON log line human-readable. The function replaces control characters,
+ * because they may come from a peer and must not reach the terminal.
+ */
+export async function prettyLine(terminal?: LogTerminal): Promise<(line: string) => string> {
+  // Loaded on demand, because most commands never log.
+  const { prettyFactory } = (await import('pino-pretty')).default
+  if (terminal === undefined) {
+    const pretty = prettyFactory({ colorize: false, singleLine: true, translateTime: false })
+    return (line) => pretty(withoutControls(line.trimEnd()))
+  }
+  const pretty = prettyFactory({
+    colorize: terminal.hasColours,
+    customColors: 'error:red,warn:yellow,info:green,debug:blue,message:reset',
+    translateTime: 'SYS:HH:MM:ss',
+    customPrettifiers: { time: String },
+    hideObject: true,
+    messageFormat: (log) => withoutControls(messageText(log, terminal)),
+  })
+  return (line) => `${terminal.wrap(pretty(line).trimEnd()).join('\n')}\n`
+}
+
+/** Writes the message and its fields as `name=value`. The node's name is left out, because it never changes. */
+function messageText(
+  { level, time, node, msg, ...fields }: Record<string, unknown>,
+  terminal: LogTerminal,
+): string {
+  if (typeof fields.peer === 'string') fields.peer = terminal.nameOf(fields.peer)
+  if (level === 'info' && typeof fields.blockId === 'string')
+    fields.blockId = fields.blockId.slice(0, BLOCK_ID_DIGITS)
+  return [msg, ...Object.entries(fields).map(([name, value]) => `${name}=${valueText(value)}`)].join(' ')
+}
+
+function valueText(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(valueText).join(', ')}]`
+  if (typeof value !== 'string') return JSON.stringify(value)
+  // Inner quotes get no backslash, because the text may have a command to copy.
+  return /^[^\s"=]+$/.test(value) ? value : `"${value.replace(/\n\s*/g, ' ')}"`
+}
+
+function withoutControls(text: string): string {
+  return text.replace(/\p{C}/gu, '\ufffd')
+}
+
+export const SILENT: Logger = {
+  error: () => {},
+  warn: () => {},
+  info: () => {},
+  debug: () => {},
+  child: () => SILENT,
+}
+
+function adapt(logger: PinoLogger, volume: { readonly most: LogLevel }): Logger {
+  const write =
+    (level: Exclude<LogLevel, 'silent'>) =>
+    (message: string, fields: LogFields = {}): void => {
+      if (LOG_LEVELS.indexOf(level) <= LOG_LEVELS.indexOf(volume.most)) logger[level](fields, message)
+    }
+  return {
+    error: write('error'),
+    warn: write('warn'),
+    info: write('info'),
+    debug: write('debug'),
+    child: (fields) => adapt(logger.child(fields), volume),
+  }
+}

@@ -1,0 +1,82 @@
+/**
+ * Limits the garbage that a process holds. On a machine with much memory, V8 lets a heap grow to four times its
+ * live objects. The C library then keeps the memory of that garbage's buffers, too.
+ */
+import type { Session } from 'node:inspector/promises'
+import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8'
+import { liveElections, type State } from '../../../core/ledger/index.ts'
+
+/** How much a small heap may grow beyond its live objects before V8 collects it. */
+const GROWTH_PERCENT = 50
+/** Minimum number of voters or ciphertexts of a count for which a node saves memory. */
+const LARGE = 32_768
+/** Maximum resident memory with which a process makes no collection of its own. */
+const ROOMY_BYTES = 350_000_000
+
+/** Maximum size of the young generation in a large process. Node.js 20 never exceeds it. */
+const YOUNG_BYTES = 40_000_000
+/** Maximum size of an old generation whose collection takes too little time to delay a block. */
+const QUICK_OLD_BYTES = 64_000_000
+/** Minimum time between two collections that shrink the young generation. */
+const SHRINK_PAUSE_MS = 20_000
+
+let shrunkAt = 0
+let isHeapSmall = false
+let session: Promise<Session> | undefined
+
+/** Makes V8 collect garbage sooner in all threads, or as usual again. */
+export function keepHeapSmall(isWanted = true): void {
+  if (isWanted !== isHeapSmall) setFlagsFromString(`--heap-growing-percent=${isWanted ? GROWTH_PERCENT : 0}`)
+  isHeapSmall = isWanted
+}
+
+/**
+ * Keeps the heap small while an election with shuffles has a large roll, because its count needs the room. At
+ * other times, a small heap would only cost a tenth of the node's highest rate.
+ */
+export function fitHeapTo(state: State): void {
+  keepHeapSmall(liveElections(state).some(({ mixing, roll }) => mixing && (roll?.voters ?? 0) >= LARGE))
+  shrinkYoungGeneration()
+}
+
+/**
+ * Gives back the memory of a grown young generation, if the process is large for another reason than its heap,
+ * such as visitors' connections. Under steady load, Node.js 24 would keep 128 MB for it.
+ */
+function shrinkYoungGeneration(): void {
+  if (performance.now() - shrunkAt < SHRINK_PAUSE_MS || process.memoryUsage.rss() <= ROOMY_BYTES) return
+  const sizes = new Map(getHeapSpaceStatistics().map((one) => [one.space_name, one.space_size]))
+  if (!isWorthShrinking(sizes.get('new_space') ?? 0, sizes.get('old_space') ?? 0)) return
+  shrunkAt = performance.now()
+  void collectGarbage()
+}
+
+export function isWorthShrinking(youngBytes: number, oldBytes: number): boolean {
+  return youngBytes > YOUNG_BYTES && oldBytes <= QUICK_OLD_BYTES
+}
+
+/**
+ * Frees all garbage and compacts the heap, if the next step of a count is large and the process is large
+ * already. After 200,000 ballots, this returns 100 MB and stops the thread for half a second.
+ */
+export async function collectGarbageBefore(ciphertexts: number): Promise<void> {
+  if (process.memoryUsage.rss() > ROOMY_BYTES) await collectGarbageFor(ciphertexts)
+}
+
+/** Frees all garbage and compacts the heap, if `count` is a large number of voters or ciphertexts. */
+export async function collectGarbageFor(count: number): Promise<void> {
+  if (count >= LARGE) await collectGarbage()
+}
+
+async function collectGarbage(): Promise<void> {
+  session ??= ownInspector()
+  // The collection only saves memory, so the work goes on if Node.js has no inspector or forbids its use.
+  await session.then((own) => own.post('HeapProfiler.collectGarbage')).catch(() => undefined)
+}
+
+/** Connects to this thread's inspector, which opens no port. Unlike `gc()`, it can make the heap shrink. */
+async function ownInspector(): Promise<Session> {
+  const own = new (await import('node:inspector/promises')).Session()
+  own.connect()
+  return own
+}

@@ -1,0 +1,99 @@
+/** Handles how a long-running service, such as a daemon, stops or fails. */
+
+import { shell } from '../../../core/base/index.ts'
+import { NetworkError, type NetworkErrorCode } from '../../../network/index.ts'
+import { StorageError, type StorageErrorCode } from '../../../storage/index.ts'
+import { NodeError, type NodeErrorCode } from '../../error.ts'
+import type { Logger } from '../log/logger.ts'
+
+export interface ServiceLifetime {
+  /** Resolves after `stop` has closed the service. Rejects with a `NodeError` if the service failed. */
+  readonly done: Promise<void>
+  /** Closes the service. Idempotent. */
+  stop(): Promise<void>
+  /** Logs a fatal error, closes the service, and rejects `done`. */
+  fail(error: unknown): void
+}
+
+/**
+ * Creates a `ServiceLifetime` that calls `close` when the service stops or fails. `name` identifies the service in
+ * the log. `directory` is the service's home directory, which {@link nodeError} mentions in its repair
+ * advice.
+ */
+export function createLifetime(
+  name: string,
+  close: () => Promise<void>,
+  { logger, directory }: { readonly logger: Logger; readonly directory?: string },
+): ServiceLifetime {
+  let settle: { readonly resolve: () => void; readonly reject: (error: NodeError) => void } | undefined
+  const done = new Promise<void>((resolve, reject) => {
+    settle = { resolve, reject }
+  })
+  // Prevents an unhandled rejection if the caller does not use `done`.
+  done.catch(() => undefined)
+  return {
+    done,
+    stop: async () => {
+      try {
+        await close()
+        settle?.resolve()
+      } catch (error) {
+        const failure = nodeError(error)
+        settle?.reject(failure)
+        throw failure
+      }
+    },
+    fail: (error) => {
+      const failure = nodeError(error, directory)
+      logger.error(`the ${name} stops`, { code: failure.code, reason: failure.message })
+      void close()
+        .catch(() => undefined)
+        .then(() => settle?.reject(failure))
+    },
+  }
+}
+
+export async function stopWith(signal: AbortSignal | undefined, { stop }: ServiceLifetime): Promise<void> {
+  if (signal?.aborted === true) await stop()
+  else signal?.addEventListener('abort', () => void stop().catch(() => undefined), { once: true })
+}
+
+/**
+ * Converts any error to a `NodeError`. If `directory` is given and `psephos repair` can help, the message
+ * names that command.
+ */
+export function nodeError(error: unknown, directory?: string): NodeError {
+  const failure = codedError(error)
+  if (directory === undefined || !REPAIRABLE.has(failure.code)) return failure
+  const advice = shell`to see what is wrong and repair it, run psephos repair --home ${directory}`
+  return new NodeError(failure.code, `${failure.message}; ${advice}`, error)
+}
+
+export function throwNodeError(error: unknown): never {
+  throw nodeError(error)
+}
+
+const REPAIRABLE: ReadonlySet<NodeErrorCode> = new Set(['storage-damaged', 'storage-missing', 'key-in-use'])
+
+function codedError(error: unknown): NodeError {
+  if (error instanceof NodeError) return error
+  if (error instanceof StorageError) return new NodeError(STORAGE_CODES[error.code], error.message, error)
+  if (error instanceof NetworkError)
+    return new NodeError(NETWORK_CODES[error.code] ?? 'failed', error.message, error)
+  return new NodeError('failed', error instanceof Error ? error.message : 'the node failed', error)
+}
+
+const STORAGE_CODES: Readonly<Record<StorageErrorCode, NodeErrorCode>> = {
+  closed: 'storage-failed',
+  failed: 'storage-failed',
+  full: 'storage-failed',
+  damaged: 'storage-damaged',
+  missing: 'storage-missing',
+  locked: 'home-in-use',
+  'wrong-schema': 'wrong-schema',
+  'wrong-network': 'wrong-network',
+}
+const NETWORK_CODES: Readonly<Partial<Record<NetworkErrorCode, NodeErrorCode>>> = {
+  'address-in-use': 'address-in-use',
+  malformed: 'address-invalid',
+}

@@ -1,0 +1,22 @@
+/** Starts worker threads that run psephos code, either from the bundle or from TypeScript source. */
+import { Worker, type WorkerOptions } from 'node:worker_threads'
+
+const IS_SOURCE = import.meta.url.endsWith('.ts')
+
+/**
+ * Starts a thread. `program` is either a URL, or the name (without extension) of a file in the same directory
+ * as the module `from`.
+ */
+export function startThread(
+  program: string | URL,
+  from: string,
+  workerData?: unknown,
+  options: Pick<WorkerOptions, 'resourceLimits'> = {},
+): Worker {
+  const url = typeof program === 'string' ? new URL(`./${program}.${IS_SOURCE ? 'ts' : 'js'}`, from) : program
+  if (!IS_SOURCE) return new Worker(url, { ...options, workerData })
+  const loader = JSON.stringify(new URL('../../../scripts/import-bundled.js', import.meta.url))
+  const start = `import(${loader}).then(({ importBundled }) => importBundled(${JSON.stringify(url)}))`
+  // The thread needs none of the command-line options, which import the hooks for TypeScript.
+  return new Worker(start, { ...options, eval: true, workerData, execArgv: [] })
+}

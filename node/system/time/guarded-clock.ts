@@ -1,0 +1,79 @@
+/**
+ * Guards a daemon against jumps of the wall clock. The chain's time never goes back, so one block with a time
+ * in the future closes elections for good.
+ *
+ * The guard compares the wall clock with the time that has really passed. It *holds* a jump forward: `now`
+ * goes on as if nothing had happened, until the jump has lasted or a final block confirms it. It follows a
+ * jump back at once, because that may be a correction. So `now` is never ahead of the wall clock, whatever
+ * other validators sign (T22). A laptop's sleep is no jump, because the system's uptime counts it.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - A clock that is wrong at the start, or for longer than `CLOCK_HOLD_MS`, is believed.
+ * - The pause of a virtual machine may look like a jump. The only validator of a network then dates its
+ *   blocks in the past during the hold, and takes ballots although the closing may have passed.
+ */
+import type { Clock } from './clock.ts'
+import { CLOCK_HOLD_MS, MAX_CLOCK_SLEW, MAX_CLOCK_STEP_MS, UPTIME_PRECISION_MS } from '../../limits.ts'
+
+export interface GuardedClock extends Clock {
+  /** Returns the size of the jump that is not yet believed: negative for a jump back, and 0 without one. */
+  jumpMs(): number
+  /** Believes a jump forward if the time of a final block agrees with the wall clock. */
+  confirm(blockTime: number): void
+}
+
+/** `uptimeMs` reads a clock that cannot be set, and that runs while the machine sleeps. */
+export function guardClock(system: Clock, uptimeMs: () => number): GuardedClock {
+  let readAt = system.monotonic()
+  let uptimeReadAt = readAt
+  /** How far the uptime is ahead of the monotonic clock. It grows with each sleep. */
+  let uptimeLead = Math.round(uptimeMs()) - readAt
+  /** The believed offset of the wall clock from the monotonic clock. */
+  let believed = system.now() - readAt
+  let jump: { readonly offset: number; readonly since: number } | undefined
+
+  const countSleep = (): void => {
+    uptimeReadAt = system.monotonic()
+    const sleptMs = Math.round(uptimeMs()) - uptimeReadAt - uptimeLead
+    if (Math.abs(sleptMs) <= UPTIME_PRECISION_MS) return
+    uptimeLead += sleptMs
+    believed += sleptMs
+  }
+  const now = (): number => {
+    const [wall, at] = [system.now(), system.monotonic()]
+    const offset = wall - at
+    const slewMs = (at - readAt) * MAX_CLOCK_SLEW
+    readAt = at
+    // Reading the uptime costs system calls.
+    if (!isNear(offset, jump?.offset ?? believed) || at - uptimeReadAt > UPTIME_PRECISION_MS) countSleep()
+    if (isNear(offset, believed)) {
+      // Follow slowly, so that many small steps add up to a jump.
+      believed += Math.max(-slewMs, Math.min(slewMs, offset - believed))
+      jump = undefined
+    } else if (jump === undefined || !isNear(offset, jump.offset)) jump = { offset, since: at }
+    else if (at - jump.since >= CLOCK_HOLD_MS) [believed, jump] = [offset, undefined]
+    return jump === undefined ? wall : Math.min(wall, Math.round(at + believed))
+  }
+  return {
+    ...system,
+    now,
+    wall: system.now,
+    jumpMs: () => {
+      now()
+      return jump === undefined ? 0 : Math.round(jump.offset - believed)
+    },
+    confirm: (blockTime) => {
+      if (
+        blockTime > now() &&
+        jump !== undefined &&
+        jump.offset > believed &&
+        isNear(blockTime, system.now())
+      )
+        [believed, jump] = [jump.offset, undefined]
+    },
+  }
+}
+
+function isNear(a: number, b: number): boolean {
+  return Math.abs(a - b) <= MAX_CLOCK_STEP_MS
+}

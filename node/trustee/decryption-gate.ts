@@ -1,0 +1,369 @@
+/**
+ * Decides whether a trustee may decrypt a tally. All of these conditions must hold (T22):
+ *
+ * - The election is closed according to this machine's own clock. If the closing was moved, the new time
+ *   and the earliest closing that the draft allows have both passed.
+ * - This home has never decrypted a different tally for the election. Each decryption is recorded on disk
+ *   before the partial decryption is created.
+ * - The tally matches the valid ballots on the board. That is, the encrypted sum and the ciphertexts to be
+ *   shuffled come from exactly the ballots that count. If trustees shuffle the ballots, each shuffle must be
+ *   a valid shuffle of the previous one's output. The {@link TrusteeBoard} checks all this on this machine.
+ * - The number of voters who voted reaches the minimum in the operator's settings and the draft's
+ *   `leastBallots`, or the operator has allowed this tally. After an early closing or an opening by hand,
+ *   the draft's `leastVoters` applies too. No minimum applies to an empty tally.
+ * - If the election can have closed before this home was restored, the operator has allowed this tally.
+ *   This is required because the home has no record of decryptions made after the backup.
+ * - If this node is the only validator, its live copies have the blocks that fixed the tally, or the operator
+ *   has allowed it. Otherwise an old disk could forget both the tally and the record of its decryption.
+ *
+ * The operator is asked only after the tally has been checked, so that the number of voters shown to the
+ * operator is correct. While the trustee waits for one of these conditions, it logs the reason once.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - A quorum of validators can hide an extension or cancellation from a trustee, or trick it into decrypting
+ *   which credential belongs to which ticket. With an invented roll, the quorum also defeats
+ *   `trusteeMinVoters`.
+ * - If half of the trustees suffice to decrypt, a quorum can give each half a different tally. The difference
+ *   between the two results reveals a vote.
+ * - If a trustee has lost its records before voting opens, a quorum and a second trustee can learn one key
+ *   share that it received. This works even after a proper restore.
+ */
+
+import type { ElectionWithCeremony } from '../../client/index.ts'
+import { assert, concat, concatAll, reasonOf, shell, toHex } from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
+import { decodeTally, payloadHash, tallyJson } from '../../core/election/index.ts'
+import {
+  closingOf,
+  type ElectionRecord,
+  type FlatRows,
+  lacksCompanion,
+  provisionsOf,
+  type Succession,
+  successionsOf,
+  tooFewBallots,
+} from '../../core/ledger/index.ts'
+import type { Clock, Timer } from '../system/time/clock.ts'
+import type {
+  RecordedDecryption,
+  DecryptionRecords,
+  TicketDecryption,
+  WaitingDecryption,
+} from '../home/trustee-decryptions.ts'
+import type { Logger } from '../system/log/logger.ts'
+import type { OpenBatch, TrusteeBoard } from './board.ts'
+import { JobLanes } from './lanes.ts'
+import { TRUSTEE_RETRY_MS } from './limits.ts'
+import { TallyChecks } from './tally-checks.ts'
+
+interface Options {
+  readonly networkId: Uint8Array
+  readonly publicKey: Uint8Array
+  readonly minVoters: number
+}
+
+interface Dependencies {
+  readonly clock: Clock
+  readonly board: Pick<TrusteeBoard, 'checkTally' | 'isExecuted' | 'copied'>
+  readonly decryptions: DecryptionRecords
+  readonly logger: Logger
+  /** Called when something other than a new block may have made a decryption possible. */
+  readonly onChange: () => void
+}
+
+export class DecryptionGate {
+  readonly #options: Options
+  readonly #dependencies: Dependencies
+  readonly #checks: TallyChecks
+  readonly #told = new Map<string, string>()
+  /**
+   * The decryptions that are waiting for the operator's permission, by administrator. `#found` collects them
+   * during a pass over an administrator's duties. `#waiting` holds the result of the last complete pass.
+   */
+  readonly #found = new Map<string, WaitingDecryption[]>()
+  readonly #waiting = new Map<string, readonly WaitingDecryption[]>()
+  /** Serialises access to each record file, so that reading and rewriting a file is atomic. */
+  readonly #files = new JobLanes()
+  #shown: string | undefined
+  #isStopped = false
+  /** A timer that fires when the closing time of an election may have passed on this machine's clock. */
+  #closing: Timer | undefined
+
+  constructor(options: Options, dependencies: Dependencies) {
+    this.#options = options
+    this.#dependencies = dependencies
+    this.#checks = new TallyChecks(options.networkId, { ...dependencies, tell: this.#tell.bind(this) })
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true
+    this.#closing?.cancel()
+    await this.#checks.stop()
+  }
+
+  /**
+   * Starts a new list of the decryptions in this administrator's elections that need the operator's
+   * permission.
+   */
+  begin(administrator: string): void {
+    this.#found.set(administrator, [])
+  }
+
+  async end(administrator: string): Promise<void> {
+    this.#waiting.set(administrator, this.#found.get(administrator) ?? [])
+    this.#found.delete(administrator)
+    await this.#files.run('waiting', () => this.#show())
+  }
+
+  /** Stops and discards all tally checks, except those for the given elections. */
+  keepChecks(elections: readonly ElectionWithCeremony[]): void {
+    this.#checks.keep(elections)
+  }
+
+  /**
+   * Forgets the last log message of each election that is not in `uuids`, and the waiting decryptions of each
+   * administrator that is not in `administrators`.
+   */
+  async keep(uuids: ReadonlySet<string>, administrators: ReadonlySet<string>): Promise<void> {
+    for (const uuid of this.#told.keys()) if (uuid !== '' && !uuids.has(uuid)) this.#told.delete(uuid)
+    for (const one of this.#waiting.keys()) if (!administrators.has(one)) this.#waiting.delete(one)
+    await this.#files.run('waiting', () => this.#show())
+  }
+
+  async #show(): Promise<void> {
+    const waiting = [...this.#waiting.values()].flat()
+    const text = JSON.stringify(waiting)
+    if (text === this.#shown) return
+    try {
+      await this.#dependencies.decryptions.showWaiting(waiting)
+      this.#shown = text
+    } catch (error) {
+      const reason = reasonOf(error)
+      this.#tell('', 'warn', 'trustee: cannot write the list of decryptions that wait for the operator', {
+        reason,
+      })
+    }
+  }
+
+  #wait({ administrator }: ElectionRecord, waiting: WaitingDecryption): void {
+    this.#found.get(toHex(administrator))?.push(waiting)
+  }
+
+  /**
+   * Records that the trustee decrypts a batch of tickets. Rejects if one of the tickets was already decrypted
+   * in another batch, or if the disk fails.
+   */
+  recordTickets(batch: TicketDecryption): Promise<void> {
+    return this.#files.run('decrypted', () => this.#dependencies.decryptions.recordTickets(batch))
+  }
+
+  /**
+   * Records that the trustee is about to decrypt this election's tally. Returns the shuffled ballots that the
+   * trustee must also decrypt, or an empty list if the election does not shuffle ballots. Returns undefined
+   * if the trustee is not allowed to decrypt now.
+   */
+  async rowsToDecrypt(election: ElectionWithCeremony): Promise<FlatRows | undefined> {
+    if (this.#isStopped) return undefined
+    const { clock, decryptions, onChange } = this.#dependencies
+    const { uuid } = election.record.draft
+    const closesAt = Math.max(closingOf(election.record), earliestClosing(election.record))
+    const early = closesAt - clock.now()
+    if (early > 0) {
+      // Clocks may differ by a few seconds, so only a longer wait is logged as a warning.
+      const level = early > TRUSTEE_RETRY_MS ? 'warn' : 'info'
+      const fields = { closesAt: new Date(closesAt).toISOString() }
+      this.#tell(
+        uuid,
+        level,
+        'trustee: waits until the election is closed by the clock of this machine',
+        fields,
+      )
+      this.#closing?.cancel()
+      this.#closing = clock.setTimer(Math.min(early, TRUSTEE_RETRY_MS), onChange)
+      return undefined
+    }
+    const mixed = election.record.mixing === undefined ? [] : this.checkedRows(election)
+    if (mixed === undefined) return undefined
+    const decryption = this.#decryptionOf(election, mixed)
+    try {
+      const known = await decryptions.recorded(decryption)
+      if (known !== undefined) return this.#isSame(known, decryption) ? mixed : undefined
+      if (this.checkedRows(election) === undefined || !(await this.#isAllowed(election, decryption)))
+        return undefined
+      await this.#files.run('decrypted', () => decryptions.record(decryption))
+      return mixed
+    } catch (error) {
+      const fields = { reason: reasonOf(error) }
+      this.#tell(
+        uuid,
+        'error',
+        'trustee: cannot use the record of decryptions, so it decrypts nothing',
+        fields,
+      )
+      return undefined
+    }
+  }
+
+  /**
+   * Whether the trustee may decrypt tickets from the batch's exchange. The trustee needs the operator's
+   * permission if its home was restored from a backup after the exchange closed, and if it has only the
+   * validators' word that a registrar has a successor, or if a live copy lacks the batch.
+   */
+  async allowsTickets({ election, batch, exchange }: OpenBatch): Promise<boolean> {
+    const { draft } = election
+    const { decryptions, board } = this.#dependencies
+    const { closesAt, uuid } = exchange.record.draft
+    const restoredAt = await decryptions.restoredAt()
+    const isRestored = restoredAt !== undefined && closesAt <= restoredAt
+    const successors = (board.isExecuted ? [] : successorsOf(election)).map(({ name, joining }) => ({
+      name,
+      publicKey: toHex(joining),
+    }))
+    const copied = board.copied?.(toHex(sha256(concatAll(batch.tickets)))) ?? 'yes'
+    if (!isRestored && successors.length === 0 && copied !== 'overdue') return copied === 'yes'
+    const { networkId, publicKey } = this.#options
+    const [network, trustee] = [networkId, publicKey].map(toHex) as [string, string]
+    const of = { network, election: draft.uuid, trustee, kind: 'tickets' } as const
+    // The hash does not name the batch, so that one permission covers all batches of the exchange.
+    const hash = toHex(sha256([uuid, ...successors.map((one) => one.publicKey)].join(' ')))
+    if (await decryptions.isAllowed(of, hash)) return true
+    const closedAt = new Date(closesAt).toISOString()
+    const voters = batch.tickets.length
+    const reason = isRestored ? 'restored' : copied === 'overdue' ? 'no-copy' : 'successors'
+    const named = successors.length > 0 && { successors }
+    this.#wait(election, { ...of, hash, voters, name: draft.name, closedAt, reason, ...named })
+    const command = shell`psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
+    this.#tell(draft.uuid, 'warn', TICKETS_TEXTS[reason], { voters, command })
+    return false
+  }
+
+  /**
+   * Whether the operator allows the trustee to use secrets from an older release when it answers a step of a
+   * key ceremony. `hash` is the hash of the step's data (`view-hashes.ts`).
+   */
+  async allowsEarlierSecrets(record: ElectionRecord, hash: string): Promise<boolean> {
+    const { draft } = record
+    const { decryptions } = this.#dependencies
+    const { networkId, publicKey } = this.#options
+    const of = {
+      network: toHex(networkId),
+      election: draft.uuid,
+      trustee: toHex(publicKey),
+      kind: 'ceremony',
+    } as const
+    if (await decryptions.isAllowed(of, hash)) return true
+    this.#wait(record, { ...of, hash, voters: 0, name: draft.name, closedAt: '', reason: 'earlier-release' })
+    const command = shell`psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
+    this.#tell(draft.uuid, 'warn', CEREMONY_TEXT, { command })
+    return false
+  }
+
+  #decryptionOf({ record }: ElectionWithCeremony, mixed: FlatRows): RecordedDecryption {
+    const { draft, tally: encoded, voted } = record
+    const { networkId, publicKey } = this.#options
+    assert(encoded !== undefined, 'an election that is being decrypted has a tally')
+    const tally = decodeTally(draft.questions, encoded)
+    assert(tally.ok, 'a finalised tally is well-formed')
+    const isMixed = record.mixing !== undefined
+    return {
+      network: toHex(networkId),
+      election: draft.uuid,
+      trustee: toHex(publicKey),
+      kind: 'tally',
+      hash: toHex(isMixed ? sha256(concat(encoded, ...mixed)) : payloadHash(tallyJson(tally.value))),
+      voters: voted,
+      at: new Date(this.#dependencies.clock.now()).toISOString(),
+    }
+  }
+
+  #isSame(known: RecordedDecryption, { election, hash }: RecordedDecryption): boolean {
+    if (known.hash === hash) return true
+    const fields = { decrypted: known.hash, decryptedAt: known.at, refused: hash }
+    this.#tell(election, 'error', 'trustee: refuses to decrypt a second tally of an election', fields)
+    return false
+  }
+
+  async #isAllowed({ record }: ElectionWithCeremony, decryption: RecordedDecryption): Promise<boolean> {
+    const { draft } = record
+    const { decryptions } = this.#dependencies
+    const isShortened = closingOf(record) < draft.closesAt || record.course?.openedAt !== undefined
+    const leastVoters = isShortened ? provisionsOf(record).closing?.leastVoters : undefined
+    // The ledger applies this minimum itself, but a faulty quorum can certify any state.
+    const leastBallots = tooFewBallots(record) && provisionsOf(record).leastBallots
+    const minVoters = Math.max(this.#options.minVoters, leastVoters ?? 0, leastBallots ?? 0)
+    const { at: _, ...rest } = decryption
+    const { election, hash, voters } = decryption
+    const restoredAt = await decryptions.restoredAt()
+    // Without the companion, the earliest closing is unknown.
+    const mayCloseFrom = lacksCompanion(record) ? 0 : earliestClosing(record)
+    const isRestored = restoredAt !== undefined && mayCloseFrom <= restoredAt
+    const copied = this.#dependencies.board.copied?.(`${election} ${hash}`) ?? 'yes'
+    if (copied === 'soon') return false
+    // The tally is checked by now. An empty one reveals no vote.
+    if ((voters >= minVoters || voters === 0) && !isRestored && copied === 'yes') return true
+    if (await decryptions.isAllowed(decryption, hash)) return true
+    // If several reasons apply, report the gravest, because the message shows the number of voters anyway.
+    const reason = isRestored ? 'restored' : copied === 'overdue' ? 'no-copy' : 'few-voters'
+    const closedAt = new Date(closingOf(record)).toISOString()
+    this.#wait(record, { ...rest, name: draft.name, closedAt, reason })
+    this.#tell(election, 'warn', WAITING_TEXTS[reason], {
+      voters,
+      ...(voters < minVoters ? { minVoters } : {}),
+      command: shell`psephos trustee allow ${election} --home ${decryptions.home}`,
+    })
+    return false
+  }
+
+  /**
+   * Returns the ciphertexts after the latest shuffle, if the tally and all shuffles are verified. Otherwise
+   * starts the verification in the background, and returns undefined.
+   */
+  checkedRows(election: ElectionWithCeremony): FlatRows | undefined {
+    return this.#checks.rows(election)
+  }
+
+  /** Logs a message unless it repeats the last message about this election. */
+  #tell(
+    election: string,
+    level: 'info' | 'warn' | 'error',
+    message: string,
+    fields: Readonly<Record<string, unknown>>,
+  ): void {
+    const text = `${message} ${JSON.stringify(fields)}`
+    if (this.#told.get(election) === text) return
+    this.#told.set(election, text)
+    this.#dependencies.logger[level](message, { ...(election === '' ? {} : { election }), ...fields })
+  }
+}
+
+/** Returns the successions in the registrars' seats of an election. */
+export function successorsOf(record: ElectionRecord): readonly Succession[] {
+  return successionsOf(record).filter(({ office }) => office === 'registrar')
+}
+
+/** Returns the earliest closing that the draft allows. No change in the record can affect it. */
+function earliestClosing(record: ElectionRecord): number {
+  return provisionsOf(record).closing?.earliest ?? record.draft.closesAt
+}
+
+const CEREMONY_TEXT =
+  'trustee: an earlier release began this key ceremony and may have finished it; ' +
+  'waits until the operator allows it to go on'
+const NO_COPY_TEXT =
+  'trustee: decrypts nothing until the live copy has the latest blocks, or the operator allows it'
+const TICKETS_TEXTS = {
+  'no-copy': NO_COPY_TEXT,
+  restored:
+    'trustee: this home was restored after the exchange and may have opened other tickets; waits until ' +
+    'the operator allows it to strike off voters who voted on paper',
+  successors:
+    'trustee: a registrar of the election has a successor; waits until the operator has checked that, and ' +
+    'allows it to strike off voters who voted on paper',
+} as const
+const WAITING_TEXTS = {
+  'no-copy': NO_COPY_TEXT,
+  'few-voters': 'trustee: few voters have voted; waits until the operator allows it to decrypt the tally',
+  restored:
+    'trustee: this home was restored after the earliest time at which the election could close, and may ' +
+    'have decrypted another tally; waits until the operator allows this one',
+} as const

@@ -1,0 +1,162 @@
+/**
+ * Ensures that a trustee accepts only one draft for each election, and answers each step of a key ceremony
+ * only once (T24). Each answer is recorded on disk before it is sent.
+ *
+ * The trustee's secrets depend on the draft and on the ceremony's members (`trustee-secrets.ts`). So even
+ * without this record, the trustee uses different secrets in a forged ceremony than in the real one. The
+ * record is still needed for complaints, because a complaint reveals a share from the real ceremony. A
+ * trustee either complains or publishes its key share, never both. It never complains after the election has
+ * opened according to this machine's clock.
+ *
+ * Older releases made secrets that do not depend on the draft. For an election with such secrets, the trustee
+ * sticks to the first draft that it sees after the upgrade. Sending shares (a "dealing") or a complaint could
+ * reveal these secrets, and the older release kept no record of what it had already sent. So the trustee
+ * sends a dealing or complaint only if its own daemon has executed the chain, or if its operator allows it.
+ */
+
+import type { ElectionWithCeremony } from '../../client/index.ts'
+import { ok, LruMap, type Result, reasonOf, refuse, toHex } from '../../core/base/index.ts'
+import { type ElectionRecord, isDraft, type Transaction } from '../../core/ledger/index.ts'
+import type { Clock } from '../system/time/clock.ts'
+import type { CeremonyRecord, DecryptionRecords } from '../home/trustee-decryptions.ts'
+import { recordNumber, trusteePublicKey } from '../keys/trustee-secrets.ts'
+import type { DutyResult, TrusteeIdentity, DutyRejection } from './transactions.ts'
+import type { TrusteeBoard } from './board.ts'
+import type { TrusteeDuty } from './duty.ts'
+import type { DecryptionGate } from './decryption-gate.ts'
+import { JobLanes } from './lanes.ts'
+import { MAX_SETTLED_ELECTIONS } from './limits.ts'
+import { attemptSecrets } from './dkg-secrets.ts'
+import { draftHash, stepView } from './view-hashes.ts'
+
+interface Dependencies {
+  readonly clock: Pick<Clock, 'now'>
+  readonly board: Pick<TrusteeBoard, 'isExecuted'>
+  readonly decryptions: DecryptionRecords
+  readonly gate: Pick<DecryptionGate, 'allowsEarlierSecrets'>
+}
+
+type Admitted = Result<void, DutyRejection>
+
+export class DkgGuard {
+  readonly #actor: TrusteeIdentity
+  readonly #dependencies: Dependencies
+  readonly #publicKey: Uint8Array
+  /** The hashes of the drafts whose ceremony is recorded as finished. */
+  readonly #ended = new LruMap<true>(MAX_SETTLED_ELECTIONS)
+  /** The hashes of the finished ceremonies in which this trustee's published keys match its seed. */
+  readonly #own = new LruMap<true>(MAX_SETTLED_ELECTIONS)
+  /** Serialises access to each record file, so that reading and rewriting a file is atomic. */
+  readonly #files = new JobLanes()
+
+  constructor(actor: TrusteeIdentity, dependencies: Dependencies) {
+    this.#actor = actor
+    this.#dependencies = dependencies
+    this.#publicKey = trusteePublicKey(actor.seed)
+  }
+
+  /**
+   * Records an election's draft, and whether its ceremony is over. Refuses if a different draft is already
+   * recorded for the election.
+   */
+  async note(record: ElectionRecord): Promise<Admitted> {
+    if (isDraft(record)) return await this.#change(record, ok)
+    const hash = toHex(draftHash(this.#actor.networkId, record))
+    if (this.#ended.has(hash)) return ok(undefined)
+    const noted = await this.#change(record, (known) => ok({ ...known, isEnded: true, steps: {} }))
+    if (noted.ok) this.#ended.set(hash, true)
+    return noted
+  }
+
+  /** Refuses a shuffle or decryption unless the trustee's key was made for the draft in `election`. */
+  async admit(index: number, election: ElectionWithCeremony): Promise<Admitted> {
+    const view = stepView(this.#actor.networkId, 'decryption', election)
+    const secrets = this.#own.has(view) ? undefined : attemptSecrets(this.#actor, index, election)
+    if (secrets?.ok === false) return secrets
+    this.#own.set(view, true)
+    return await this.note(election.record)
+  }
+
+  /**
+   * Records the trustee's transaction for a step of a key ceremony, and returns the transaction if it may be
+   * sent. Returns undefined if the trustee needs the operator's permission first.
+   */
+  async release(duty: TrusteeDuty, election: ElectionWithCeremony, answer: Transaction): Promise<DutyResult | undefined> {
+    const { record, ceremony } = election
+    const isComplaint = answer.kind === 'ceremonyComplaint'
+    if (isComplaint && this.#dependencies.clock.now() >= record.draft.opensAt)
+      return refuse('refused', 'a share is bad, but the election has opened by the clock of this machine')
+    const view = stepView(this.#actor.networkId, duty.kind, election)
+    const mayReveal = isComplaint || answer.kind === 'ceremonyDealing'
+    const secrets = mayReveal ? attemptSecrets(this.#actor, duty.index, election) : undefined
+    const isEarlier = secrets?.ok === true && secrets.value.isEarlier[isComplaint ? 'keys' : 'secret']
+    const recorded = await this.#change(record, async (known) => {
+      const next = withStep(known, ceremony.attempt, duty.kind, view)
+      return next.ok && isEarlier ? await this.#withEarlierSecrets(record, view, next.value) : next
+    })
+    if (recorded.ok) return ok(answer)
+    return recorded === WAITS ? undefined : recorded
+  }
+
+  async #withEarlierSecrets(
+    record: ElectionRecord,
+    view: string,
+    next: CeremonyRecord,
+  ): Promise<Result<CeremonyRecord, DutyRejection>> {
+    const { board, decryptions, gate } = this.#dependencies
+    if ((await decryptions.recorded({ ...next, kind: 'tally' })) !== undefined) return ENDED
+    const isOwnChain = board.isExecuted === true && (await decryptions.restoredAt()) === undefined
+    return isOwnChain || (await gate.allowsEarlierSecrets(record, view)) ? ok(next) : WAITS
+  }
+
+  /**
+   * Updates the stored record of this trustee's answers in an election's ceremony. Refuses if a different
+   * draft is recorded for the election.
+   */
+  async #change(
+    record: ElectionRecord,
+    change: (
+      known: CeremonyRecord,
+    ) => Result<CeremonyRecord, DutyRejection> | Promise<Result<CeremonyRecord, DutyRejection>>,
+  ): Promise<Admitted> {
+    const { decryptions } = this.#dependencies
+    const { networkId, seed } = this.#actor
+    const { uuid } = record.draft
+    const of = { network: toHex(networkId), election: uuid, trustee: toHex(this.#publicKey) }
+    const [file, draft] = [recordNumber(seed, uuid), toHex(draftHash(networkId, record))]
+    try {
+      return await this.#files.run(String(file), async () => {
+        const known = (await decryptions.answers(file, of)) ?? { ...of, draft, attempt: 0, steps: {} }
+        if (known.draft !== draft)
+          return refuse(
+            'refused',
+            `it knows this election with the draft ${known.draft}, and is shown ${draft}`,
+          )
+        const next = await change(known)
+        if (!next.ok) return next
+        await decryptions.recordAnswers(file, next.value)
+        return ok(undefined)
+      })
+    } catch (error) {
+      return refuse('later', `cannot use the record of ceremonies: ${reasonOf(error)}`)
+    }
+  }
+}
+
+function withStep(
+  known: CeremonyRecord,
+  attempt: number,
+  step: TrusteeDuty['kind'],
+  view: string,
+): Result<CeremonyRecord, DutyRejection> {
+  if (known.isEnded) return ENDED
+  if (attempt < known.attempt)
+    return refuse('refused', `it has answered attempt ${known.attempt}, and is shown attempt ${attempt}`)
+  const steps = attempt === known.attempt ? known.steps : {}
+  if ((steps[step] ?? view) !== view)
+    return refuse('refused', 'it has answered this step, and is now shown other members or other parts')
+  return ok({ ...known, attempt, steps: { ...steps, [step]: view } })
+}
+
+const ENDED = refuse('refused', 'the key ceremony of this election is over, and it is shown another one')
+const WAITS = refuse('later', 'it waits for the operator')

@@ -1,0 +1,189 @@
+/**
+ * Derives the secrets with which a trustee takes part in an attempt at a key ceremony. Checks them against
+ * the public keys and commitments that the trustee already has on the chain.
+ */
+
+import type { ElectionWithCeremony } from '../../client/index.ts'
+import { concat, equalBytes, ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import { encodePoint, GENERATOR, multiplySecret, POINT_BYTES } from '../../core/crypto/index.ts'
+import {
+  type CeremonyKeys,
+  ceremonyKeys,
+  coefficientBytes,
+  coefficientPoints,
+} from '../../core/election/index.ts'
+import { commitmentTo } from '../../core/ledger/index.ts'
+import { keyOfMonth, monthOf, monthText, type TrusteeKeys } from '../keys/trustee-months.ts'
+import {
+  type CeremonyKeyContext,
+  ceremonyPolynomial,
+  ceremonySeed,
+  type DealingKeyContext,
+  mandatoryPrivateKey,
+  trusteePublicKey,
+} from '../keys/trustee-secrets.ts'
+import { draftHash } from './view-hashes.ts'
+
+export interface AttemptSecrets {
+  /** The key from which both `keys` and `secret` follow. */
+  readonly source: 'seed' | 'month'
+  readonly keys: CeremonyKeys
+  /** A mandatory trustee's private key, or the coefficients of a ceremony member's secret polynomial. */
+  readonly secret: readonly bigint[]
+  /**
+   * For `keys` and for `secret`, whether the value was derived as in older releases. Such values do not
+   * depend on the election's draft, and need extra care (`dkg-guard.ts`).
+   */
+  readonly isEarlier: { readonly keys: boolean; readonly secret: boolean }
+}
+
+export interface SecretHolder extends TrusteeKeys {
+  readonly networkId: Uint8Array
+}
+
+/**
+ * Why a trustee has no secrets for an election:
+ * - `forgotten`: it has destroyed the key of the election's month.
+ * - `too-far`: the election closes too far in the future for a month key.
+ * - `other-seed`: its published keys do not match the keys of its home, so an operator must step in.
+ */
+export type NoSecrets = CodedError<'forgotten' | 'too-far' | 'other-seed'>
+
+export function ceremonyKeyContext(
+  networkId: Uint8Array,
+  { record, ceremony }: ElectionWithCeremony,
+): CeremonyKeyContext {
+  return { draftHash: draftHash(networkId, record), members: ceremony.members.map(({ place }) => place) }
+}
+
+export function dealingKeyContext(networkId: Uint8Array, election: ElectionWithCeremony): DealingKeyContext {
+  const memberKeys = election.ceremony.members.flatMap(
+    ({ certificate }) => certificate?.subarray(0, 2 * POINT_BYTES) ?? [],
+  )
+  return { ...ceremonyKeyContext(networkId, election), memberKeys }
+}
+
+/** Whether the trustee with the index `place` has a certificate, commitment or key in the current attempt. */
+export function hasPublished({ ceremony }: ElectionWithCeremony, place: number): boolean {
+  const single = ceremony.mandatory[place]
+  const member = ceremony.members.find((one) => one.place === place)
+  return (single?.commitment ?? single?.key ?? member?.certificate) !== undefined
+}
+
+/**
+ * Returns the secrets of the trustee with the index `place` in the draft. All secrets of one attempt follow
+ * from one source: the one that fits what the trustee has published. If the seed gave only a part of them, it
+ * could still open the share after the month is forgotten. A trustee with a month key that is backed up
+ * begins each attempt with that key, and never falls back to the seed.
+ */
+export function attemptSecrets(
+  holder: SecretHolder,
+  place: number,
+  election: ElectionWithCeremony,
+): Result<AttemptSecrets, NoSecrets> {
+  const { seed, months } = holder
+  // Use the drafted closing, which never changes. The registrars can move the real one.
+  const month = monthOf(election.record.draft.closesAt)
+  const roots = { seed, month: months && keyOfMonth(months, month) }
+  const first = months?.isBackedUp ? 'month' : 'seed'
+  for (const source of hasPublished(election, place) ? (['month', 'seed'] as const) : ([first] as const)) {
+    const root = roots[source]
+    const secrets = root && secretsFrom(holder, { source, root }, place, election)
+    if (secrets !== undefined) return ok(secrets)
+  }
+  if (months === undefined) return refuse('other-seed', `${OTHER_KEYS}. ${OLD_BACKUP}`)
+  if (roots.month !== undefined) return refuse('other-seed', OTHER_KEYS)
+  return month < months.month
+    ? refuse('forgotten', `it has forgotten the elections that close before ${monthText(months.month)}`)
+    : refuse('too-far', 'the election closes too far in the future for its month keys')
+}
+
+const OTHER_KEYS =
+  'another program has published other keys with the signing key of this seed, or they were made for another draft'
+const OLD_BACKUP =
+  'If this home comes from a backup that is older than psephos trustee month-keys, restore the newest backup'
+
+/**
+ * Derives the secrets from `root`. Returns undefined if they do not match the trustee's keys or commitment on
+ * the chain.
+ *
+ * Older releases derived the secrets differently. The old derivation is used only if its result matches a
+ * public key or commitment that is already final. Only an older release can have published such a value, so
+ * new elections never use the old derivation.
+ */
+function secretsFrom(
+  holder: SecretHolder,
+  { source, root }: { readonly source: AttemptSecrets['source']; readonly root: Uint8Array },
+  place: number,
+  election: ElectionWithCeremony,
+): AttemptSecrets | undefined {
+  const { networkId } = holder
+  const { record, ceremony } = election
+  const { attempt } = ceremony
+  const { uuid, trusteeThreshold } = record.draft
+  const single = ceremony.mandatory[place]
+  const member = ceremony.members.find((one) => one.place === place)
+  const commitment = (single ?? member)?.commitment
+  const [bound, earlier] = [ceremonyKeyContext(networkId, election), { networkId, uuid }]
+  const keys = fitting(
+    (isEarlier) => ceremonyKeys(ceremonySeed(root, isEarlier ? earlier : bound, attempt)),
+    ({ signing, decryption }) => beginsWithKeys(member?.certificate, [signing, decryption]),
+  )
+  if (keys === undefined) return undefined
+  const secretOf = (isEarlier: boolean): readonly bigint[] =>
+    single === undefined
+      ? ceremonyPolynomial(
+          root,
+          isEarlier ? earlier : dealingKeyContext(networkId, election),
+          attempt,
+          trusteeThreshold,
+        )
+      : [mandatoryPrivateKey(root, isEarlier ? earlier : bound, attempt)]
+  const secret = fitting(
+    secretOf,
+    (one) =>
+      beginsWithKeys(single?.key, one) &&
+      (commitment === undefined || equalBytes(commitment, commitmentOf(holder, election, one))),
+  )
+  if (secret === undefined) return undefined
+  return {
+    source,
+    keys: keys.value,
+    secret: secret.value,
+    isEarlier: { keys: keys.isEarlier, secret: secret.isEarlier },
+  }
+}
+
+/**
+ * Returns the hash with which a trustee commits to its public key or public polynomial before revealing it.
+ */
+export function commitmentOf(
+  { networkId, seed }: SecretHolder,
+  { record, ceremony: { attempt } }: ElectionWithCeremony,
+  secret: readonly bigint[],
+): Uint8Array {
+  const step = { networkId, uuid: record.draft.uuid, attempt, trustee: trusteePublicKey(seed) }
+  return commitmentTo(step, coefficientBytes(coefficientPoints(secret)))
+}
+
+/**
+ * Derives a secret in the current way. If `fits` rejects that secret, derives it as older releases did.
+ * Returns undefined if `fits` rejects both secrets.
+ */
+function fitting<T>(
+  derive: (isEarlier: boolean) => T,
+  fits: (value: T) => boolean,
+): { readonly value: T; readonly isEarlier: boolean } | undefined {
+  for (const isEarlier of [false, true]) {
+    const value = derive(isEarlier)
+    if (fits(value)) return { value, isEarlier }
+  }
+  return undefined
+}
+
+/** Whether `bytes` begin with the public keys of these private keys. True if `bytes` is undefined. */
+function beginsWithKeys(bytes: Uint8Array | undefined, privateKeys: readonly bigint[]): boolean {
+  if (bytes === undefined) return true
+  const keys = concat(...privateKeys.map((key) => encodePoint(multiplySecret(GENERATOR, key))))
+  return equalBytes(bytes.subarray(0, keys.length), keys)
+}

@@ -1,0 +1,41 @@
+/**
+ * Caches the transactions that a trustee has downloaded for a duty, so that a retry downloads only the
+ * missing ones. A duty can need a thousand transactions, and each request to a peer can fail.
+ */
+import { toHex } from '../../core/base/index.ts'
+import type { Transaction } from '../../core/ledger/index.ts'
+import type { TrusteeIdentity } from './transactions.ts'
+
+export class DownloadCache {
+  readonly #actor: TrusteeIdentity
+  /**
+   * The transactions downloaded so far for each duty that must be retried. Indexed first by the duty's key,
+   * then by transaction id.
+   */
+  readonly #interrupted = new Map<string, Map<string, Transaction>>()
+
+  constructor(actor: TrusteeIdentity) {
+    this.#actor = actor
+  }
+
+  /**
+   * Runs `work` for a duty. If a transaction is unavailable, the transactions that `work` did download are
+   * kept for the next attempt.
+   */
+  attempt<T>(key: string, work: (actor: TrusteeIdentity) => Promise<T>): Promise<T> {
+    const known = this.#interrupted.get(key) ?? new Map<string, Transaction>()
+    this.#interrupted.delete(key)
+    const transaction: TrusteeIdentity['transaction'] = async (id) => {
+      const read = known.get(toHex(id)) ?? (await this.#actor.transaction(id))
+      if (read === undefined) this.#interrupted.set(key, known)
+      else known.set(toHex(id), read)
+      return read
+    }
+    return work({ ...this.#actor, transaction })
+  }
+
+  /** Forgets the transactions of all duties whose key is not in `keys`. */
+  keep(keys: ReadonlySet<string>): void {
+    for (const key of this.#interrupted.keys()) if (!keys.has(key)) this.#interrupted.delete(key)
+  }
+}

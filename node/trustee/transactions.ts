@@ -1,0 +1,290 @@
+/**
+ * Creates the transactions with which a trustee fulfils its duties. They are built from the trustee's keys
+ * and the finalised state. If a transaction is created again after a restart, it has the same keys,
+ * coefficients and shares (T23). Only the randomness in its proofs is new. `dkg-guard.ts` and `decryption-gate.ts` decide
+ * whether a transaction may be sent.
+ */
+
+import type { ElectionWithCeremony } from '../../client/index.ts'
+import { assert, equalBytes, ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import { modOrder, type Random } from '../../core/crypto/index.ts'
+import {
+  type CeremonyKeys,
+  createCertificate,
+  createComplaint,
+  createMemberKey,
+  createPartialDecryption,
+  createPublicPolynomial,
+  createShare,
+  createTrusteeKey,
+  decodeShare,
+  decodeTally,
+  encodeComplaint,
+  encodeMemberKey,
+  encodePartialDecryption,
+  encodePublicPolynomial,
+  encodeTrusteeCertificate,
+  encodeTrusteeKey,
+  openShare,
+  polynomialAt,
+  proveFactors,
+  verifyPublicPolynomial,
+} from '../../core/election/index.ts'
+import {
+  allTrustees,
+  applies,
+  certificateOf,
+  contextOf,
+  electionOf,
+  memberNumber,
+  polynomialOf,
+  proveShare,
+  sharesRoot,
+  signTransaction,
+  type Transaction,
+  type TransactionOf,
+  type Unsigned,
+  verifyAuthor,
+} from '../../core/ledger/index.ts'
+import { trusteePublicKey, trusteeSigningKey } from '../keys/trustee-secrets.ts'
+import type { TrusteeDuty } from './duty.ts'
+import { type AttemptSecrets, attemptSecrets, commitmentOf, type SecretHolder, type NoSecrets } from './dkg-secrets.ts'
+
+export interface TrusteeIdentity extends SecretHolder {
+  readonly random: Random
+  readonly pause: () => Promise<void>
+  readonly transaction: (id: Uint8Array) => Promise<Transaction | undefined>
+}
+
+/**
+ * The transaction that was created, or the reason why none was:
+ * - `later`: try again later.
+ * - `refused`: the trustee must not create the transaction.
+ * - a code of {@link NoSecrets}: the trustee lacks the key.
+ */
+export type DutyResult = Result<Transaction, DutyRejection>
+export type DutyRejection = CodedError<'later' | 'refused'> | NoSecrets
+
+export async function performDuty(actor: TrusteeIdentity, duty: TrusteeDuty, election: ElectionWithCeremony): Promise<DutyResult> {
+  assert(duty.kind !== 'shuffle', 'a mixer makes the shuffles')
+  const secrets = attemptSecrets(actor, duty.index, election)
+  if (!secrets.ok) return secrets
+  const part = new Part(actor, duty, election, secrets.value)
+  switch (duty.kind) {
+    case 'key':
+      return ok(part.publishKey())
+    case 'certificate':
+      return ok(part.certify())
+    case 'commitment':
+      return ok(part.commit())
+    case 'dealing':
+      return ok(await part.deal())
+    case 'share':
+      return part.checkShares()
+    case 'decryption':
+      return part.decrypt()
+  }
+}
+
+/** Derives the private key with which this trustee decrypts. */
+export async function decryptionKey(
+  actor: TrusteeIdentity,
+  duty: TrusteeDuty,
+  election: ElectionWithCeremony,
+): Promise<Result<bigint, DutyRejection>> {
+  const secrets = attemptSecrets(actor, duty.index, election)
+  return secrets.ok ? await new Part(actor, duty, election, secrets.value).decryptionKey() : secrets
+}
+
+/**
+ * A key share that cannot be decrypted or fails verification. `dealer` is the ceremony member that sent it to
+ * this trustee.
+ */
+interface BadShare {
+  readonly dealer: number
+  readonly dealt: TransactionOf<'ceremonyDealing'>
+}
+
+/**
+ * Creates one trustee's transactions for an election: the steps of one attempt at the key ceremony, and the
+ * partial decryption.
+ */
+class Part {
+  readonly #actor: TrusteeIdentity
+  readonly #place: number
+  readonly #record: ElectionWithCeremony['record']
+  readonly #ceremony: ElectionWithCeremony['ceremony']
+  readonly #step: { readonly uuid: string; readonly trustee: Uint8Array; readonly attempt: number }
+  readonly #keys: CeremonyKeys
+  /** The private key, if this is a mandatory trustee. Undefined if the trustee holds a share of the key. */
+  readonly #single: bigint | undefined
+  /** A mandatory trustee's private key, or the coefficients of a ceremony member's secret polynomial. */
+  readonly #secret: readonly bigint[]
+
+  constructor(
+    actor: TrusteeIdentity,
+    { index }: TrusteeDuty,
+    { record, ceremony }: ElectionWithCeremony,
+    secrets: AttemptSecrets,
+  ) {
+    this.#actor = actor
+    this.#place = index
+    this.#record = record
+    this.#ceremony = ceremony
+    this.#step = { uuid: record.draft.uuid, trustee: trusteePublicKey(actor.seed), attempt: ceremony.attempt }
+    this.#keys = secrets.keys
+    this.#single = index < ceremony.mandatory.length ? secrets.secret[0] : undefined
+    this.#secret = secrets.secret
+  }
+
+  publishKey(): Transaction {
+    assert(this.#single !== undefined, 'only mandatory trustees publish a key of their own')
+    const key = encodeTrusteeKey(createTrusteeKey(this.#single, this.#actor.random))
+    return this.#sign({ kind: 'trusteeKey', ...this.#step, key })
+  }
+
+  certify(): Transaction {
+    const context = contextOf(this.#record.draft, this.#ceremony)
+    const certificate = createCertificate(context, this.#number + 1, this.#keys, this.#actor.random)
+    const encoded = encodeTrusteeCertificate(certificate)
+    return this.#sign({ kind: 'ceremonyCertificate', ...this.#step, certificate: encoded })
+  }
+
+  commit(): Transaction {
+    const commitment = commitmentOf(
+      this.#actor,
+      { record: this.#record, ceremony: this.#ceremony },
+      this.#secret,
+    )
+    return this.#sign({ kind: 'ceremonyCommitment', ...this.#step, commitment })
+  }
+
+  async deal(): Promise<Transaction> {
+    const { random, pause } = this.#actor
+    const certificates = this.#ceremony.members.map(certificateOf)
+    const context = contextOf(this.#record.draft, this.#ceremony)
+    const about = { context, certificates, index: this.#number + 1 }
+    const polynomial = createPublicPolynomial(about, this.#keys, this.#secret, random)
+    const shares: Uint8Array[] = []
+    for (const [i, { encryption }] of certificates.entries()) {
+      shares.push(createShare(this.#keys, encryption, polynomialAt(this.#secret, i + 1), random))
+      await pause()
+    }
+    const encoded = encodePublicPolynomial(polynomial)
+    return this.#sign({ kind: 'ceremonyDealing', ...this.#step, polynomial: encoded, shares })
+  }
+
+  async checkShares(): Promise<DutyResult> {
+    const own = await this.#ownShare()
+    if (own === undefined) return LATER
+    if (typeof own !== 'bigint') return this.#isDealers(own) ? ok(this.#complain(own)) : FORGED
+    const key = encodeMemberKey(createMemberKey(this.#keys.signing, own, this.#actor.random))
+    return ok(this.#sign({ kind: 'ceremonyKey', ...this.#step, key }))
+  }
+
+  async decrypt(): Promise<DutyResult> {
+    const { draft, tally: encoded } = this.#record
+    const election = electionOf(this.#record)
+    assert(election !== undefined, 'an election that is being decrypted was opened')
+    assert(encoded !== undefined, 'an election that is being decrypted has a tally')
+    const tally = decodeTally(draft.questions, encoded)
+    assert(tally.ok, 'a finalised tally is well-formed')
+    const key = await this.decryptionKey()
+    if (!key.ok) return key
+    const { random } = this.#actor
+    const decryption = createPartialDecryption(election, tally.value, key.value, random)
+    const { uuid, trustee } = this.#step
+    const body = { uuid, trustee, decryption: encodePartialDecryption(decryption) }
+    if (!applies('factorProofs', this.#record)) return ok(this.#sign({ kind: 'partialDecryption', ...body }))
+    const factorProof = proveFactors(election, tally.value, decryption.factors, key.value, random)
+    return ok(this.#sign({ kind: 'partialDecryption', ...body, factorProof }))
+  }
+
+  async decryptionKey(): Promise<Result<bigint, DutyRejection>> {
+    const key = this.#single ?? (await this.#ownShare())
+    if (key === undefined) return LATER
+    return typeof key === 'bigint'
+      ? ok(key)
+      : refuse('other-seed', 'the shares of this election do not open with the keys of this seed')
+  }
+
+  get #number(): number {
+    const number = memberNumber(this.#ceremony, this.#place)
+    assert(number !== undefined, "a duty in a ceremony is a member's")
+    return number
+  }
+
+  #sign(body: Unsigned<Transaction>): Transaction {
+    return signTransaction(this.#actor.networkId, body, trusteeSigningKey(this.#actor.seed))
+  }
+
+  /**
+   * Returns this trustee's share of the election's private key, which is the sum of the shares that all
+   * members sent to this trustee. If any of those shares is bad, returns the first bad one instead. Returns
+   * undefined if the transaction that carries a member's shares cannot be read.
+   */
+  async #ownShare(): Promise<bigint | BadShare | undefined> {
+    const { members } = this.#ceremony
+    const recipient = certificateOf(members[this.#number]!)
+    const index = this.#number + 1
+    let sum = 0n
+    for (const [dealer, member] of members.entries()) {
+      const { dealing } = member
+      assert(dealing !== undefined, 'every member has dealt')
+      const dealt = await this.#actor.transaction(dealing.transaction)
+      // The transaction may come from an untrusted peer, so check its shares against their Merkle root in the
+      // certified state.
+      if (dealt?.kind !== 'ceremonyDealing' || !equalBytes(sharesRoot(dealt.shares), dealing.sharesRoot))
+        return undefined
+      const { coefficients } = polynomialOf(member)
+      const from = { dealer: certificateOf(member), recipient, index, coefficients }
+      const opened = openShare(from, this.#shareIn(dealt.shares), this.#keys.decryption)
+      await this.#actor.pause()
+      if (!opened.ok) return { dealer, dealt }
+      sum += opened.value
+    }
+    return modOrder(sum)
+  }
+
+  #shareIn(shares: readonly Uint8Array[]): Parameters<typeof openShare>[1] {
+    const share = decodeShare(shares[this.#number] ?? new Uint8Array(0))
+    assert(share.ok, 'finalised shares have points of the group')
+    return share.value
+  }
+
+  /**
+   * Whether a bad share was really signed by its alleged sender, for this attempt at the ceremony and this
+   * list of members. The trustee checks this itself instead of trusting a quorum's certificate, because a
+   * complaint reveals a secret share.
+   */
+  #isDealers({ dealer, dealt }: BadShare): boolean {
+    const { draft } = this.#record
+    const { members, attempt } = this.#ceremony
+    const member = members[dealer]!
+    const context = contextOf(draft, this.#ceremony)
+    const about = { context, certificates: members.map(certificateOf), index: dealer + 1 }
+    return (
+      dealt.uuid === draft.uuid &&
+      dealt.attempt === attempt &&
+      equalBytes(dealt.trustee, allTrustees(draft)[member.place]!.publicKey) &&
+      equalBytes(dealt.polynomial, member.dealing!.polynomial) &&
+      verifyAuthor(this.#actor.networkId, dealt).ok &&
+      verifyPublicPolynomial(about, polynomialOf(member)).ok
+    )
+  }
+
+  #complain({ dealer, dealt: { shares } }: BadShare): Transaction {
+    const complaint = createComplaint(this.#keys.decryption, this.#shareIn(shares), this.#actor.random)
+    return this.#sign({
+      kind: 'ceremonyComplaint',
+      ...this.#step,
+      dealer: this.#ceremony.members[dealer]!.place,
+      share: shares[this.#number]!,
+      branch: proveShare(shares, this.#number),
+      complaint: encodeComplaint(complaint),
+    })
+  }
+}
+
+const LATER = refuse('later', 'a dealing of the ceremony cannot be read yet')
+const FORGED = refuse('refused', 'it is shown a bad share that its dealer has not signed for this ceremony')

@@ -1,0 +1,196 @@
+/**
+ * Serves the HTTP API under `api/`, which gives news sites and other software the elections, results,
+ * polls and blocks as JSON and CSV. Most responses are cached for a few seconds and shared by all clients.
+ */
+import { createHash } from 'node:crypto'
+import { promisify } from 'node:util'
+import { gzip } from 'node:zlib'
+import { asResult, noBoardText } from '../../../client/index.ts'
+import { POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/records/index.ts'
+import { csvLine, utf8 } from '../../../core/base/index.ts'
+import { DATA_HEADERS } from '../headers.ts'
+import { API_QUEUES, API_SECONDS, MAX_API_BYTES, RETRY_AFTER_S } from '../limits.ts'
+import { RequestQueue } from '../request-queue.ts'
+import { ResponseCache } from '../response-cache.ts'
+import type { ReadyFile } from '../static.ts'
+import { ballotResponse, blockResponse, headResponse, validatorsResponse } from './chain.ts'
+import { ApiError, type ApiReader } from './chain-reader.ts'
+import type { ApiResponses, ApiErrorCode, ApiFailure, ArchiveDownload, CsvRows } from './types.ts'
+import {
+  companionView,
+  ELECTIONS_HEADING,
+  electionRows,
+  electionsView,
+  electionView,
+  pollView,
+  proofsView,
+  resultView,
+} from './views.ts'
+
+/** An answer with its HTTP status. */
+export interface ApiResponse {
+  readonly status: number
+  readonly file: ReadyFile
+  /** Set for an error. */
+  readonly code?: ApiErrorCode
+}
+
+/** A value to write as JSON, a table, or the finished text of a JSON file. */
+type Content = object | CsvRows | string
+
+/** Creates the content for a URL. `id` is the part of the URL that names an election, a poll or a height. */
+type Make<T> = (read: ApiReader, id: string, tracker: string) => Promise<T | string>
+
+const ADDRESSES: { readonly [Path in keyof ApiResponses]: Make<ApiResponses[Path]> } = {
+  'elections.json': async (read) => electionsView(await read((client) => asResult(client.elections()))),
+  'elections.csv': async (read) => {
+    const { value } = await read((client) => asResult(client.elections()))
+    return [ELECTIONS_HEADING, ...electionRows(value.elections)]
+  },
+  'elections/{uuid}.json': async (read, uuid) =>
+    electionView(await read((client) => asResult(client.electionWithoutVotes(uuid)))),
+  'elections/{uuid}/result.json': async (read, uuid) =>
+    resultView(await read((client) => asResult(client.result(uuid)))),
+  'elections/{uuid}/result.csv': async (read, uuid) => {
+    const { record, result } = (await read((client) => asResult(client.result(uuid)))).value
+    return [resultHeading(record.draft.questions), ...resultRows(record, result)]
+  },
+  'elections/{uuid}/proofs.json': async (read, uuid) =>
+    proofsView((await read((client) => asResult(client.result(uuid)))).value.record),
+  'elections/{uuid}/companion.json': async (read, uuid) =>
+    companionView((await read((client) => asResult(client.electionWithoutVotes(uuid)))).value.record),
+  'elections/{uuid}/archive.bel.gz': async (read, uuid) => {
+    const { record } = (await read((client) => asResult(client.electionWithoutVotes(uuid)))).value
+    if (record.board === undefined) throw new ApiError('no-archive', noBoardText(record))
+    return { archive: uuid }
+  },
+  'elections/{uuid}/ballots/{tracker}.json': ballotResponse,
+  'polls/{id}.json': async (read, id) => pollView(await read((client) => asResult(client.poll(id)))),
+  'polls/{id}.csv': async (read, id) => {
+    const poll = (await read((client) => asResult(client.poll(id)))).value
+    const questions = poll.electorates[0]?.read.record.draft.questions ?? []
+    return [resultHeading(questions, POLL_HEADING), ...pollRows(poll)]
+  },
+  'head.json': headResponse,
+  'blocks/{height}.json': blockResponse,
+  'validators/{height}.json': validatorsResponse,
+}
+
+type Path = keyof ApiResponses
+type QueueName = keyof typeof API_QUEUES
+
+/** The addresses of which a visitor can name endlessly many, and whose answers need the node's disk. */
+const QUEUED: Readonly<Partial<Record<Path, QueueName>>> = {
+  'blocks/{height}.json': 'blocks',
+  'validators/{height}.json': 'blocks',
+  'elections/{uuid}/ballots/{tracker}.json': 'ballots',
+}
+
+const ROUTES = Object.entries(ADDRESSES).map(([path, make]) => {
+  // A tracker may contain slashes.
+  const source = path.replaceAll('.', '\\.').replace('{tracker}', '(.+)')
+  return {
+    pattern: new RegExp(`^${source.replace(/\{\w+\}/, '([^/]+)')}$`),
+    make,
+    queue: QUEUED[path as Path],
+  }
+})
+
+/** The message for every error that is caused by this node or its network, and not by the request. */
+const UNAVAILABLE =
+  'this node cannot answer now; try again in a minute, or ask the node of another institution'
+const STATUS: Readonly<Record<ApiErrorCode, number>> = {
+  'invalid-parameter': 400,
+  'unknown-address': 404,
+  'unknown-election': 404,
+  'unknown-block': 404,
+  'not-tallied': 404,
+  'no-archive': 404,
+  'no-proofs': 404,
+  'no-companion': 404,
+  'read-only': 405,
+  unavailable: 503,
+}
+
+/**
+ * Answers a request for a path below `api/`, given without that prefix. `isRead` is false for methods other
+ * than GET and HEAD, and `host` is a pseudonym of the client's address. Errors are JSON with a code and a
+ * message.
+ */
+export type Api = (address: string, isRead: boolean, host?: string) => Promise<ApiResponse | ArchiveDownload>
+
+/** Creates the API, which gets its data through `reading`. */
+export function createApi(reading: ApiReader): Api {
+  // Blocks have a cache of their own, so that they never take the room of a result.
+  const [shared, sharedBlocks] = [createCache(), createCache()]
+  const queues = {
+    blocks: new RequestQueue(API_QUEUES.blocks),
+    ballots: new RequestQueue(API_QUEUES.ballots),
+  }
+  return async (address, isRead, host = '') => {
+    if (!isRead) return errorResponse('read-only', 'these addresses can only be read: use GET')
+    const route = ROUTES.find(({ pattern }) => pattern.test(address))
+    const load = (): ReturnType<Api> => answerAt(address, route, reading)
+    if (route?.queue === undefined) return (await shared.get(address, load))!
+    const known = sharedBlocks.known(address)
+    if (known !== undefined) return known
+    // Wait outside the cache, so that the refusal of one host does not reach the others.
+    const leave = await queues[route.queue].enter(host)
+    if (leave === undefined) return unavailable()
+    return (await (route.queue === 'blocks' ? sharedBlocks.get(address, load) : load()).finally(leave))!
+  }
+}
+
+/** Returns the answer of a node that is busy or has failed. */
+export function unavailable(): Promise<ApiResponse> {
+  return errorResponse('unavailable', UNAVAILABLE)
+}
+
+function createCache(): ResponseCache<ApiResponse | ArchiveDownload> {
+  return new ResponseCache(API_SECONDS * 1000, MAX_API_BYTES, (answer) => {
+    if ('archive' in answer) return 0
+    // Never cache a 503. Otherwise an attacker could provoke one, and all clients would get it. Never cache
+    // a missing block either, because the head may name it a moment later.
+    const isBrief = answer.code === 'unavailable' || answer.code === 'unknown-block'
+    return isBrief ? Number.POSITIVE_INFINITY : answer.file.content.length
+  })
+}
+
+async function answerAt(
+  address: string,
+  route: (typeof ROUTES)[number] | undefined,
+  reading: ApiReader,
+): ReturnType<Api> {
+  if (route === undefined)
+    return errorResponse('unknown-address', 'there is no such address; begin with api/elections.json')
+  try {
+    const [, id = '', tracker = ''] = route.pattern.exec(address)!
+    const content = await route.make(reading, id, tracker)
+    if (typeof content === 'object' && 'archive' in content) return content
+    // No cache keeps a ballot, because programs ask again until it is final.
+    return await responseOf(200, content, route.queue !== 'ballots')
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error
+    return error.code in STATUS ? errorResponse(error.code as ApiErrorCode, error.message) : unavailable()
+  }
+}
+
+async function errorResponse(code: ApiErrorCode, message: string): Promise<ApiResponse> {
+  return { ...(await responseOf(STATUS[code], { error: { code, message } } satisfies ApiFailure)), code }
+}
+
+async function responseOf(status: number, value: Content, mayCache = false): Promise<ApiResponse> {
+  // The CSV starts with a byte order mark. Without it, Excel would decode the text with the local code page.
+  const [type, text] = Array.isArray(value)
+    ? ['text/csv', `\ufeff${value.map((cells) => `${csvLine(cells)}\n`).join('')}`]
+    : ['application/json', typeof value === 'string' ? value : `${JSON.stringify(value)}\n`]
+  const content = utf8(text)
+  const headers = {
+    ...DATA_HEADERS,
+    'cache-control': mayCache ? `public, max-age=${API_SECONDS}` : 'no-cache',
+    'content-type': `${type}; charset=utf-8`,
+    ...(status === 503 && { 'retry-after': String(RETRY_AFTER_S) }),
+  }
+  const etag = `W/"${createHash('sha256').update(content).digest('base64url').slice(0, 22)}"`
+  return { status, file: { name: '', content, headers, etag, gzip: await promisify(gzip)(content) } }
+}

@@ -1,0 +1,263 @@
+/**
+ * Answers the queries (`RpcRequest`) that clients send over HTTP (`network/http/`). If many clients send the
+ * same query at once, the node is asked only once. Short queries, ballots, envelopes and queries with long
+ * answers wait in separate queues, so that no kind delays another.
+ */
+
+import { toHex } from '../../core/base/index.ts'
+import {
+  RESPONSE_TYPE,
+  type HttpResponder,
+  responseBody,
+  encodeIds,
+  MAX_HOLD_MS,
+  NetworkError,
+  PROTOCOL_LIMITS,
+  type Protocol,
+  type WholeResponse,
+  wholeBody,
+} from '../../network/index.ts'
+import type { HttpCall } from './connections/call.ts'
+import { DATA_HEADERS } from './headers.ts'
+import {
+  MAX_HELD_BYTES,
+  MAX_HELD_HOST_BYTES,
+  MAX_SHARED_BYTES,
+  RPC_QUEUES,
+  READING_MS,
+  RETRY_AFTER_S,
+  SHARED_MS,
+} from './limits.ts'
+import { receiveRequest } from './request-body.ts'
+import { type ReleaseSlot, RequestQueue, MemoryQuota } from './request-queue.ts'
+import { ResponseCache } from './response-cache.ts'
+import type { BridgeClient } from './thread-bridge.ts'
+import { UnreadResponses } from './unread-responses.ts'
+
+/** How a request ended, for metrics. */
+export type RpcOutcome = 'done' | 'busy' | 'invalid' | 'failed'
+
+type QueueName = keyof typeof RPC_QUEUES
+
+/**
+ * The protocols whose answers all clients share until the next block. The `acts` protocol, which lists
+ * the blocks that contain an election's transactions, is not among them. Its answer does not say at which
+ * height it was computed, so a stale answer would look as if this node had hidden a transaction.
+ */
+const SHARED: ReadonlySet<Protocol> = new Set<Protocol>([
+  ...(['elections', 'election', 'summary', 'growth', 'validators', 'governance', 'light'] as const),
+])
+const LONG: ReadonlySet<Protocol> = new Set<Protocol>(['archive', 'blocks', 'left-out', 'transactions'])
+/** The queue of each protocol with short answers, if it is not `short`. */
+const LINES: Readonly<Partial<Record<Protocol, QueueName>>> = {
+  voter: 'voters',
+  ballot: 'boards',
+  growth: 'boards',
+  submit: 'ballots',
+  cast: 'ballots',
+  envelopes: 'envelopes',
+  watch: 'watch',
+}
+const ONE_ID_BYTES = encodeIds([new Uint8Array(32)]).length
+const HEADERS = { ...DATA_HEADERS, 'content-type': RESPONSE_TYPE, 'cache-control': 'no-store, no-transform' }
+/** The client name under which the server asks the node for an answer that all clients will share. */
+const EVERYBODY = 'everybody'
+
+export class WebRpc {
+  /** Limits the bytes of responses that clients have not read yet, including files and `api/` responses. */
+  readonly unread: UnreadResponses = new UnreadResponses()
+  readonly #asker: BridgeClient
+  readonly #lines: Readonly<Record<QueueName, RequestQueue>> = {
+    short: new RequestQueue(RPC_QUEUES.short),
+    voters: new RequestQueue(RPC_QUEUES.voters),
+    boards: new RequestQueue(RPC_QUEUES.boards),
+    ballots: new RequestQueue(RPC_QUEUES.ballots),
+    envelopes: new RequestQueue(RPC_QUEUES.envelopes),
+    watch: new RequestQueue(RPC_QUEUES.watch),
+    own: new RequestQueue(RPC_QUEUES.own),
+    long: new RequestQueue(RPC_QUEUES.long),
+  }
+  readonly #room = new MemoryQuota(MAX_HELD_BYTES, MAX_HELD_HOST_BYTES)
+  readonly #shared = new ResponseCache<Uint8Array>(SHARED_MS, MAX_SHARED_BYTES, ({ length }) => length)
+
+  constructor(asker: BridgeClient) {
+    this.#asker = asker
+  }
+
+  /** Forgets the shared answers, because a further block is final. */
+  afterCommit(): void {
+    this.#shared.clear()
+  }
+
+  /** Number of queries that are waiting in the queues. */
+  get waiting(): number {
+    return Object.values(this.#lines).reduce((sum, line) => sum + line.length, 0)
+  }
+
+  /** Answers a request. `host` is a pseudonym of the client's address. */
+  async serve(protocol: Protocol, host: string, call: HttpCall): Promise<RpcOutcome> {
+    if (call.method !== 'POST') {
+      call.send(405, { ...HEADERS, allow: 'POST' })
+      return 'invalid'
+    }
+    let isDisplaced = false
+    const end = (): void => {
+      isDisplaced = true
+      call.abort()
+    }
+    const held = { host, end }
+    const take = (bytes: number): boolean => !isDisplaced && this.#room.take(held, bytes)
+    try {
+      const body = await receiveRequest(call, PROTOCOL_LIMITS[protocol].requestBytes, take)
+      if (body === 'too-long' || body === 'malformed') {
+        call.send(body === 'too-long' ? 413 : 400, HEADERS)
+        return 'invalid'
+      }
+      if (body === 'no-room') return refuseBusy(call)
+      const answered = this.#answer({ protocol, host, body, call })
+      // The node ends a watch in time by itself. If it is late, a refusal would make its clients poll.
+      return await (protocol === 'watch' ? answered : withinHold(call, answered))
+    } catch (error) {
+      if (isDisplaced) return 'busy'
+      throw error
+    } finally {
+      this.#room.give(held)
+    }
+  }
+
+  /** Sends a query to the node on the server's own behalf, for `api/`. These queries have their own queue. */
+  readonly ask: HttpResponder = (...query) => this.#askAlone(...query)
+
+  async *#askAlone(...query: Parameters<HttpResponder>): AsyncGenerator<Uint8Array> {
+    const leave = await this.#lines.own.enter(query[1], query[3])
+    if (leave === undefined) throw new NetworkError('refused', 'busy: too many others ask this node')
+    try {
+      yield* this.#asker.ask(...query)
+    } finally {
+      leave()
+    }
+  }
+
+  /** Sends the answer, or refuses if the queue is too long or clients have left too many bytes unread. */
+  async #answer(query: RpcRequest): Promise<RpcOutcome> {
+    const { protocol, host, call } = query
+    if (LONG.has(protocol) && !isForOneTransaction(query)) return this.#stream(query)
+    const response = await this.#whole(query)
+    if (response === undefined || !this.unread.admit(host, response.length, call)) return refuseBusy(call)
+    call.send(200, HEADERS, response)
+    return 'done'
+  }
+
+  #stream(query: RpcRequest): Promise<RpcOutcome> {
+    const { protocol, call } = query
+    // Ignore failures here, because the node's thread logs them.
+    return this.serveLong(query, (ask, signal) =>
+      call.stream(HEADERS, responseBody(protocol, ask, { signal, onFailure: () => undefined })),
+    )
+  }
+
+  /** Waits in the queue for long answers, and then lets `send` ask the node. Its signal aborts with the call. */
+  async serveLong(
+    { protocol, host, body, call }: RpcRequest,
+    send: (ask: (signal: AbortSignal) => AsyncIterable<Uint8Array>, signal: AbortSignal) => Promise<void>,
+  ): Promise<RpcOutcome> {
+    const signal = signalOf(call)
+    const leave = await this.#lines.long.enter(host, signal, call.abort)
+    if (leave === undefined) return refuseBusy(call)
+    // Archives get no time limit here, because the node itself enforces a minimum download speed for them
+    // (`../rpc/archive.ts`).
+    const timer = protocol === 'archive' ? undefined : setTimeout(call.abort, READING_MS)
+    try {
+      await send((ended) => this.#asker.ask(protocol, host, body, ended), signal)
+      return 'done'
+    } finally {
+      clearTimeout(timer)
+      leave()
+    }
+  }
+
+  /** Returns the whole answer in frames, ready to send, or undefined if the queue is too long. */
+  async #whole(query: RpcRequest): Promise<Uint8Array | undefined> {
+    const { protocol, host, body, call } = query
+    const key =
+      SHARED.has(protocol) || isForOneTransaction(query) ? `${protocol} ${toHex(body)}` : undefined
+    const known = key === undefined ? undefined : this.#shared.known(key)
+    if (known !== undefined) return known
+    const leave = await this.#enter(query)
+    if (leave === undefined) return undefined
+    try {
+      const shared = key && (await this.#shared.get(key, () => this.#unlessRefused(query)))
+      if (shared || call.isClosed) return shared || undefined
+      const { answer: response, cancel } = this.#asker.askWhole(protocol, host, body)
+      call.onClose(cancel)
+      call.hasBallot = LINES[protocol] === 'ballots'
+      call.endsVisit = protocol === 'cast'
+      return bodyOf(protocol, await response)
+    } finally {
+      call.hasBallot = false
+      leave()
+    }
+  }
+
+  #enter({ protocol, host, call }: RpcRequest): ReleaseSlot | Promise<ReleaseSlot | undefined> {
+    const name = LINES[protocol] ?? 'short'
+    // The sender controls how long these take. So the queue may cancel them to make room for another host.
+    const end = name === 'ballots' || name === 'watch' ? call.abort : undefined
+    return this.#lines[name].enterNow(host, end) ?? this.#lines[name].enter(host, signalOf(call), end)
+  }
+
+  /**
+   * Asks for an answer that all clients share, so the query goes on if this client leaves. A refusal is not
+   * shared, because it may be untrue a moment later.
+   */
+  async #unlessRefused(query: RpcRequest): Promise<Uint8Array | undefined> {
+    const { protocol, body } = query
+    const response = await this.#asker.askWhole(protocol, EVERYBODY, body).answer
+    const isMissing = isForOneTransaction(query) && response.chunks.length === 0
+    return response.error === undefined && !isMissing ? bodyOf(protocol, response) : undefined
+  }
+}
+
+interface RpcRequest {
+  readonly protocol: Protocol
+  readonly host: string
+  readonly body: Uint8Array
+  readonly call: HttpCall
+}
+
+/** Whether a query names one transaction. Its answer is shared, because all voters load the same files. */
+function isForOneTransaction({ protocol, body }: RpcRequest): boolean {
+  return protocol === 'transactions' && body.length === ONE_ID_BYTES
+}
+
+function bodyOf(protocol: Protocol, response: WholeResponse): Uint8Array {
+  return Buffer.concat(wholeBody(protocol, response))
+}
+
+/** Returns a signal that aborts when the call closes. Signals are costly, so only waiting queries have one. */
+function signalOf(call: HttpCall): AbortSignal {
+  const closed = new AbortController()
+  call.onClose(() => closed.abort())
+  return closed.signal
+}
+
+/** Tells a client to try again later. The client library of psephos then asks another node. */
+export function refuseBusy(call: HttpCall): RpcOutcome {
+  call.send(503, { ...HEADERS, 'retry-after': String(RETRY_AFTER_S) })
+  return 'busy'
+}
+
+/** Waits for the work on a call, but refuses the call as busy if its answer has not begun in time. */
+export async function withinHold(call: HttpCall, work: Promise<RpcOutcome>): Promise<RpcOutcome> {
+  let isLate = false
+  const timer = setTimeout(() => {
+    isLate = !call.hasAnswer
+    refuseBusy(call)
+  }, MAX_HOLD_MS)
+  try {
+    const outcome = await work
+    return isLate ? 'busy' : outcome
+  } finally {
+    clearTimeout(timer)
+  }
+}

@@ -1,0 +1,62 @@
+/**
+ * Opens the two files that guard against double signing: the journal and the last-signed record. Also detects
+ * whether either file was lost.
+ *
+ * Both files are created on a node's first start, before anything is signed. Later they are replaced but
+ * never removed. A missing file must therefore have been lost, unless the node's home directory is new. A
+ * home counts as new if its chain has no block and neither file has recorded anything. In a new home, a
+ * missing file only means that the first start has not completed.
+ *
+ * A home that has lost all its files looks exactly like a new one, so this module cannot detect that case. To
+ * catch it, `node/consensus/twin-detection.ts` asks the peers whether they have seen this validator's key in use.
+ */
+import { StorageError } from './errors.ts'
+import { systemFiles } from './files.ts'
+import { openWal, readWal } from './wal.ts'
+import { openLastSigned, readLastSigned, saveLastSigned } from './last-signed.ts'
+import type { DurableFiles, WriteAheadLog, LastSigned } from './types.ts'
+
+export interface GuardPaths {
+  readonly journal: string
+  readonly lastSigned: string
+}
+
+/**
+ * Opens a validator's journal and last-signed record, or creates them in a new home directory. Rejects with
+ * `missing` or `damaged`.
+ */
+export async function openGuards(
+  paths: GuardPaths,
+  chainHeight: number,
+  files: DurableFiles = systemFiles,
+): Promise<{ readonly journal: WriteAheadLog; readonly lastSigned: LastSigned }> {
+  const record = await readLastSigned(paths.lastSigned, files)
+  const content = await readWal(paths.journal, files)
+  const journalHeight = content === undefined ? 0 : content.height
+  const isNew = chainHeight === 0 && record?.recorded === undefined && journalHeight === 0
+  if (!isNew && record === undefined) throw missing(paths.lastSigned, '', 'what this validator signed last')
+  if (!isNew && content === undefined)
+    throw missing(paths.journal, '', 'what this validator knew when it signed last')
+  const signedAt = record?.recorded?.slot.height ?? 0
+  // The journal advances to a height before the validator signs anything at that height. So if the last
+  // signature is at a greater height than the journal, the journal is outdated. A damaged journal is reported
+  // later, by `openWal`.
+  if (content?.ok && signedAt > content.height)
+    throw missing(paths.journal, `of height ${signedAt}`, 'what this validator knew when it signed last')
+  if (record === undefined) await saveLastSigned(paths.lastSigned, undefined, files)
+  const journal = await openWal(paths.journal, files)
+  try {
+    return { journal, lastSigned: await openLastSigned(paths.lastSigned, files) }
+  } catch (error) {
+    await journal.close().catch(() => undefined)
+    throw error
+  }
+}
+
+function missing(path: string, which: string, what: string): StorageError {
+  return new StorageError(
+    'missing',
+    `${path}${which && ` ${which}`} is missing. It records ${what}; without it, this validator could ` +
+      'sign contradicting statements',
+  )
+}

@@ -1,0 +1,205 @@
+/**
+ * Implements the `WriteAheadLog` interface with a file. Appended records stay in memory until `sync` writes them as
+ * one frame and flushes that frame to disk. Moving to another height replaces the file. After a failed write,
+ * the journal accepts no more records, because the file's contents are unknown until it is reopened.
+ *
+ * Only one process may have the journal open at a time. The lock on the database in the same home directory
+ * ensures this.
+ *
+ * When the journal is opened, its last frame is dropped if a power cut left it incomplete. A last frame that
+ * was fully written and later corrupted looks the same, so it is dropped too. In that case, the last-signed
+ * record still prevents double signing.
+ */
+import { assert, concat, Mutex } from '../core/base/index.ts'
+import { StorageError } from './errors.ts'
+import { failure, NO_FILE, NO_FILES, systemFiles, withFailure } from './files.ts'
+import {
+  decodeWal,
+  encodeFrame,
+  encodeHeader,
+  FRAME_HEADER_BYTES,
+  HEADER_BYTES,
+  type WalContent,
+  RECORD_HEADER_BYTES,
+} from './wal-format.ts'
+import { MAX_WAL_BYTES, MAX_WAL_RECORD_BYTES } from './limits.ts'
+import type { DurableFiles, WriteAheadLog, OpenFile } from './types.ts'
+
+/**
+ * Opens the journal in a file, or creates one for height 0. Drops the last frame if a power cut left it
+ * incomplete. Rejects with `damaged` for any other inconsistency.
+ */
+export function openWal(path: string, files: DurableFiles = systemFiles): Promise<WriteAheadLog> {
+  return withFailure(path, async () => {
+    await files.prepare(path)
+    const found = await files.read(path, MAX_WAL_BYTES)
+    const bytes = found ?? encodeHeader(0)
+    if (found === undefined) await files.replace(path, bytes)
+    const content = decodeWal(bytes)
+    if (!content.ok) throw new StorageError('damaged', `${path}: at byte ${content.offset}: ${content.what}`)
+    const file = await files.open(path)
+    try {
+      if (content.intactBytes < bytes.length) await file.truncate(content.intactBytes)
+      // Sync now: if the previous process was killed between writing and syncing, its last records may exist
+      // only in the operating system's cache.
+      await file.sync()
+    } catch (error) {
+      await file.close().catch(() => undefined)
+      throw error
+    }
+    return new FileWal(path, files, file, content)
+  })
+}
+
+/** Creates a journal in memory for height 0, for nodes that sign nothing. */
+export function memoryWal(): WriteAheadLog {
+  return new FileWal('memory', NO_FILES, NO_FILE, { height: 0, records: [], intactBytes: HEADER_BYTES })
+}
+
+/** Reads a journal file without changing it; undefined if the file is missing. */
+export function readWal(path: string, files: DurableFiles = systemFiles): Promise<WalContent | undefined> {
+  return withFailure(path, async () => {
+    const bytes = await files.read(path, MAX_WAL_BYTES)
+    return bytes && decodeWal(bytes)
+  })
+}
+
+/**
+ * Replaces the journal file with a new one that has the given height and records. The new file is durable
+ * when the promise resolves.
+ */
+export async function saveWal(
+  path: string,
+  height: number,
+  records: readonly Uint8Array[],
+  files: DurableFiles = systemFiles,
+): Promise<void> {
+  const header = encodeHeader(height)
+  await withFailure(path, async () => {
+    await files.prepare(path)
+    await files.replace(path, records.length === 0 ? header : concat(header, encodeFrame(records)))
+  })
+}
+
+export class FileWal implements WriteAheadLog {
+  readonly #path: string
+  readonly #files: DurableFiles
+  readonly #turns = new Mutex()
+  #file: OpenFile
+  #height: number
+  #records: Uint8Array[]
+  /** The position of the next frame: the length of the file's intact part. */
+  #end: number
+  /**
+   * An upper bound for the file's length after the next sync. It assumes one frame for each appended record.
+   */
+  #bytes: number
+  #pending: Uint8Array[] = []
+  /** Set once the journal is closed or a write has failed. All further calls fail with this error. */
+  #refusal: StorageError | undefined
+
+  constructor(
+    path: string,
+    files: DurableFiles,
+    file: OpenFile,
+    { height, records, intactBytes }: Omit<WalContent & { readonly ok: true }, 'ok'>,
+  ) {
+    this.#path = path
+    this.#files = files
+    this.#file = file
+    this.#height = height
+    this.#records = [...records]
+    this.#end = intactBytes
+    this.#bytes = intactBytes
+  }
+
+  height(): number {
+    return this.#height
+  }
+
+  records(): readonly Uint8Array[] {
+    return [...this.#records]
+  }
+
+  append(record: Uint8Array): Promise<void> {
+    return this.#take(async () => {
+      assert(
+        record.length <= MAX_WAL_RECORD_BYTES,
+        `a journal record has at most ${MAX_WAL_RECORD_BYTES} bytes`,
+      )
+      const bytes = this.#bytes + FRAME_HEADER_BYTES + RECORD_HEADER_BYTES + record.length
+      if (bytes > MAX_WAL_BYTES)
+        throw new StorageError(
+          'full',
+          `${this.#path}: the journal of height ${this.#height} has reached ${MAX_WAL_BYTES} ` +
+            'bytes, so this validator can no longer vote at this height. Run psephos repair to let it ' +
+            'vote at the next height',
+        )
+      const copy = record.slice()
+      this.#records.push(copy)
+      this.#pending.push(copy)
+      this.#bytes = bytes
+    })
+  }
+
+  sync(): Promise<void> {
+    return this.#take(() => this.#flush())
+  }
+
+  reset(height: number): Promise<void> {
+    return this.#take(async () => {
+      const header = encodeHeader(height)
+      await this.#guarded(async () => {
+        // Close first, because Windows cannot replace an open file.
+        await this.#file.close()
+        await this.#files.replace(this.#path, header)
+        this.#file = await this.#files.open(this.#path)
+      })
+      this.#height = height
+      this.#records = []
+      this.#pending = []
+      this.#end = HEADER_BYTES
+      this.#bytes = HEADER_BYTES
+    })
+  }
+
+  close(): Promise<void> {
+    return this.#turns.runExclusive(async () => {
+      if (this.#refusal?.code === 'closed') return
+      try {
+        if (this.#refusal === undefined) await this.#flush()
+      } finally {
+        this.#refusal = new StorageError('closed', `${this.#path}: the journal is closed`)
+        await this.#file.close()
+      }
+    })
+  }
+
+  #take(work: () => Promise<void>): Promise<void> {
+    return this.#turns.runExclusive(() => {
+      if (this.#refusal !== undefined) throw this.#refusal
+      return work()
+    })
+  }
+
+  async #flush(): Promise<void> {
+    if (this.#pending.length === 0) return
+    const frame = encodeFrame(this.#pending)
+    this.#pending = []
+    await this.#guarded(async () => {
+      await this.#file.write(frame, this.#end)
+      await this.#file.sync()
+    })
+    this.#end += frame.length
+  }
+
+  /** Runs `work` on the file. If `work` fails, the journal accepts no more records. */
+  async #guarded(work: () => Promise<void>): Promise<void> {
+    try {
+      await work()
+    } catch (error) {
+      this.#refusal = failure(this.#path, error)
+      throw this.#refusal
+    }
+  }
+}

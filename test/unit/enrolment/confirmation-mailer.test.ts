@@ -1,0 +1,154 @@
+/** An enrolment server's e-mails, through a mail server with a daily limit or OAuth. */
+import { strict as assert } from 'node:assert'
+import { setTimeout as wait } from 'node:timers/promises'
+import { EntryStore } from '../../../apps/enrolment/entries/entry-store.ts'
+import { MAIL_TRIES_MAX } from '../../../apps/enrolment/limits.ts'
+import { MAIL } from '../../../apps/enrolment/serving/mail-settings.ts'
+import { ConfirmationMailer } from '../../../apps/enrolment/serving/confirmation-mailer.ts'
+import { messagesOf } from '../../../apps/enrolment/serving/notice-text.ts'
+import { REFUSED_IN_A_ROW_MAX } from '../../../apps/office/output/mail/limits.ts'
+import { createLogger } from '../../../node/system/log/logger.ts'
+import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { aMailServer, smtpRejection } from '../../support/office/mail-server.ts'
+import { MAILBOX, withTokenIssuer } from '../../support/office/oauth-mail.ts'
+
+describe('the e-mails of an enrolment server', () => {
+  it('wait while tokens are denied, log why, and renew a token that expires soon', () =>
+    withTokenIssuer(async (service) => {
+      const server = await aMailServer(service.smtp)
+      const { oauth, secret: password } = service.accounts['client secret']
+      const { host, port } = server.settings
+      const settings = MAIL.parse({
+        host,
+        port,
+        oauth,
+        passwordFile: 'secret',
+        from: MAILBOX,
+        name: 'Athens',
+      })
+      const log: string[] = []
+      const messenger = new ConfirmationMailer(
+        {
+          ...messagesOf(settings, { electionName: 'The bridge', registrar: 'Athens', password })!,
+          pauseMs: 1,
+        },
+        (await EntryStore.open(memoryDatabase(), () => undefined)).book,
+        async (name) => ({ name, email: 'ada@athens.example' }),
+        createLogger('info', { write: (line) => void log.push(line) }),
+      )
+      service.lifetime = 60
+      service.answer = [401, { error: 'invalid_client', error_description: 'AADSTS7000222' }]
+      try {
+        await messenger.start()
+        for (const digit of 'ab') messenger.add(digit.repeat(64))
+        while (messenger.isUp) await wait(5)
+        assert.match(log.join(''), /mail-token-denied.*make a new client secret/)
+        service.answer = undefined
+        while (server.mails.length < 2) await wait(5)
+        assert.equal(service.tokens.size, 2)
+      } finally {
+        await messenger.stop()
+        await server.stop()
+      }
+    }))
+
+  it('wait for as long as a daily limit lasts, and then go on', async () => {
+    const ids = ['a', 'b'].map((digit) => digit.repeat(64))
+    let tries = 0
+    let isLimited = true
+    const server = await aMailServer({
+      reacts: () => {
+        if (tries++ > 0 && isLimited) throw smtpRejection(550, '5.4.5 Daily user sending limit exceeded')
+      },
+    })
+    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
+    const log: string[] = []
+    const messenger = new ConfirmationMailer(
+      {
+        server: server.settings,
+        password: '',
+        pauseMs: 1,
+        mailTo: (text) => ({ subject: 'Enrolled', text }),
+      },
+      book,
+      async (id) => ({ name: id, email: `${id[0]}@athens.example` }),
+      createLogger('info', { write: (line) => void log.push(line) }),
+    )
+    try {
+      await messenger.start()
+      for (const id of ids) messenger.add(id)
+      while (tries <= MAIL_TRIES_MAX + 1) await wait(5)
+      assert.equal(messenger.isUp, false)
+      isLimited = false
+      while (!messenger.isUp) await wait(5)
+      assert.deepEqual([...(await book.notices()).values()], ['sent', 'sent'])
+      assert.equal(server.mails.length, 2)
+      assert.match(log.join(''), /^.*mail-busy.*\n.*takes e-mails again.*\n$/)
+    } finally {
+      await messenger.stop()
+      await server.stop()
+    }
+  })
+
+  it('wait after many refusals in a row, and no address is given up or logged', async () => {
+    const ids = Array.from({ length: REFUSED_IN_A_ROW_MAX + 2 }, (_, i) => `${10 + i}`)
+    let relays = false
+    const server = await aMailServer({
+      refuses: (address) => (relays ? undefined : smtpRejection(554, `5.7.1 <${address}>: Relay access denied`)),
+    })
+    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
+    const log: string[] = []
+    const messenger = new ConfirmationMailer(
+      {
+        server: server.settings,
+        password: '',
+        pauseMs: 1,
+        mailTo: (text) => ({ subject: 'Enrolled', text }),
+      },
+      book,
+      async (id) => ({ name: id, email: `${id}@athens.example` }),
+      createLogger('info', { write: (line) => void log.push(line) }),
+    )
+    try {
+      await messenger.start()
+      for (const id of ids) messenger.add(id)
+      while (messenger.isUp) await wait(5)
+      assert.match(log.join(''), /mail-all-refused.*check confirmation\.user/)
+      relays = true
+      while ((await book.notices()).size < 3) await wait(5)
+      assert.deepEqual([...(await book.notices()).values()], ['sent', 'sent', 'sent'])
+      assert.doesNotMatch(log.join(''), /@/)
+    } finally {
+      await messenger.stop()
+      await server.stop()
+    }
+  })
+
+  it('do not count as sent if the server breaks off instead of answering', async () => {
+    const server = await aMailServer({ reacts: (_mail, drop) => drop() })
+    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
+    const log: string[] = []
+    const messenger = new ConfirmationMailer(
+      {
+        server: server.settings,
+        password: '',
+        pauseMs: 1,
+        mailTo: (text) => ({ subject: 'Enrolled', text }),
+      },
+      book,
+      async (id) => ({ name: id, email: id === 'aa' ? 'ada@athens.example' : '' }),
+      createLogger('info', { write: (line) => void log.push(line) }),
+    )
+    try {
+      await messenger.start()
+      for (const id of ['aa', 'bb']) messenger.add(id)
+      while ((await book.notices()).size < 2) await wait(5)
+    } finally {
+      await messenger.stop()
+      await server.stop()
+    }
+    assert.deepEqual([...(await book.notices()).values()], ['refused', 'refused'])
+    assert.equal(messenger.isUp, false, 'a voter without an address says nothing about the server')
+    assert.match(log.join(''), /^.*mail-broken-off.*\n$/)
+  })
+})

@@ -1,0 +1,66 @@
+import { strict as assert } from 'node:assert'
+import { encodeCertificate } from '../../../../consensus/index.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { encodeBlock } from '../../../../core/ledger/index.ts'
+import { ValidatorSets } from '../../../../node/consensus/validator-sets.ts'
+import { commitFetched, type ProvenBlock, proveBlock } from '../../../../node/chain/block-import.ts'
+import { SILENT } from '../../../../node/system/log/logger.ts'
+import { aCertificate } from '../../../support/ledger/certificates.ts'
+import { aForgedBlock } from '../../../support/ledger/forged-blocks.ts'
+import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
+
+const proven = ({ chain, networkId }: NodeChain, certified: Parameters<typeof proveBlock>[0]): ProvenBlock =>
+  unwrap(proveBlock(certified, { networkId, validatorSets: new ValidatorSets(undefined, chain) }))
+
+/** Returns a new node, and three empty blocks of another node. */
+async function aScene() {
+  const [source, node] = [await aNodeChain(), await aNodeChain()]
+  const blocks: ProvenBlock[] = []
+  for (const height of [1, 2, 3]) {
+    await source.extend([])
+    blocks.push(proven(source, (await source.store.block(height))!))
+  }
+  return { source, node, blocks, parts: { chain: node.chain, logger: SILENT } }
+}
+
+describe('fetched empty blocks', () => {
+  it('are all stored before the first becomes the head', async () => {
+    const { node, blocks, parts } = await aScene()
+    const seen: number[][] = []
+    node.chain.onCommit(({ height }) => seen.push([height, node.chain.height(), node.store.height()]))
+    await commitFetched(blocks, parts)
+    assert.deepEqual(seen, [
+      [1, 1, 3],
+      [2, 2, 3],
+      [3, 3, 3],
+    ])
+    assert.equal(node.chain.proofsVerifiedTo(), 3)
+  })
+
+  it('are committed once if another commit is in progress', async () => {
+    const { node, blocks, parts } = await aScene()
+    const heights: number[] = []
+    node.chain.onCommit(({ height }) => heights.push(height))
+    await Promise.all([commitFetched(blocks.slice(0, 2), parts), commitFetched(blocks, parts)])
+    assert.deepEqual(heights, [1, 2, 3])
+  })
+
+  it('stop the node if another block of their height was committed meanwhile', async () => {
+    const { node, blocks, parts } = await aScene()
+    const { block } = await node.chain.build([], node.clock.now() + 7)
+    const other = node.chain.commit(block, aCertificate(node.networkId, block, [0, 1]))
+    await assert.rejects(commitFetched(blocks, parts), { code: 'fork' })
+    await other
+  })
+
+  it('are committed up to a block that does not execute, which stops the node', async () => {
+    const { source, node, blocks, parts } = await aScene()
+    const { header } = aForgedBlock(source.chain.state(), [], source.clock.now() + 1000)
+    const wrong = { header: { ...header, stateRoot: new Uint8Array(32) }, transactions: [] }
+    const certificate = encodeCertificate(aCertificate(source.networkId, wrong, [0, 1]))
+    const last = proven(source, { block: encodeBlock(wrong), certificate })
+    await commitFetched([...blocks, last], parts)
+    assert.equal(node.chain.height(), 3)
+    await assert.rejects(commitFetched([last], parts), { code: 'divergence' })
+  })
+})

@@ -1,0 +1,216 @@
+import { strict as assert } from 'node:assert'
+import { elections, MAX_BLOCK_BYTES } from '../../../../core/ledger/index.ts'
+import {
+  BATCH_LEAD_MS,
+  BLOCK_INTERVAL_CLOSING_MS,
+  BLOCK_INTERVAL_MAX_MS,
+  CLOSING_HURRY_MS,
+  COMMIT_PAUSE_MS,
+  FULL_BLOCK_SHARE,
+  RECENT_BALLOTS_MS,
+} from '../../../../node/consensus/limits.ts'
+import { dueAt, intervalAfter, BlockPacer } from '../../../../node/consensus/block-pacing.ts'
+import type { ExecutedBlock } from '../../../../node/chain/chain.ts'
+import { aDraft, aPreparation, aRoll } from '../../../support/ledger/ledger-builders.ts'
+import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
+
+interface Paced {
+  readonly on: NodeChain
+  readonly pace: BlockPacer
+  /** Height and milliseconds since the block before. */
+  readonly works: readonly (readonly [number, number])[]
+  readonly waiting: { isThere: boolean }
+}
+
+async function aPace(): Promise<Paced> {
+  const on = await aNodeChain()
+  const works: [number, number][] = []
+  const waiting = { isThere: false }
+  const pace = new BlockPacer(() => on.genesis.parameters, {
+    clock: on.clock,
+    chain: on.chain,
+    workDueAt: () => (waiting.isThere ? 0 : Number.POSITIVE_INFINITY),
+    idleMs: () => on.genesis.parameters.heartbeatMs,
+    onWork: (height) => works.push([height, on.clock.monotonic() - on.chain.committedAt()]),
+  })
+  on.chain.onCommit((committed) => pace.afterCommit(committed))
+  return { on, pace, works, waiting }
+}
+
+function aBlockOf(transactions: number, bytes: number): ExecutedBlock {
+  return { transactions: new Array(transactions), bytes: new Uint8Array(bytes) } as unknown as ExecutedBlock
+}
+
+describe('the pace of blocks', () => {
+  it('is the heartbeat when there is nothing to do', async () => {
+    const { on, pace, works } = await aPace()
+    pace.begin(1)
+    await on.clock.advance(999)
+    assert.deepEqual(works, [])
+    await on.clock.advance(1)
+    assert.deepEqual(works, [[1, 1000]])
+    await on.clock.advance(5000)
+    assert.equal(works.length, 1, 'once a height')
+  })
+
+  it('is the block interval when something waits, and at once when that is over', async () => {
+    const { on, pace, works, waiting } = await aPace()
+    pace.begin(1)
+    await on.clock.advance(50)
+    waiting.isThere = true
+    pace.reconsider()
+    await on.clock.advance(49)
+    assert.deepEqual(works, [])
+    await on.clock.advance(1)
+    assert.deepEqual(works, [[1, 100]])
+    await on.extend([])
+    await on.clock.advance(300)
+    pace.begin(2)
+    assert.deepEqual(works.at(-1), [2, 300])
+  })
+
+  it('counts the interval from when the last height began, but pauses after each commit', async () => {
+    for (const [tookMs, waitMs] of [
+      [120, 180],
+      [250, 50],
+      [330, COMMIT_PAUSE_MS],
+    ] as const) {
+      const { on, pace, works, waiting } = await aPace()
+      waiting.isThere = true
+      const begunAt = on.clock.monotonic()
+      await on.clock.advance(tookMs)
+      await on.extend([])
+      pace.afterCommit({ block: aBlockOf(200, 100_000) }, begunAt)
+      pace.begin(2)
+      await on.clock.advance(waitMs - 1)
+      assert.deepEqual(works, [])
+      await on.clock.advance(1)
+      assert.deepEqual(works, [[2, waitMs]])
+    }
+  })
+
+  it('waits only the shortest interval after a full block, because the next one cannot be larger', async () => {
+    const full = Math.ceil(FULL_BLOCK_SHARE * MAX_BLOCK_BYTES)
+    for (const [bytes, waitMs] of [
+      [full - 1, BLOCK_INTERVAL_MAX_MS],
+      [full, 100],
+    ] as const) {
+      const { on, pace, works, waiting } = await aPace()
+      waiting.isThere = true
+      await on.extend([])
+      pace.afterCommit({ block: aBlockOf(2000, bytes) })
+      pace.begin(2)
+      await on.clock.advance(waitMs)
+      assert.deepEqual(works, [[2, waitMs]])
+    }
+  })
+
+  for (const jumpMs of [-600_000, 600_000])
+    it(`does not change when the wall clock jumps by ${jumpMs / 60_000} minutes`, async () => {
+      const { on, pace, works, waiting } = await aPace()
+      pace.begin(1)
+      on.clock.jump(jumpMs)
+      waiting.isThere = true
+      pace.reconsider()
+      await on.clock.advance(99)
+      assert.deepEqual(works, [])
+      await on.clock.advance(1)
+      assert.deepEqual(works, [[1, 100]])
+    })
+
+  it('brings a block when an election is due to open or close', async () => {
+    const { on, pace, works } = await aPace()
+    const draft = aDraft({ opensAt: on.clock.now() + 3400, closesAt: on.clock.now() + 8000 })
+    const { draft: first, keys, chunks, signatures } = aPreparation(on.networkId, draft, aRoll(1))
+    await on.extend([first])
+    assert.equal(dueAt(elections(on.chain.state())), draft.opensAt)
+    await on.extend([...keys, ...chunks, ...signatures], draft.opensAt - 400)
+    pace.begin(on.chain.height() + 1)
+    await on.clock.advance(400)
+    assert.deepEqual(works.at(-1), [on.chain.height() + 1, 400])
+    await on.extend([])
+    assert.equal(dueAt(elections(on.chain.state())), draft.closesAt)
+    await on.extend([], draft.closesAt)
+    const [counting] = elections(on.chain.state())
+    assert.equal(dueAt([counting!]), counting?.ending?.count?.failsAt)
+    assert.equal(dueAt([{ ...counting!, phase: 'tallied' }]), Number.POSITIVE_INFINITY)
+  })
+
+  it('hurries after a large block, and holds no ballot back, if an election is about to close', async () => {
+    for (const [leftMs, waitMs] of [
+      [CLOSING_HURRY_MS, BLOCK_INTERVAL_CLOSING_MS],
+      [2 * CLOSING_HURRY_MS, BLOCK_INTERVAL_MAX_MS],
+    ] as const) {
+      const { on, pace, works, waiting } = await aPace()
+      const draft = aDraft({ opensAt: on.clock.now() + 3400, closesAt: on.clock.now() + 9000 })
+      const { draft: first, keys, chunks, signatures } = aPreparation(on.networkId, draft, aRoll(1))
+      await on.extend([first])
+      await on.extend([...keys, ...chunks, ...signatures])
+      await on.extend([], draft.closesAt - leftMs)
+      waiting.isThere = true
+      const transactions = Array(2000).fill({ transaction: { kind: 'ballot' } })
+      pace.afterCommit({ block: { ...aBlockOf(0, 1), transactions } }, on.clock.monotonic())
+      pace.begin(4)
+      assert.equal(pace.slackMs(), leftMs > CLOSING_HURRY_MS ? waitMs - BATCH_LEAD_MS : 0)
+      await on.clock.advance(waitMs)
+      assert.deepEqual(works, [[4, waitMs]])
+    }
+  })
+
+  it('does not rest while ballots are sorted', async () => {
+    const { on } = await aPace()
+    const { draft } = aPreparation(on.networkId, aDraft(), aRoll(1))
+    await on.extend([draft])
+    const [record] = elections(on.chain.state())
+    assert.equal(dueAt([{ ...record!, phase: 'sorting' }, record!]), 0)
+  })
+
+  it('is slower after a block with more in it', async () => {
+    const { on, pace, works, waiting } = await aPace()
+    waiting.isThere = true
+    const draft = aDraft({ opensAt: on.clock.now() + 3400, closesAt: on.clock.now() + 8000 })
+    const { draft: first, keys, chunks } = aPreparation(on.networkId, draft, aRoll(1))
+    await on.extend([first])
+    await on.extend([...keys, ...chunks])
+    const interval = 100 + keys.length + chunks.length
+    pace.begin(3)
+    await on.clock.advance(interval - 1)
+    assert.deepEqual(works, [])
+    await on.clock.advance(1)
+    assert.deepEqual(works, [[3, interval]])
+  })
+
+  it('is never slower than its limit, nor than the heartbeat, nor faster than the block interval', () => {
+    const parameters = { blockIntervalMs: 100, heartbeatMs: 1000 }
+    assert.equal(intervalAfter(0, parameters), 100)
+    assert.equal(intervalAfter(4096, parameters), BLOCK_INTERVAL_MAX_MS)
+    assert.equal(intervalAfter(4096, { ...parameters, heartbeatMs: 300 }), 300)
+    assert.equal(intervalAfter(4096, { ...parameters, blockIntervalMs: 1900 }), 1900)
+  })
+
+  it('lets blocks grow if single ballots keep coming, but not after a lone ballot', async () => {
+    const { on, pace, works, waiting } = await aPace()
+    waiting.isThere = true
+    const block = { ...aBlockOf(0, 1), transactions: Array(1).fill({ transaction: { kind: 'ballot' } }) }
+    const waitAfterBallot = async (): Promise<number> => {
+      await on.extend([])
+      pace.afterCommit({ block })
+      const before = works.length
+      pace.begin(on.chain.height() + 1)
+      while (works.length === before) await on.clock.advance(1)
+      return works[before]![1]
+    }
+    const waits: number[] = []
+    for (let blocks = 0; blocks < 8; blocks++) waits.push(await waitAfterBallot())
+    assert.deepEqual(waits, [101, 101, 101, 101, 101, 101, 201, 301])
+    await on.clock.advance(RECENT_BALLOTS_MS)
+    assert.equal(await waitAfterBallot(), 101)
+  })
+
+  it('does not begin a height that is not the next one', async () => {
+    const { on, pace, works } = await aPace()
+    pace.begin(2)
+    await on.clock.advance(5000)
+    assert.deepEqual(works, [])
+  })
+})

@@ -1,0 +1,40 @@
+import { strict as assert } from 'node:assert'
+import { createCastBatches } from '../../../../node/rpc/cast-batches.ts'
+import { MAX_HELD_CASTS } from '../../../../node/rpc/limits.ts'
+import { aNodeChain } from '../../../support/node/node-chain.ts'
+
+async function aScene() {
+  const on = await aNodeChain()
+  const scene = { on, slackMs: 800, released: 0, cast: () => void nextBatch().then(() => scene.released++) }
+  const nextBatch: () => Promise<void> = createCastBatches({ ...on, slackMs: () => scene.slackMs })
+  return scene
+}
+
+describe('a batch of casts', () => {
+  it('leaves when its first ballot can wait no longer', async () => {
+    const scene = await aScene()
+    scene.cast()
+    await scene.on.clock.advance(799)
+    scene.cast()
+    assert.equal(scene.released, 0)
+    await scene.on.clock.advance(1)
+    assert.equal(scene.released, 2)
+  })
+
+  it('leaves at once when it is full', async () => {
+    const scene = await aScene()
+    for (let casts = 0; casts <= MAX_HELD_CASTS; casts++) scene.cast()
+    await scene.on.clock.advance(1)
+    assert.equal(scene.released, MAX_HELD_CASTS)
+  })
+
+  it('leaves at once if a block leaves no time to wait', async () => {
+    const scene = await aScene()
+    scene.slackMs = 60_000
+    scene.cast()
+    scene.slackMs = 0
+    await scene.on.extend([])
+    await scene.on.clock.advance(1)
+    assert.equal(scene.released, 1)
+  })
+})

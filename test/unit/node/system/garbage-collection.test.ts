@@ -1,0 +1,57 @@
+import { strict as assert } from 'node:assert'
+import { Session } from 'node:inspector/promises'
+import { mock } from 'node:test'
+import { setImmediate } from 'node:timers/promises'
+import { collectGarbageBefore, isWorthShrinking } from '../../../../node/system/process/garbage-collection.ts'
+
+const LARGE = 32_768
+const ROOMY_BYTES = 350_000_000
+
+function pretendResident(bytes: number): void {
+  mock.method(process.memoryUsage, 'rss', () => bytes)
+}
+
+describe('the collection before a step of a count', () => {
+  afterEach(() => mock.reset())
+
+  it('has freed the garbage when it resolves, each time', async () => {
+    pretendResident(ROOMY_BYTES + 1)
+    for (const _ of [1, 2]) {
+      const garbage = new WeakRef({})
+      // A weak reference keeps its object until the current task ends.
+      await setImmediate()
+      await collectGarbageBefore(LARGE)
+      assert.equal(garbage.deref(), undefined)
+    }
+  })
+
+  it('is skipped if the step or the process is small', async () => {
+    const post = mock.method(Session.prototype, 'post', async () => {})
+    pretendResident(ROOMY_BYTES)
+    await collectGarbageBefore(LARGE)
+    pretendResident(ROOMY_BYTES + 1)
+    await collectGarbageBefore(LARGE - 1)
+    assert.equal(post.mock.callCount(), 0)
+  })
+
+  it('lets the count go on if the inspector fails', async () => {
+    const post = mock.method(Session.prototype, 'post', () => Promise.reject(new Error('no inspector')))
+    pretendResident(ROOMY_BYTES + 1)
+    await collectGarbageBefore(LARGE)
+    assert.equal(post.mock.callCount(), 1)
+  })
+})
+
+describe('the young generation', () => {
+  it('is shrunk only if it has grown, and if the collection is quick', () => {
+    const megabytes = [
+      [34, 30],
+      [67, 30],
+      [67, 100],
+    ] as const
+    assert.deepEqual(
+      megabytes.map(([young, old]) => isWorthShrinking(young * 1e6, old * 1e6)),
+      [false, true, false],
+    )
+  })
+})

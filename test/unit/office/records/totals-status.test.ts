@@ -1,0 +1,101 @@
+/** What may be wrong with totals of paper ballots, and how far the registrars are with them. */
+import { strict as assert } from 'node:assert'
+import fc from 'fast-check'
+import {
+  totalsWarnings,
+  totalsStatus,
+  revealsVotes,
+} from '../../../../apps/office/reading/chain/totals-status.ts'
+import type { PaperTotals } from '../../../../core/ledger/index.ts'
+import { checkTransaction } from '../../../../core/ledger/index.ts'
+import {
+  aChain,
+  aChainOfVersion,
+  anOpenElection,
+  aPaperCount,
+  aStrike,
+  closeElection,
+  extend,
+  recordOf,
+  type TestChain,
+} from '../../../support/ledger/ledger-builders.ts'
+
+const QUESTIONS = [
+  { question: 'Shall it be built?', answers: ['Yes', 'No'], blank: true, min: 1, max: 1 },
+  { question: 'Which come first?', answers: ['Pool', 'Trees', 'Bridge'], blank: false, min: 1, max: 2 },
+]
+
+function aClosedChain(chain = aChain()): readonly [TestChain, string] {
+  const uuid = anOpenElection(chain, { draft: { questions: QUESTIONS }, voters: 9 })
+  extend(
+    chain,
+    ['registrar 1', 'registrar 2'].map((name) => aStrike(chain, uuid, name, [0, 1, 2, 3])),
+  )
+  closeElection(chain, uuid)
+  return [chain, uuid]
+}
+
+const totals = (ballots: number, ...counts: readonly (readonly number[])[]): PaperTotals => ({
+  ballots,
+  counts: counts.map((row) => row.map(BigInt)),
+})
+
+describe('totals of paper ballots', () => {
+  const [chain, uuid] = aClosedChain()
+  const record = recordOf(chain, uuid)
+
+  it('raise a doubt where they do not fit the rules of a question, or the voters struck off', () => {
+    const kinds = (all: PaperTotals): readonly string[] =>
+      totalsWarnings(record, all).map(({ code, field = [] }) => [code, ...field.slice(1)].join(' '))
+    assert.deepEqual(kinds(totals(4, [1, 2, 1], [4, 3, 1])), [])
+    assert.deepEqual(kinds(totals(5, [1, 2, 2], [4, 3, 1])), ['other-number'])
+    assert.deepEqual(kinds(totals(4, [1, 1, 1], [1, 1, 1])), ['too-few 0', 'too-few 1'])
+    assert.deepEqual(kinds(totals(4, [1, 4, 0], [5, 0, 0])), ['impossible 0', 'impossible 1'])
+  })
+
+  it('reveal votes if there is one ballot, or all have the same answer to a question', () => {
+    assert.equal(revealsVotes(totals(1, [0, 1, 0], [1, 1, 0])), true)
+    assert.equal(revealsVotes(totals(4, [1, 2, 1], [4, 3, 1])), true)
+    assert.equal(revealsVotes(totals(4, [1, 2, 1], [3, 3, 1])), false)
+    assert.equal(revealsVotes(totals(0, [0, 0, 0], [0, 0, 0])), false)
+    assert.equal(revealsVotes(totals(1, [])), false)
+  })
+
+  it('are called impossible exactly if the network refuses them', () => {
+    const count = fc.integer({ min: 0, max: 9 })
+    fc.assert(
+      fc.property(
+        count,
+        fc.tuple(count, count, count),
+        fc.tuple(count, count, count),
+        (ballots, one, two) => {
+          const all = totals(ballots, one, two)
+          const transaction = aPaperCount(chain, uuid, 'registrar 1', all)
+          const checked = checkTransaction(chain.state, transaction, chain.state.head.time + 1)
+          assert.equal(
+            totalsWarnings(record, all).some(({ code }) => code === 'impossible'),
+            !checked.ok,
+          )
+        },
+      ),
+    )
+  })
+
+  for (const version of [4, 5])
+    it(`wait for as many registrars as must state the same ones, in protocol version ${version}`, () => {
+      const [own, election] = aClosedChain(aChainOfVersion(version))
+      const state = (
+        name: string,
+        yes: number,
+      ): readonly [silent: number, needed: number, agreed: boolean] => {
+        const all = totals(4, [0, yes, 4 - yes], [4, 0, 0])
+        extend(own, [aPaperCount(own, election, name, all)])
+        const { silent, needed, agreed } = totalsStatus(recordOf(own, election), own.state.head.time)
+        return [silent.length, needed, agreed !== undefined]
+      }
+      assert.deepEqual(state('registrar 1', 3), [2, 1, false])
+      assert.deepEqual(state('registrar 2', 2), [1, 1, false])
+      // From version 5 on, an agreement voids the other totals.
+      assert.deepEqual(state('registrar 3', 3), [version === 4 ? 0 : 1, 0, true])
+    })
+})

@@ -1,0 +1,28 @@
+import { strict as assert } from 'node:assert'
+import { shortNames } from '../../../../apps/office/terminal/short-names.ts'
+import { oneLine } from '../../../../apps/office/format/text.ts'
+
+const POOL = 'Rebuild the swimming pool at the harbour'
+
+describe('names in a terminal', () => {
+  it('lose their end if they have more than 32 characters', () => {
+    assert.deepEqual(shortNames(['a'.repeat(32), 'b'.repeat(33)]), ['a'.repeat(32), `${'b'.repeat(31)}…`])
+  })
+
+  it('keep their end if it tells them apart, also in numbered rows', () => {
+    assert.deepEqual(shortNames([`1 ${POOL} with a roof`, `2 ${POOL} without a roof`]), [
+      '1 Rebuild th…harbour with a roof',
+      '2 Rebuild th…bour without a roof',
+    ])
+  })
+
+  it('stay whole if they differ only in the middle', () => {
+    const names = [`${POOL} now. ${POOL}`, `${POOL} later. ${POOL}`]
+    assert.deepEqual(shortNames(names), names)
+  })
+
+  it('keep a joiner only where it belongs to the spelling', () => {
+    for (const name of ['نیک\u200cنام', 'ශ්\u200dරී']) assert.equal(oneLine(name), name)
+    assert.equal(oneLine('A\u200cda ن\u202e'), 'A\ufffdda ن\ufffd')
+  })
+})
